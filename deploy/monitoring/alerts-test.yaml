@@ -198,6 +198,26 @@ tests:
         exp_alerts:
           - exp_labels: {severity: critical, job: j, instance: w}
             exp_annotations: {summary: "the watcher w has not answered Prometheus for ten minutes"}
+  - name: spores that are fresh, old, never written and not configured
+    interval: 1m
+    input_series:
+      - {series: 'autonet_spore_age_seconds{instance="fresh"}', values: "Inf Inf 0+60x60"}
+      - {series: 'autonet_spore_age_seconds{instance="old"}', values: "7000+60x60"}
+      - {series: 'autonet_spore_age_seconds{instance="never"}', values: "Inf _ _ _ Inf _ _ _ Inf _ _ _ Inf _ _ _ Inf _ _ _ Inf _ _ _ Inf _ _ _ Inf _ _ _ Inf _ _ _"}
+      - {series: 'autonet_spore_age_seconds{instance="off"}', values: "NaN _ _ _ NaN _ _ _ NaN _ _ _ NaN _ _ _ NaN _ _ _ NaN _ _ _ NaN _ _ _ NaN _ _ _ NaN _ _ _"}
+      - {series: 'autonet_spore_interval_seconds{instance="fresh"}', values: "3600x60"}
+      - {series: 'autonet_spore_interval_seconds{instance="old"}', values: "3600x60"}
+      - {series: 'autonet_spore_interval_seconds{instance="never"}', values: "3600x60"}
+      - {series: 'autonet_spore_interval_seconds{instance="off"}', values: "NaN _ _ _ NaN _ _ _ NaN _ _ _ NaN _ _ _ NaN _ _ _ NaN _ _ _ NaN _ _ _ NaN _ _ _ NaN _ _ _"}
+    alert_rule_test:
+      - {eval_time: 29m, alertname: AutonetSporeOld}
+      - eval_time: 35m
+        alertname: AutonetSporeOld
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: old}
+            exp_annotations: {summary: "old has no recent spore"}
+          - exp_labels: {severity: warning, instance: never}
+            exp_annotations: {summary: "never has no recent spore"}
   - name: checks without a result
     interval: 1m
     input_series:

@@ -57,6 +57,13 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "some blobs may be lost with the disk of {{ $labels.instance }}"
+      # The age is +Inf on a node that has no spore yet, and NaN on one without a spore folder.
+      - alert: AutonetSporeOld
+        expr: autonet_spore_age_seconds > 2 * autonet_spore_interval_seconds
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has no recent spore"
       - alert: AutonetCertificateEnds
         expr: autonet_tls_end_timestamp_seconds - time() < 14 * 86400
         labels: {severity: warning}

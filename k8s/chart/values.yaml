@@ -56,6 +56,8 @@ nodes:
     size: 20Gi
     # Empty: the cluster's default class.
     className: ""
+  # A ReadWriteMany PersistentVolumeClaim to which every node writes automatic spores (docs/operate/backup.md); empty for none.
+  sporeClaim: ""
   # SIGTERM is the drain: a node has so long to finish what it owes, hand over and leave.
   drainSeconds: 150
   autoscaling:

@@ -44,11 +44,17 @@ spec:
             - {name: AUTONET_KEYSTORE_FILE, value: /keystore/keystore.p12}
             - {name: AUTONET_KEYSTORE_PASSWORD_FILE, value: /keystore/keystore.password}
             {{- end }}
+            {{- if .Values.nodes.sporeClaim }}
+            - {name: AUTONET_SPORES_FOLDER, value: /spores}
+            {{- end }}
             {{- range $name, $value := .Values.nodes.environment }}
             - {name: {{ $name | toJson }}, value: {{ $value | toJson }}}
             {{- end }}
           resources: {{ toYaml .Values.nodes.resources | nindent 12 }}
           volumeMounts: {{ include "autonet.mounts" . | nindent 12 }}
+            {{- if .Values.nodes.sporeClaim }}
+            - {name: spores, mountPath: /spores}
+            {{- end }}
             {{- if .Values.nodes.zones }}
             # A pod beyond the list gets an empty folder here, and has no zone.
             - {name: settings, mountPath: /zone/zone.conf, subPathExpr: zone-$(POD_INDEX).conf, readOnly: true}
@@ -62,6 +68,10 @@ spec:
         {{- if .Values.nodes.keystores }}
         - name: keystores
           secret: {secretName: {{ .Values.network.secret | quote }}, defaultMode: 0440}
+        {{- end }}
+        {{- with .Values.nodes.sporeClaim }}
+        - name: spores
+          persistentVolumeClaim: {claimName: {{ . | quote }}}
         {{- end }}
   volumeClaimTemplates:
     - metadata:

@@ -16,7 +16,7 @@ public final class ExportException extends RuntimeException {
         super(message, cause);
     }
 
-    static ExportException unwritable(Path place, IOException cause) {
+    public static ExportException unwritable(Path place, IOException cause) {
         return new ExportException(
                 place + " cannot be written: " + IoFailure.reason(cause) + "; "
                         + IoFailure.of(cause, place).remedy(),

@@ -43,7 +43,7 @@ public final class ExportFolder {
     private static final int MAX_ENTRY = 16 * 1024 * 1024;
 
     /** A manifest grows with the network, and its parsed form takes several times its size. */
-    private static final long MAX_TEXT = Runtime.getRuntime().maxMemory() / 12;
+    static final long MAX_TEXT = Runtime.getRuntime().maxMemory() / 12;
 
     private final Path root;
 
@@ -147,6 +147,9 @@ public final class ExportFolder {
 
         /** The next entries; none at the end, and where the file is damaged. */
         List<Bytes> next() {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new ExportException("reading " + log(process) + " was interrupted; start again");
+            }
             List<Bytes> part = new ArrayList<>();
             int bytes = 0;
             try {
@@ -315,7 +318,7 @@ public final class ExportFolder {
         return root.resolve("log").resolve(fileName(process));
     }
 
-    private Path blobFile(BlobId id) {
+    Path blobFile(BlobId id) {
         return root.resolve("blobs").resolve(id.toString());
     }
 

@@ -40,6 +40,7 @@ public final class Exporter {
 
     private final LogSource source;
     private final Consumer<String> progress;
+    private final Optional<BlobCopy> blobCopy;
     private final Map<ProcessId, Replay<?, ?, ?>> logs = new TreeMap<>();
     /** The last slot that somebody received from, of logs that are not read so far. */
     private Map<ProcessId, Long> needed = new TreeMap<>();
@@ -55,9 +56,23 @@ public final class Exporter {
     /** The batches of open proposals that were followed. */
     private final Set<BlobId> proposed = new HashSet<>();
 
+    /** Copies blobs into an export without holding them in memory. */
+    public interface BlobCopy {
+        /** Writes the blob to this file. Returns false, and leaves no file, if the export is to list it as absent. */
+        boolean copy(BlobId id, Path file);
+    }
+
     public Exporter(LogSource source, Consumer<String> progress) {
         this.source = source;
         this.progress = progress;
+        this.blobCopy = Optional.empty();
+    }
+
+    /** @param blobCopy is called only after all logs are written */
+    public Exporter(LogSource source, Consumer<String> progress, BlobCopy blobCopy) {
+        this.source = source;
+        this.progress = progress;
+        this.blobCopy = Optional.of(blobCopy);
     }
 
     /**
@@ -144,7 +159,11 @@ public final class Exporter {
     private Set<BlobId> copy(ExportFolder out, Set<BlobId> wanted) {
         Set<BlobId> absent = new HashSet<>();
         for (BlobId id : wanted) {
-            source.blob(id).ifPresentOrElse(content -> out.writeBlob(id, content), () -> absent.add(id));
+            if (blobCopy.isEmpty()) {
+                source.blob(id).ifPresentOrElse(content -> out.writeBlob(id, content), () -> absent.add(id));
+            } else if (!blobCopy.get().copy(id, out.blobFile(id))) {
+                absent.add(id);
+            }
         }
         return absent;
     }

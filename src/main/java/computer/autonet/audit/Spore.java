@@ -11,20 +11,26 @@ import computer.autonet.codec.CodecException;
 import computer.autonet.codec.CorruptEntryException;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.SealedEntry;
+import computer.autonet.port.file.WholeFile;
 import computer.autonet.v1.ExportManifest;
 import computer.autonet.v1.SporeNote;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -37,8 +43,9 @@ import java.util.zip.ZipOutputStream;
  */
 public final class Spore {
     private static final int FORMAT = 1;
-    private static final String NOTE = "spore.json";
-    private static final long MOST_NOTE = 1 << 20;
+    static final String NOTE = "spore.json";
+    static final long MOST_NOTE = 1 << 20;
+    static final int BUFFER = 1 << 16;
 
     /** The files that an export can have. */
     private static final Pattern FILE = Pattern.compile(
@@ -62,24 +69,74 @@ public final class Spore {
      * @param whole with all logs and blobs
      */
     public static void write(Path export, Path file, List<HostPort> seeds, String program, boolean whole) {
-        var note = SporeNote.newBuilder().setFormat(FORMAT).setProgram(program);
+        var note = SporeNote.newBuilder().setProgram(program);
         seeds.forEach(seed -> note.addSeeds(seed.toString()));
+        write(export, file, note.build(), whole, bytes -> {});
+    }
+
+    /**
+     * Writes the file with this note, readable only by its owner, and syncs it. A failure leaves nothing behind.
+     *
+     * @param beforeWrite is told the size of each write, and throws to prevent it
+     */
+    public static void write(Path export, Path file, SporeNote note, boolean whole, LongConsumer beforeWrite) {
         Path part = file.resolveSibling(file.getFileName() + ".part");
-        try (Stream<Path> files = Files.walk(export)) {
-            try (var zip = new ZipOutputStream(new BufferedOutputStream(Files.newOutputStream(part)))) {
-                zip.putNextEntry(new ZipEntry(NOTE));
-                zip.write(JsonFormat.printer().print(note).getBytes(StandardCharsets.UTF_8));
-                for (Path each : files.filter(Files::isRegularFile).sorted().toList()) {
-                    String name = export.relativize(each).toString().replace('\\', '/');
-                    if (FILE.matcher(name).matches() && (whole || !name.contains("/"))) {
-                        zip.putNextEntry(new ZipEntry(name));
-                        Files.copy(each, zip);
-                    }
-                }
+        try {
+            Files.deleteIfExists(part);
+            try (FileChannel out = FileChannel.open(
+                    part, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), WholeFile.ownerOnly(part))) {
+                pack(export, note.toBuilder().setFormat(FORMAT).build(), whole, new SyncedOutput(out, beforeWrite));
+                Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
+            } finally {
+                Files.deleteIfExists(part);
             }
-            Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
             throw ExportException.unwritable(file, e);
+        }
+    }
+
+    private static void pack(Path export, SporeNote note, boolean whole, OutputStream out) throws IOException {
+        try (Stream<Path> files = Files.walk(export);
+                var zip = new ZipOutputStream(new BufferedOutputStream(out, BUFFER))) {
+            zip.putNextEntry(new ZipEntry(NOTE));
+            zip.write(JsonFormat.printer().print(note).getBytes(StandardCharsets.UTF_8));
+            for (Path each : files.filter(Files::isRegularFile).sorted().toList()) {
+                String name = export.relativize(each).toString().replace('\\', '/');
+                if (FILE.matcher(name).matches() && (whole || !name.contains("/"))) {
+                    zip.putNextEntry(new ZipEntry(name));
+                    Files.copy(each, zip);
+                }
+            }
+        }
+    }
+
+    /** Announces each write to a file, and syncs the file when it is closed. */
+    private static final class SyncedOutput extends OutputStream {
+        private final FileChannel file;
+        private final LongConsumer beforeWrite;
+
+        SyncedOutput(FileChannel file, LongConsumer beforeWrite) {
+            this.file = file;
+            this.beforeWrite = beforeWrite;
+        }
+
+        @Override
+        public void write(int one) throws IOException {
+            write(new byte[] {(byte) one}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int length) throws IOException {
+            beforeWrite.accept(length);
+            ByteBuffer left = ByteBuffer.wrap(bytes, from, length);
+            while (left.hasRemaining()) {
+                file.write(left);
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            file.force(true);
         }
     }
 
@@ -115,9 +172,13 @@ public final class Spore {
             }
             return read(file, folder, note);
         } catch (IOException e) {
-            throw new ExportException(
-                    file + " cannot be read: " + e.getMessage() + "; name a file of autonet spore make", e);
+            throw unreadable(file, e);
         }
+    }
+
+    static ExportException unreadable(Path file, IOException cause) {
+        return new ExportException(
+                file + " cannot be read: " + cause.getMessage() + "; name a file of autonet spore make", cause);
     }
 
     /** Whoever made it may have written anything. */
@@ -136,11 +197,11 @@ public final class Spore {
         return one > Long.MAX_VALUE - other ? Long.MAX_VALUE : one + other;
     }
 
-    private static ExportException notOne(Path file, String why) {
+    static ExportException notOne(Path file, String why) {
         return new ExportException(file + " is not a spore: " + why + "; name a file written by autonet spore make");
     }
 
-    private static SporeNote note(Path file, ZipFile zip) throws IOException {
+    static SporeNote note(Path file, ZipFile zip) throws IOException {
         ZipEntry entry = zip.getEntry(NOTE);
         if (entry == null || entry.getSize() > MOST_NOTE || zip.getEntry("manifest.json") == null) {
             throw notOne(file, "it has no " + NOTE + " or no manifest");
@@ -156,8 +217,9 @@ public final class Spore {
         }
         try {
             note.getSeedsList().forEach(HostPort::parse);
+            note.getCluster().getMembersList().forEach(HostPort::parse);
         } catch (IllegalArgumentException e) {
-            throw notOne(file, "it names an invalid gateway: " + e.getMessage());
+            throw notOne(file, "it names an invalid gateway or node: " + e.getMessage());
         }
         return note.build();
     }
@@ -177,7 +239,7 @@ public final class Spore {
     /** No file becomes larger than the zip says, for which there is room. */
     private static void unpack(Path file, ZipFile zip, ZipEntry entry, Path to) throws IOException {
         Files.createDirectories(to.resolveSibling(""));
-        var buffer = new byte[1 << 16];
+        var buffer = new byte[BUFFER];
         long left = entry.getSize();
         try (InputStream in = zip.getInputStream(entry);
                 OutputStream out = Files.newOutputStream(to)) {

@@ -32,6 +32,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinTask;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -191,15 +192,18 @@ public final class Verifier {
                         .toList());
     }
 
-    /** The common pool may have been given fewer threads than there are cores. */
+    /** The common pool may have been given fewer threads than there are cores. A caller in a pool of its own stays in it. */
     private static SortedMap<ProcessId, AuditedLog> onAllCores(
             List<ProcessId> processes, Function<ProcessId, AuditedLog> work) {
         SortedMap<ProcessId, AuditedLog> results = new ConcurrentSkipListMap<>();
+        Runnable all = () -> processes.parallelStream().forEach(process -> results.put(process, work.apply(process)));
+        if (ForkJoinTask.inForkJoinPool() && !ForkJoinPool.commonPool().equals(ForkJoinTask.getPool())) {
+            all.run();
+            return results;
+        }
         var threads = new ForkJoinPool(Runtime.getRuntime().availableProcessors());
         try {
-            threads.submit(() ->
-                            processes.parallelStream().forEach(process -> results.put(process, work.apply(process))))
-                    .join();
+            threads.submit(all).join();
             return results;
         } finally {
             threads.shutdown();

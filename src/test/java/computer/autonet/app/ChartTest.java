@@ -120,6 +120,15 @@ class ChartTest {
     }
 
     @Test
+    void nodesWriteSporesOnlyWithAClaimForThem() throws Exception {
+        assertThat(named(rendered("nodes.replicas=3"), "StatefulSet", "autonet").toString())
+                .doesNotContainIgnoringCase("spores");
+        assertThat(named(rendered("nodes.sporeClaim=shared"), "StatefulSet", "autonet")
+                        .toString())
+                .contains("AUTONET_SPORES_FOLDER", "\"mountPath\":\"/spores\"", "\"claimName\":\"shared\"");
+    }
+
+    @Test
     void anAutoscalerThatWouldAskForFewerNodesThanTheQuorumIsRefused() {
         assertThatThrownBy(() -> rendered("operator.enabled=true,nodes.replicas=7,nodes.autoscaling.enabled=true"))
                 .hasMessageContaining("below the operator's quorum of 4");

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
@@ -24,12 +26,15 @@ import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Payments;
 import computer.autonet.testkit.Printed;
 import computer.autonet.testkit.SingleNode;
+import computer.autonet.testkit.ThreeNodes;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,7 +75,7 @@ class SporeGrowTest {
             before = account(gateway);
             try (Forked grown = Forked.start(folder.resolve("grown.log"), List.of(), grow)) {
                 grown.await("joined", LIMIT_SECONDS);
-                assertThat(grown.text()).contains("fetching from " + gateway);
+                assertThat(grown.text()).contains("fetching from " + gateway, "this grows a second network");
                 assertThat(account(grown.await("gateway", LIMIT_SECONDS))).isEqualTo(before);
                 grown.terminate();
                 assertThat(grown.status(LIMIT_SECONDS)).isZero();
@@ -153,6 +158,31 @@ class SporeGrowTest {
                     "--gateway",
                     grown.await("gateway", LIMIT_SECONDS));
             assertThat(back).hasBinaryContent(content);
+        }
+    }
+
+    @Test
+    void node22ANodeThatCannotWriteSporesSaysSoAndStaysReady() throws Exception {
+        Path blocked = Files.writeString(folder.resolve("spores"), "a file in the folder's place");
+        Config config = ConfigFactory.parseMap(Map.of(
+                        "autonet.spores.folder", blocked + "", "autonet.spores.every", "1s", "autonet.metrics.port", 0))
+                .withFallback(NodeConfig.embedded(folder.resolve("first"), 0));
+        try (Node node = Node.start(config, GENESIS, new PyTorchTrainer(PyTorchTrainer.defaultCache()))) {
+            URI ready = URI.create(
+                    "http://127.0.0.1:" + node.metricsAddress().orElseThrow().getPort() + "/ready");
+            long deadline = Patience.until(LIMIT_SECONDS);
+            while (!ThreeNodes.read(ready).matches("(?s)ready\n.*warning no spore could be written.*")) {
+                Patience.pauseBefore(deadline, "it is ready, and warns");
+            }
+            assertThat(node.metrics().scrape()).contains("\nautonet_spore_age_seconds +Inf");
+
+            Files.delete(blocked);
+            while (!ThreeNodes.read(ready).matches("ready\nspore age \\d+ s\n")) {
+                Patience.pauseBefore(deadline, "it has written a spore");
+            }
+        }
+        try (Stream<Path> files = Files.list(blocked)) {
+            assertThat(files).isNotEmpty().allMatch(file -> file.toString().endsWith(".spore"));
         }
     }
 

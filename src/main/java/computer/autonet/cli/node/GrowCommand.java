@@ -3,10 +3,12 @@ package computer.autonet.cli.node;
 import com.typesafe.config.ConfigUtil;
 import computer.autonet.audit.ExportException;
 import computer.autonet.audit.Spore;
+import computer.autonet.audit.SporeArchive;
 import computer.autonet.base.HostPort;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.RemoteGateway;
 import computer.autonet.client.UnreachableException;
+import computer.autonet.service.node.Listeners;
 import computer.autonet.service.settings.Settings;
 import computer.autonet.service.settings.UserError;
 import computer.autonet.terminal.CliException;
@@ -15,6 +17,7 @@ import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.terminal.GrpcConnector;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Program;
+import computer.autonet.v1.SporeNote;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +25,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,6 +41,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Restore a network from a spore: fetch its logs and blobs, replay them, and start a node.",
             "The new node gets no updates from the original nodes, so use this only if they are gone.",
+            "To join a running network, use node --from-spore.",
             "If interrupted, run the same command again."
         },
         footer = {
@@ -46,10 +52,13 @@ public final class GrowCommand implements Callable<Integer> {
     /** For one answer. */
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
+    /** Each address of a lost network may take two seconds. */
+    private static final int MOST_PROBED = 32;
+
     @Mixin
     OutputOptions output = new OutputOptions();
 
-    @Parameters(paramLabel = "FILE", description = "A file written by autonet spore make.")
+    @Parameters(paramLabel = "FILE", description = "A file of spore make, or from a node's spore folder.")
     Path file = Path.of("");
 
     @Option(
@@ -82,13 +91,31 @@ public final class GrowCommand implements Callable<Integer> {
     @Option(names = "--only-write", description = "Write settings and data, and do not start the node.")
     boolean onlyWrite;
 
+    @Option(
+            names = "--fork",
+            description = "Grow an automatic spore although its nodes still answer. The result is a second network"
+                    + " with the same id and balances.")
+    boolean fork;
+
     @Override
     public Integer call() throws IOException {
+        SporeNote note = SporeArchive.describe(file).note();
+        if (!fork) {
+            guardAgainstFork(note);
+        }
         Path folder = out.toAbsolutePath().resolve("spore");
         Spore spore = Spore.open(file, folder);
         String own = Program.hash();
         if (spore.program().filter(made -> !own.isEmpty() && !made.equals(own)).isPresent()) {
             output.progress("this spore was made by another build; entries that replay differently will be rejected");
+        }
+        if (note.getConfinedFiles() > 0) {
+            output.progress("files left out of this spore, because they are confined to other zones: "
+                    + note.getConfinedFiles());
+        }
+        if (note.getAbsentFiles() > 0) {
+            output.progress("files left out of this spore, because the network could not deliver them: "
+                    + note.getAbsentFiles());
         }
         if (!spore.isWhole()) {
             fetch(spore);
@@ -97,6 +124,27 @@ public final class GrowCommand implements Callable<Integer> {
         Path node = write(folder);
         output.print(EmptyJournal.restore(output, folder, spore.backup(), node).with("settings", node));
         return onlyWrite ? 0 : NodeCommand.run(Settings.parseFile(node), Map::of, output);
+    }
+
+    /** AUDIT-17. A spore of {@code spore make} only gets a warning: it may need those nodes for its data. */
+    private void guardAgainstFork(SporeNote note) {
+        Optional<HostPort> alive = Stream.concat(note.getSeedsList().stream(), note.getCluster().getMembersList().stream())
+                .map(HostPort::parse)
+                .limit(MOST_PROBED)
+                .filter(Listeners::accepts)
+                .findFirst();
+        if (alive.isEmpty()) {
+            return;
+        }
+        String found = alive.get() + " still answers, so the network of this spore may be running";
+        if (note.hasCluster()) {
+            throw new UserError(
+                    "NETWORK_ALIVE",
+                    found,
+                    "join it with " + Program.called() + " node --from-spore " + Program.word(file.toString())
+                            + "; or stop its nodes; or add --fork to grow a second network with the same id");
+        }
+        output.progress("warning: " + found + "; this grows a second network with the same id");
     }
 
     private Path write(Path folder) throws IOException {

@@ -15,6 +15,7 @@ import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.file.UnusableFileException;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.service.log.LogOptions;
+import computer.autonet.service.node.SporeStart;
 import computer.autonet.service.settings.Setting;
 import computer.autonet.service.settings.Settings;
 import computer.autonet.service.settings.SettingsCheck;
@@ -59,6 +60,7 @@ import picocli.CommandLine.Spec;
         },
         footer = {
             "Example: autonet node --config deploy/local/a.conf",
+            "         autonet node --from-spore network.spore --name d --cluster-tls d.tls",
             "         autonet node --genesis network/genesis.json --gateway-port 9190 \\",
             "           --work '{ role = aggregator, identity = me }' --sponsors HEX"
         })
@@ -152,8 +154,10 @@ public final class NodeCommand implements Callable<Integer> {
     }
 
     private static int running(@Nullable Config file, Map<String, ConfigValue> flags, OutputOptions output) {
-        Config config = OWN_ORDER.withFallback(Settings.load(file, flags, System.getenv()));
-        LogOptions.of(config).toTerminal();
+        Config own = Settings.load(file, flags, System.getenv());
+        LogOptions.of(own).toTerminal();
+        Config config = OWN_ORDER.withFallback(
+                own.getString(SporeStart.SETTING).isEmpty() ? own : fromSpore(own, file, flags, output));
         SettingsCheck.ofNode(config, System.getenv()).forEach(LoggerFactory.getLogger(NodeCommand.class)::warn);
         Genesis genesis = genesis(config.getString("autonet.genesis"));
         List<ParticipantConfig> jobs = ParticipantConfig.all(config);
@@ -168,6 +172,25 @@ public final class NodeCommand implements Callable<Integer> {
             console.say("cut off", "the cluster could not reach this node and removed it; rejoining", event -> event);
         }
         return 0;
+    }
+
+    /** NODE-23: the spore supplies the settings that file, environment and flags leave out. */
+    private static Config fromSpore(
+            Config own, @Nullable Config file, Map<String, ConfigValue> flags, OutputOptions output) {
+        var start = new SporeStart(
+                own,
+                shared -> Settings.load(file == null ? shared : file.withFallback(shared), flags, System.getenv()));
+        String named = own.getString("autonet.genesis");
+        if (!named.isEmpty()
+                && !genesis(named)
+                        .networkId()
+                        .equals(GenesisCodec.fromJson(start.genesisJson()).networkId())) {
+            throw new UserError(
+                    "NETWORK_DIFFERS",
+                    own.getString(SporeStart.SETTING) + " is of another network than " + named,
+                    "remove autonet.genesis: the spore has its own");
+        }
+        return start.prepare(output::progress);
     }
 
     static Genesis genesis(String file) {

@@ -15,8 +15,6 @@ import computer.autonet.base.HostPort;
 import computer.autonet.client.Trust;
 import computer.autonet.service.settings.UserError;
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.time.Duration;
@@ -59,7 +57,6 @@ record Database(List<String> points) {
     /** What a node of the database says while those are away that have its users. */
     private static final String USERS_UNREAD = "Unable to perform authentication";
 
-    private static final int CONNECT_MILLIS = 2_000;
     private static final long LOOK_AGAIN_MILLIS = 500;
 
     /**
@@ -212,14 +209,10 @@ record Database(List<String> points) {
     }
 
     private static boolean answers(String point) {
-        try (var probe = new Socket()) {
-            HostPort at = HostPort.parse(point);
-            probe.connect(new InetSocketAddress(at.host(), at.port()), CONNECT_MILLIS);
-            return true;
+        try {
+            return Listeners.accepts(HostPort.parse(point));
         } catch (IllegalArgumentException e) {
             throw new UserError("CONFIG_INVALID", "autonet.cassandra.contact-points: " + e.getMessage(), e);
-        } catch (IOException e) {
-            return false;
         }
     }
 }

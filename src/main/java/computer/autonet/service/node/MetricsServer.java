@@ -25,15 +25,16 @@ import org.apache.pekko.japi.function.Function;
  * (NODE-15). It ends with the actor system.
  */
 record MetricsServer(ServerBinding binding) {
+    /** @param remarks further lines of {@code /ready}, which do not change its status */
     static CompletionStage<MetricsServer> bind(
             ActorSystem<?> system,
             String host,
             int port,
             Metrics metrics,
             BooleanSupplier serving,
-            Supplier<List<String>> warnings) {
+            Supplier<List<String>> remarks) {
         Function<HttpRequest, CompletionStage<HttpResponse>> handler =
-                request -> answer(system, request, metrics, serving, warnings.get());
+                request -> answer(system, request, metrics, serving, remarks.get());
         return Http.get(system).newServerAt(host, port).bind(handler).thenApply(MetricsServer::new);
     }
 
@@ -42,12 +43,12 @@ record MetricsServer(ServerBinding binding) {
             HttpRequest request,
             Metrics metrics,
             BooleanSupplier serving,
-            List<String> warnings) {
+            List<String> remarks) {
         // A streamed body that nobody reads would keep the connection.
         request.discardEntityBytes(system);
         String path =
                 request.method().equals(HttpMethods.GET) ? request.getUri().path() : "";
-        String warned = warnings.stream().map(warning -> "\nwarning " + warning).collect(Collectors.joining());
+        String further = remarks.stream().map(line -> "\n" + line).collect(Collectors.joining());
         return switch (path) {
             // Some gauges ask actors and wait for them.
             case "/metrics" ->
@@ -58,10 +59,10 @@ record MetricsServer(ServerBinding binding) {
             case "/alive" -> text(StatusCodes.OK, "alive");
             case "/ready" ->
                 serving.getAsBoolean()
-                        ? text(StatusCodes.OK, "ready" + warned)
+                        ? text(StatusCodes.OK, "ready" + further)
                         : text(
                                 StatusCodes.SERVICE_UNAVAILABLE,
-                                "not ready: see autonet_fresh and autonet_journal_answers" + warned);
+                                "not ready: see autonet_fresh and autonet_journal_answers" + further);
             default -> text(StatusCodes.NOT_FOUND, "read GET /metrics, /alive or /ready");
         };
     }

@@ -106,6 +106,7 @@ public final class Node implements AutoCloseable {
     private final PaidKeeping keeping;
     private final SnapshotCollector images;
     private final NodeRedundancy redundancy;
+    private final NodeSpores spores;
     private final ExecutorService threads;
     private final LogFile log;
     private final CompletableFuture<Done> ended;
@@ -195,6 +196,8 @@ public final class Node implements AutoCloseable {
         this.images = new SnapshotCollector(
                 client, storage.replicated(), awareness::fresh, config.getDuration("autonet.overlay.sweep-every"));
         this.redundancy = new NodeRedundancy(storage.replicated(), joined.shards(), overlay);
+        this.spores = new NodeSpores(
+                config, genesis.networkId(), storage.key().identity(), new NodeSporeSource(config, this, storage));
     }
 
     /**
@@ -221,6 +224,7 @@ public final class Node implements AutoCloseable {
         KindCodec.requireComplete();
         List<Address> seeds = SeedNodes.of(config);
         Ports.check(config);
+        NodeSpores.check(config);
         Database.await(config);
         NodeFiles files = NodeFiles.of(config, genesis.networkId());
         Pkcs12Keys keys = NodeKeystore.open(files.keystore(), files.password());
@@ -249,6 +253,7 @@ public final class Node implements AutoCloseable {
                 node.listen(files.data());
                 restored.ifPresent(mark -> node.joined().thenRun(() -> node.wake(mark)));
             } catch (IOException | RuntimeException e) {
+                node.spores.close();
                 node.survival.close();
                 node.keeping.close();
                 node.images.close();
@@ -359,6 +364,7 @@ public final class Node implements AutoCloseable {
     private void measure(DatabaseMonitor database) {
         database.register(metrics);
         redundancy.start(metrics);
+        spores.start(metrics);
         new NodeMeters(
                         endpoint,
                         awareness,
@@ -378,8 +384,13 @@ public final class Node implements AutoCloseable {
                     "metrics",
                     host,
                     port,
-                    MetricsServer.bind(system, host, port, metrics, this::isServing, database::warnings)));
+                    MetricsServer.bind(system, host, port, metrics, this::isServing, () -> remarks(database))));
         }
+    }
+
+    private List<String> remarks(DatabaseMonitor database) {
+        return Stream.concat(database.warnings().stream().map(warning -> "warning " + warning), spores.lines().stream())
+                .toList();
     }
 
     /** NODE-04: a disk that takes no more is still read. A database's writes are asked for all the time, by the leases. */
@@ -549,6 +560,7 @@ public final class Node implements AutoCloseable {
     /** Ends work in progress, leaves the cluster, and closes the journal. */
     @Override
     public void close() {
+        spores.close();
         redundancy.handOver(config.getDuration("autonet.overlay.leave-time"));
         Stream.of(gateway, operator)
                 .flatMap(Optional::stream)

@@ -1,0 +1,133 @@
+package computer.autonet.audit;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.util.JsonFormat;
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.ProcessId;
+import computer.autonet.codec.EntryCodec;
+import computer.autonet.v1.ExportManifest;
+import computer.autonet.v1.SporeNote;
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
+
+/** Reads a {@link Spore} without unpacking it. */
+public final class SporeArchive implements AutoCloseable {
+    private final Path file;
+    private final ZipFile zip;
+
+    /** @throws ZipException if the file is no zip file, or a truncated one */
+    public SporeArchive(Path file) throws IOException {
+        this.file = file;
+        this.zip = new ZipFile(file.toFile());
+    }
+
+    /** What a spore says about its network, apart from the history. */
+    public record Description(SporeNote note, String genesisJson) {}
+
+    /** @throws ExportException if the file cannot be read, or is no spore */
+    public static Description describe(Path file) {
+        try (var archive = new SporeArchive(file)) {
+            return new Description(archive.note(), archive.text("genesis.json"));
+        } catch (IOException e) {
+            throw Spore.unreadable(file, e);
+        }
+    }
+
+    /** @throws ExportException if the file is no spore */
+    public SporeNote note() throws IOException {
+        entry(Spore.NOTE, OutputStream.nullOutputStream(), Spore.MOST_NOTE);
+        return Spore.note(file, zip);
+    }
+
+    /** @throws ZipException or {@link EOFException} if a part of the file does not match its checksum */
+    public void checkAll() throws IOException {
+        for (ZipEntry entry : Collections.list(zip.entries())) {
+            entry(entry.getName(), OutputStream.nullOutputStream(), Long.MAX_VALUE);
+        }
+    }
+
+    /** Whether it has this blob's bytes. */
+    public boolean has(BlobId id) {
+        return zip.getEntry("stored/" + id) != null || zip.getEntry("blobs/" + id) != null;
+    }
+
+    /** Whether each of its logs is the beginning of a log of this verified export. */
+    public boolean isContinuedBy(Path export) throws IOException {
+        var manifest = ExportManifest.newBuilder();
+        try {
+            JsonFormat.parser().merge(text("manifest.json"), manifest);
+        } catch (InvalidProtocolBufferException e) {
+            throw Spore.notOne(file, String.valueOf(e.getMessage()));
+        }
+        var later = new ExportFolder(export);
+        return manifest.getProcessesList().stream().allMatch(log -> hasHead(later, log));
+    }
+
+    private static boolean hasHead(ExportFolder export, ExportManifest.ExportedProcess log) {
+        ProcessId process = ProcessId.parse(log.getProcess());
+        if (!Files.exists(export.log(process))) {
+            return false;
+        }
+        long slot = log.getEntries() - 1;
+        try (ExportFolder.LogReader reader = export.read(process)) {
+            for (List<Bytes> part = reader.next(); !part.isEmpty(); part = reader.next()) {
+                if (slot < part.size()) {
+                    return EntryCodec.read(process, part.get((int) slot))
+                            .hash()
+                            .toHex()
+                            .equals(log.getHead());
+                }
+                slot -= part.size();
+            }
+        }
+        return false;
+    }
+
+    private String text(String name) throws IOException {
+        var bytes = new ByteArrayOutputStream();
+        entry(name, bytes, ExportFolder.MAX_TEXT);
+        return bytes.toString(StandardCharsets.UTF_8);
+    }
+
+    /** {@link ZipFile} does not check an entry's CRC itself. */
+    private void entry(String name, OutputStream out, long most) throws IOException {
+        ZipEntry entry = zip.getEntry(name);
+        if (entry == null) {
+            throw Spore.notOne(file, "it has no " + name);
+        }
+        var checksum = new CRC32();
+        var buffer = new byte[Spore.BUFFER];
+        long size = 0;
+        try (InputStream in = new CheckedInputStream(zip.getInputStream(entry), checksum)) {
+            for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+                size += read;
+                if (size > most) {
+                    throw new IOException("its " + name + " has more than " + most + " bytes");
+                }
+                out.write(buffer, 0, read);
+            }
+        }
+        if (checksum.getValue() != entry.getCrc()) {
+            throw new ZipException("its " + name + " is damaged");
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        zip.close();
+    }
+}

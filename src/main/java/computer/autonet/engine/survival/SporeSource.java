@@ -1,0 +1,35 @@
+package computer.autonet.engine.survival;
+
+import computer.autonet.audit.LogSource;
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
+import computer.autonet.v1.SporeNote;
+import computer.autonet.v1.SpreadBlob;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.List;
+
+/** The network as the node that writes a spore sees it. Calls block. */
+public interface SporeSource {
+    /** Whether the network can be read now. */
+    boolean isReady();
+
+    /** The writing node's zone; may be empty. */
+    String zone();
+
+    /** The note of a spore, without its counts of files. */
+    SporeNote note() throws IOException;
+
+    LogSource logs();
+
+    /** The erasure-coded blobs of an owner, with their signed claims. */
+    List<SpreadBlob> storedBy(Hash owner);
+
+    /**
+     * Opens a blob.
+     *
+     * @param fragments whether it may be assembled from fragments, or must be stored whole
+     * @throws IOException if the network cannot deliver it
+     */
+    InputStream open(BlobId id, boolean fragments) throws IOException;
+}
