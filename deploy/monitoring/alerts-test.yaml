@@ -115,6 +115,18 @@ tests:
             exp_annotations: {summary: "some blobs may be lost with the disk of a"}
           - exp_labels: {severity: warning, instance: b}
             exp_annotations: {summary: "some blobs may be lost with the disk of b"}
+  - name: confined blobs that their zones cannot hold, and some that were repaired
+    interval: 4m
+    input_series:
+      - {series: 'autonet_blobs_confined_degraded{instance="a"}', values: "2x5"}
+      - {series: 'autonet_blobs_confined_degraded{instance="b"}', values: "2 2 0x3"}
+    alert_rule_test:
+      - {eval_time: 10m, alertname: AutonetConfinedBlobsDegraded}
+      - eval_time: 16m
+        alertname: AutonetConfinedBlobsDegraded
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations: {summary: "blobs on a cannot be repaired within their zones"}
   - name: a certificate that ends
     interval: 1h
     input_series:

@@ -64,6 +64,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.instance }} has no recent spore"
+      - alert: AutonetConfinedBlobsDegraded
+        expr: autonet_blobs_confined_degraded > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "blobs on {{ $labels.instance }} cannot be repaired within their zones"
       - alert: AutonetCertificateEnds
         expr: autonet_tls_end_timestamp_seconds - time() < 14 * 86400
         labels: {severity: warning}
