@@ -132,7 +132,6 @@ public final class GatewayEndpoint implements GatewayService {
     private final ConsoleApi console;
     private final Models models;
     private final Inference inference;
-    private volatile boolean freeInference = true;
     private final BlobTransfer blobs;
     private final BlobIntake intake;
     private final SpreadBlobs spread;
@@ -169,11 +168,11 @@ public final class GatewayEndpoint implements GatewayService {
         this.queries = new Queries(log, genesis.networkId());
         this.whereabouts = new NodeLocator(nodes, genesis.networkId(), clock);
         this.members = members;
-        this.console = new ConsoleApi(log, queries, () -> laws.get().at(clock.millis()), clock, materializer);
         this.models = new Models(queries);
         this.programs = new ProgramAnswers(log, sent, materializer);
         this.heights = new Heights(log, materializer, genesis.networkId());
         this.inference = new Inference(models, blobs.blobs(), predictor);
+        this.console = new ConsoleApi(genesis, log, queries, blobs.blobs(), inference, () -> laws.get().at(clock.millis()), clock, materializer);
         this.spread = new SpreadBlobs(blobs.storage(), blobs.nodes(), genesis.networkId(), clock);
         this.outlines = new Outlines(blobs.blobs(), blobs.storage(), materializer);
         this.intake = new BlobIntake(blobs, spread, materializer);
@@ -615,17 +614,11 @@ public final class GatewayEndpoint implements GatewayService {
 
     @Override
     public CompletionStage<InferResponse> infer(InferRequest request) {
-        if (!freeInference) {
-            throw Problem.of(
-                    Code.NOT_AUTHORISED,
-                    "this node does not run models for free",
-                    "use infer --market, or ask another node");
-        }
         return inference.infer(request);
     }
 
     /** Whether {@link #infer} answers. */
     public void allowFreeInference(boolean allowed) {
-        freeInference = allowed;
+        inference.allowFree(allowed);
     }
 }

@@ -23,6 +23,7 @@ import io.grpc.Status;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
@@ -43,13 +44,14 @@ public final class Inference {
     static final int MAX_MODELS = 8;
 
     /** GATE-11: bounds the cache of decoded models. Frozen weights do not count. */
-    private static final int MAX_PARAMETERS = 4 << 20;
+    static final int MAX_PARAMETERS = 4 << 20;
 
     private final Models models;
     private final Blobs blobs;
     private final ModelPredictor predictor;
     private final Semaphore values = new Semaphore(MAX_VALUES);
     private final Map<BlobId, float[]> decoded = new LruMap<>(MAX_MODELS);
+    private volatile boolean free = true;
 
     Inference(Models models, Blobs blobs, ModelPredictor predictor) {
         this.models = models;
@@ -57,7 +59,33 @@ public final class Inference {
         this.predictor = predictor;
     }
 
+    void allowFree(boolean allowed) {
+        free = allowed;
+    }
+
+    /** The refusal of a node that runs no models for free. */
+    Optional<Problem> closed() {
+        return free
+                ? Optional.empty()
+                : Optional.of(Problem.of(
+                        Code.NOT_AUTHORISED,
+                        "this node does not run models for free",
+                        "use infer --market, or ask another node"));
+    }
+
+    /** OWNED-25. */
+    static Problem confidential() {
+        return Problem.of(
+                Status.Code.FAILED_PRECONDITION,
+                "MODEL_CONFIDENTIAL",
+                "the project is confidential, so a gateway cannot read its models",
+                "as its owner or a member, save the model with train --resume PROJECT --as NAME, then use predict");
+    }
+
     CompletionStage<InferResponse> infer(InferRequest request) {
+        closed().ifPresent(problem -> {
+            throw problem;
+        });
         if (request.getInputsCount() < 1 || request.getInputsCount() > MAX_BATCH) {
             throw Problem.of(
                     Code.INVALID_ARGUMENT,
@@ -93,12 +121,7 @@ public final class Inference {
 
     private CompletionStage<List<Prediction>> predict(Model model, List<Sample> samples) {
         if (model.getConfidential()) {
-            // OWNED-25.
-            throw Problem.of(
-                    Status.Code.FAILED_PRECONDITION,
-                    "MODEL_CONFIDENTIAL",
-                    "the project is confidential, so a gateway cannot read its models",
-                    "as its owner or a member, save the model with train --resume PROJECT --as NAME, then use predict");
+            throw confidential();
         }
         var id = new BlobId(Ids.hash(model.getId()));
         if (model.getRecipe().hasManifest()) {
@@ -126,13 +149,16 @@ public final class Inference {
                     "a gateway serves models of at most " + MAX_PARAMETERS + " trained parameters",
                     "run this one on your machine with predict");
         }
-        EncodedExamples inputs = InferenceMessages.examples(manifest, samples);
-        ModelPredictor fetching = predictor.withBlobs(blob -> blobs.bytes(blob.id(), blob.size()));
-        return parameters(id, manifest)
-                .thenCompose(parameters -> fetching.predict(manifest, parameters, inputs))
+        return outputs(manifest, id, InferenceMessages.examples(manifest, samples))
                 .thenApply(outputs -> Arrays.stream(outputs)
                         .map(InferenceMessages::prediction)
                         .toList());
+    }
+
+    /** The caller checks {@link #MAX_PARAMETERS}. */
+    CompletionStage<float[][]> outputs(ModelManifest manifest, BlobId id, EncodedExamples inputs) {
+        ModelPredictor fetching = predictor.withBlobs(blob -> blobs.bytes(blob.id(), blob.size()));
+        return parameters(id, manifest).thenCompose(parameters -> fetching.predict(manifest, parameters, inputs));
     }
 
     private static ModelSpec spec(Recipe recipe) {

@@ -21,14 +21,26 @@ public final class OpenStreams {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final Duration patience;
-    private final Semaphore places = new Semaphore(MAX);
+    private final int max;
+    private final Semaphore places;
 
     public OpenStreams() {
         this(PATIENCE);
     }
 
     public OpenStreams(Duration patience) {
+        this(MAX, patience);
+    }
+
+    /** For streams that hold more than buffers. */
+    OpenStreams(int max) {
+        this(max, PATIENCE);
+    }
+
+    private OpenStreams(int max, Duration patience) {
+        this.max = max;
         this.patience = patience;
+        this.places = new Semaphore(max);
     }
 
     /** The source, holding a place from its start to its end. */
@@ -68,10 +80,10 @@ public final class OpenStreams {
         return stage.get().whenComplete((value, failure) -> places.release());
     }
 
-    private static Problem full() {
+    private Problem full() {
         return Problem.of(
                 Code.FULL,
-                MAX + " streams are open on this node",
+                max + " streams are open on this node",
                 "close one, repeat in a second, or ask another node");
     }
 }

@@ -4,6 +4,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.base.TerminalText;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.Ids;
 import computer.autonet.port.training.ProjectName;
@@ -13,6 +14,7 @@ import computer.autonet.protocol.project.OpenProjects;
 import computer.autonet.protocol.project.ProjectStaffing;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.v1.GetProjectStatusResponse;
@@ -52,6 +54,7 @@ record ProjectSummaries(Queries queries, ProcessAccess log, Materializer materia
                         .thenApply(wait -> {
                             var status = GetProjectStatusResponse.newBuilder()
                                     .setSummary(read.summary())
+                                    .setResultRound(read.state().ranking().best())
                                     .setNowMillis(clock.millis());
                             wait.ifPresent(status::setWait);
                             return status.build();
@@ -69,9 +72,9 @@ record ProjectSummaries(Queries queries, ProcessAccess log, Materializer materia
         ProjectTerms terms = state.terms();
         List<String> missing =
                 state.stage() instanceof Stage.Gathering ? new ProjectStaffing(state).missing(law) : List.of();
-        return ProjectSummary.newBuilder()
+        var summary = ProjectSummary.newBuilder()
                 .setProject(Ids.toProto(project))
-                .setName(ProjectName.display(terms.name()))
+                .setName(TerminalText.escape(ProjectName.display(terms.name())))
                 .setOwner(Ids.bytes(state.owner().address()))
                 .setCreatedMillis(createdMillis)
                 .setPhase(phase(state, missing))
@@ -84,8 +87,9 @@ record ProjectSummaries(Queries queries, ProcessAccess log, Materializer materia
                 .setSolverStake(terms.minimumStake(Role.SOLVER, law).units().toString())
                 .setOpen(OpenProjects.isOpen(state, escrow.balance(), law))
                 .addAllMissing(missing)
-                .setMembersOnly(!terms.admits(Role.SOLVER, STRANGER))
-                .build();
+                .setMembersOnly(!terms.admits(Role.SOLVER, STRANGER));
+        RoundPolicies.settlement(terms).court().map(Ids::toProto).ifPresent(summary::setCourt);
+        return summary.build();
     }
 
     private static ProjectPhase phase(ProjectState.Founded state, List<String> missing) {

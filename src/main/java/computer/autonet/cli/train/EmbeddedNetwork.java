@@ -180,13 +180,17 @@ final class EmbeddedNetwork implements AutoCloseable {
 
     /** Creates the order's projects, unless the journal has them already, and starts all participants. */
     List<ProcessId> start(Screen screen) {
+        return start(screen, Optional.empty());
+    }
+
+    List<ProcessId> start(Screen screen, Optional<String> title) {
         var offer = new TrainingOffer(
                 Amount.ofTokens(REWARD_ATN * order.schedule().totalRounds()),
                 List.of(),
                 Optional.of(PhaseTimes.each(PHASE.toMillis())),
                 Optional.empty(),
                 Optional.empty());
-        List<ProcessId> projects = launcher(screen).launch(order, offer, true);
+        List<ProcessId> projects = launcher(screen).launch(order, offer, title, true);
         projects.forEach(this::staff);
         return projects;
     }

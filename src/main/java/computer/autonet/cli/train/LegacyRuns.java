@@ -8,6 +8,7 @@ import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.ProjectName;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.project.ProjectCommand;
@@ -58,7 +59,7 @@ final class LegacyRuns {
             if (entry.draft().input() instanceof Input.Signed signed
                     && signed.command() instanceof AccountCommand.Create create
                     && create.founding() instanceof ProjectCommand.Found project
-                    && project.terms().name().startsWith("train ")
+                    && ProjectName.parse(project.terms().name()).key().startsWith("train ")
                     && project.terms().scalingOrNone().equals(ScalingTerms.NONE)
                     && ModelDefinition.of(project.terms().recipe()) instanceof ModelManifest manifest) {
                 Optional.ofNullable(manifest.preprocessing().get(Preprocessing.FILE))

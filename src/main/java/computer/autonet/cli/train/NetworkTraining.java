@@ -42,13 +42,13 @@ record NetworkTraining(
                         LegacyRuns.onNetwork(session, owner.identity()),
                         order -> launcher.isLaunched(order, offer))
                 .orElseGet(() -> prepare(launcher, offer));
-        List<ProcessId> projects = launcher.launch(plain.order(), offer, network.waitsForWorkers);
+        List<ProcessId> projects = launcher.launch(plain.order(), offer, recipe.title(), network.waitsForWorkers);
         ProcessId project = projects.get(0);
         var prepared = new TrainWorkflow.Prepared(plain.order(), plain.inputs().with(launcher.modelCipher(project)));
         if (offer.confidential()) {
             screen.note(
                     "encrypted  models, updates, frozen weights, column names and labels; you and the members can read them");
-            screen.note("public     who takes part, pay, metrics, sizes, hashes, the model's shape and settings,"
+            screen.note("public     the name, who takes part, pay, metrics, sizes, hashes, the model's shape and settings,"
                     + " class counts if weighted, and a numeric label's mean and scale");
         }
         String access = members.isEmpty() ? "public" : "encrypted to " + Report.count(members.size(), "member");

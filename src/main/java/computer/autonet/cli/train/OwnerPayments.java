@@ -5,6 +5,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.SealedEntry;
+import computer.autonet.port.training.ProjectName;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.process.Event;
@@ -35,16 +36,16 @@ final class OwnerPayments {
                 && create.founding() instanceof ProjectCommand.Found found) {
             for (Event event : entry.draft().events()) {
                 if (event instanceof AccountEvent.Created created) {
-                    projects.put(found.terms().name(), created.process());
+                    projects.put(ProjectName.parse(found.terms().name()).key(), created.process());
                     paid.put(created.process().hash(), create.amount());
                 }
             }
         }
     }
 
-    /** The latest project of that name. */
-    Optional<ProcessId> project(String name) {
-        return Optional.ofNullable(projects.get(name));
+    /** The latest project whose name has that key. */
+    Optional<ProcessId> project(String key) {
+        return Optional.ofNullable(projects.get(key));
     }
 
     /** Everything sent to a project's escrow; refunds are not subtracted. */

@@ -50,7 +50,7 @@ public final class PredictCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "MODEL",
-            description = "The folder that train wrote; with --prompt also a Hugging Face model.")
+            description = "The folder that train wrote, or the console's zip; with --prompt also a Hugging Face model.")
     Path folder = Path.of("");
 
     @Parameters(

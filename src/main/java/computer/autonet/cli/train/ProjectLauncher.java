@@ -9,6 +9,7 @@ import computer.autonet.client.BlobCipher;
 import computer.autonet.client.ProjectCiphers;
 import computer.autonet.engine.work.training.DatasetUpload;
 import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ProjectName;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -39,10 +40,19 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
         return !find(order, order.names(offer)).isEmpty();
     }
 
-    /** Returns the project of each job. */
-    List<ProcessId> launch(TrainingOrder order, TrainingOffer offer, boolean waitsForWorkers) {
+    /** Returns the project of each job. Projects that exist keep their titles. */
+    List<ProcessId> launch(TrainingOrder order, TrainingOffer offer, Optional<String> title, boolean waitsForWorkers) {
         List<String> names = order.names(offer);
         List<ProcessId> projects = new ArrayList<>(find(order, names));
+        String chosen = title.orElseGet(
+                () -> ProjectTitle.defaultFor(order.first().initial().manifest().schema()));
+        Optional<String> used = projects.isEmpty()
+                ? Optional.of(chosen)
+                : ProjectName.parse(awaitCreation(projects.get(0)).terms().name())
+                        .title();
+        if (title.isPresent() && !title.equals(used)) {
+            screen.line("note       --name is ignored: the project exists, and its name cannot change");
+        }
         if (!projects.isEmpty()) {
             screen.line(
                     "resuming   the %s with the same data and options; nothing is paid twice",
@@ -62,8 +72,8 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
                 uploadModels(order, cipher);
             }
             for (int index = projects.size(); index < names.size(); index++) {
-                projects.add(
-                        create(quote, quote.terms(names.get(index), order.jobs().get(index), data, cipher)));
+                String name = new ProjectName(used, names.get(index)).stored();
+                projects.add(create(quote, quote.terms(name, order.jobs().get(index), data, cipher)));
             }
         }
         projects.forEach(this::awaitCreation);

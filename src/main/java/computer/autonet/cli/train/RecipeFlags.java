@@ -59,6 +59,14 @@ final class RecipeFlags {
     EnvironmentFlags rewards = new EnvironmentFlags();
 
     @Option(
+            names = "--name",
+            paramLabel = "TEXT",
+            description =
+                    "The project's public name in the console and in project list, up to 60 characters. Default: the kind of model, such as Table classifier.")
+    @Nullable
+    String name;
+
+    @Option(
             names = "--rounds",
             paramLabel = "N",
             description =
@@ -107,6 +115,7 @@ final class RecipeFlags {
 
     /** Refuses numbers out of range before any data is read. */
     void check() {
+        var unused = title();
         requireRange("--search", trials, 1, SearchSpace.MAX_TRIALS);
         requireRange("--rounds", rounds, 1, ProjectTerms.MAX_ROUNDS);
         requireRange("--epochs", epochs, 1, ProjectTerms.MAX_ROUNDS);
@@ -125,6 +134,10 @@ final class RecipeFlags {
             throw new UserError(
                     "FLAG_INVALID", "--learning-rate " + learningRate + " is out of range", "give 0.000001 to 1");
         }
+    }
+
+    Optional<String> title() {
+        return Optional.ofNullable(name).map(ProjectTitle::checked);
     }
 
     ModelSelection selection(Scaling scaling, Consumer<String> progress) {

@@ -12,6 +12,7 @@ import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.ProjectName;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingException;
@@ -188,7 +189,7 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
         screen.status("starting the embedded network");
         var progress = new TrainingProgress(screen, System::currentTimeMillis);
         try (var network = new EmbeddedNetwork(folder, prepared.order(), role -> trainer, progress)) {
-            List<ProcessId> projects = network.start(screen);
+            List<ProcessId> projects = network.start(screen, flags.title());
             if (prepared.order().isSearch()) {
                 return search(network.launcher(screen), prepared, projects, progress, folder);
             }
@@ -305,6 +306,7 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
     private ProjectTerms announce(Session session, ProcessId project) {
         screen.line("project    %s", project);
         ProjectTerms terms = terms(session, project);
+        screen.line("name       %s", ProjectName.display(terms.name()));
         TrainingResult.describe(terms).forEach((name, text) -> screen.line("%-10s %s", name, text));
         return terms;
     }

@@ -6,6 +6,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ProjectName;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.law.Law;
@@ -31,7 +32,8 @@ public final class ProjectReport {
     static Report line(ProcessId id, ProjectState.Founded state, Law law) {
         return new Report()
                 .with("project", id.toString())
-                .with("name", state.terms().name())
+                .with("name", ProjectName.display(state.terms().name()))
+                .with("owner", state.owner())
                 .with("round", position(state))
                 .with("published", state.models().size())
                 .with("training", training(state.terms()))
@@ -53,7 +55,7 @@ public final class ProjectReport {
                         .with("leaving", member.leaving())));
         Report report = new Report()
                 .with("project", id)
-                .with("name", terms.name())
+                .with("name", ProjectName.display(terms.name()))
                 .with("owner", state.owner())
                 .with("stage", stage(state, law))
                 .with("round", position(state))

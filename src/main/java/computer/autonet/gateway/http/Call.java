@@ -6,7 +6,11 @@ import com.google.protobuf.Message;
 import computer.autonet.gateway.ConsoleApi;
 import computer.autonet.gateway.GatewayEndpoint;
 import computer.autonet.v1.GatewayService;
+import computer.autonet.v1.GetModelAccessRequest;
 import computer.autonet.v1.GetProjectStatusRequest;
+import computer.autonet.v1.InferRowRequest;
+import computer.autonet.v1.ListEarningsRequest;
+import computer.autonet.v1.ListStakesRequest;
 import computer.autonet.v1.ListProjectsRequest;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -40,6 +44,10 @@ record Call(
 
     /** HTTP-13. */
     private static final List<Call> CONSOLE = List.of(
+            console(ListEarningsRequest.getDefaultInstance(), ConsoleApi::listEarnings),
+            console(ListStakesRequest.getDefaultInstance(), ConsoleApi::listStakes),
+            console(GetModelAccessRequest.getDefaultInstance(), ConsoleApi::getModelAccess),
+            console(InferRowRequest.getDefaultInstance(), ConsoleApi::inferRow),
             console(ListProjectsRequest.getDefaultInstance(), ConsoleApi::listProjects),
             console(GetProjectStatusRequest.getDefaultInstance(), ConsoleApi::getProjectStatus));
 

@@ -44,6 +44,7 @@ final class Edge extends AllDirectives {
         var bodies = new Bodies(new PartialMessages(), materializer);
         this.routes = concat(
                         new BlobRoutes(gateway).route(),
+                        new ModelRoutes(gateway.console()).route(),
                         new CallRoutes(gateway, bodies, materializer).route(),
                         new AoRoutes(gateway, bodies).route(),
                         new ConsoleRoutes().route(),

@@ -43,6 +43,7 @@ final class OpenApi {
             posted(path.putObject("post"), call);
         }
         blobs(paths);
+        models(paths);
         schemas.put(PROBLEM, problem());
         ObjectNode components = document.putObject("components").putObject("schemas");
         schemas.forEach(components::set);
@@ -137,6 +138,30 @@ final class OpenApi {
                 .put("$ref", SCHEMAS + PROBLEM);
     }
 
+    private static void models(ObjectNode paths) {
+        ObjectNode get = paths.putObject("/v1/" + ModelRoutes.PATH + "/{id}")
+                .putObject("get")
+                .put("operationId", "getModelArchive");
+        hashParameter(get);
+        ObjectNode responses = get.putObject("responses");
+        responses
+                .putObject("200")
+                .put("description", "The model folder of the result of the project with this hash")
+                .putObject("content")
+                .putObject("application/zip");
+        refused(responses);
+    }
+
+    private static void hashParameter(ObjectNode operation) {
+        operation
+                .putArray("parameters")
+                .addObject()
+                .put("name", "id")
+                .put("in", "path")
+                .put("required", true)
+                .set("schema", type("string").put("pattern", "^[0-9a-f]{64}$"));
+    }
+
     private void blobs(ObjectNode paths) {
         ObjectNode bytes = type("string").put("contentMediaType", BYTES);
         ObjectNode put =
@@ -152,12 +177,7 @@ final class OpenApi {
         ObjectNode one = paths.putObject("/v1/" + BlobRoutes.PATH + "/{id}")
                 .putObject("get")
                 .put("operationId", "getBlob");
-        one.putArray("parameters")
-                .addObject()
-                .put("name", "id")
-                .put("in", "path")
-                .put("required", true)
-                .set("schema", type("string").put("pattern", "^[0-9a-f]{64}$"));
+        hashParameter(one);
         ObjectNode read = one.putObject("responses");
         for (String status : List.of("200", "206")) {
             read.putObject(status)

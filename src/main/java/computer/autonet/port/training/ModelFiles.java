@@ -56,6 +56,15 @@ public interface ModelFiles {
     void readInputs(
             InputFile file, Map<String, byte[]> preprocessing, Consumer<String> progress, Consumer<InputBatch> batches);
 
+    /** The columns of a model that reads a table. */
+    TableColumns columns(Map<String, byte[]> preprocessing);
+
+    /** Encodes one row of such a table as {@link #readInputs} would. A column without a cell has a missing value. */
+    EncodedExamples encodeRow(Map<String, String> cells, Map<String, byte[]> preprocessing, Consumer<String> notes);
+
+    /** The files of a model folder by relative path. Frozen weights are read from {@code model} on access. */
+    Map<String, byte[]> folder(SavedModel model, PublishedRound origin);
+
     /** Streams inputs for a built-in network: rows of numbers as they are, or images as grey values from 0 to 1. */
     void readPixels(InputFile file, ModelSpec model, Consumer<String> progress, Consumer<float[]> rows);
 

@@ -1,6 +1,5 @@
 package computer.autonet.port.training;
 
-import computer.autonet.base.TerminalText;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -25,14 +24,14 @@ public record ProjectName(Optional<String> title, String key) {
                 : new ProjectName(Optional.empty(), stored);
     }
 
-    /** The name as people see it. Anybody can create a project, so its control characters are escaped. */
+    /** The name as people see it. Anybody can create a project, so it is untrusted text. */
     public static String display(String stored) {
         Matcher parts = TITLED.matcher(stored);
         if (!parts.matches()) {
-            return TerminalText.escape(stored);
+            return stored;
         }
         String trial = parts.group("trial");
-        return TerminalText.escape(parts.group("title") + (trial == null ? "" : ", " + trial));
+        return parts.group("title") + (trial == null ? "" : ", " + trial);
     }
 
     /** The form in the terms. */

@@ -12,6 +12,7 @@ import computer.autonet.codec.SealedEntry;
 import computer.autonet.engine.work.Participant;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.port.keys.Keys;
+import computer.autonet.port.training.ProjectName;
 import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.committee.CommitteeEvent;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -345,7 +346,7 @@ public final class ProjectWork implements AutoCloseable {
             complete(project);
             return;
         }
-        listener.joined(project, founded.terms().name());
+        listener.joined(project, ProjectName.display(founded.terms().name()));
         if (founded.stage() instanceof Stage.Paused already) {
             pause(project, already.reason());
         }

@@ -8,14 +8,18 @@ import computer.autonet.ml.data.column.DateOrder;
 import computer.autonet.ml.data.dataset.PredictionInputs;
 import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.data.dataset.TableForm;
 import computer.autonet.ml.data.table.DecimalMark;
 import computer.autonet.ml.model.onnx.UserGraph;
+import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.GraphReport;
 import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.PublishedRound;
 import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.TableColumns;
 import computer.autonet.protocol.learning.Parameters;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,6 +49,22 @@ public final class LocalModelFiles implements ModelFiles {
             Consumer<String> progress,
             Consumer<InputBatch> batches) {
         PredictionInputs.read(file.path(), options(file), file.keep(), preprocessing, progress, batches);
+    }
+
+    @Override
+    public TableColumns columns(Map<String, byte[]> preprocessing) {
+        return TableForm.columns(preprocessing);
+    }
+
+    @Override
+    public EncodedExamples encodeRow(
+            Map<String, String> cells, Map<String, byte[]> preprocessing, Consumer<String> notes) {
+        return TableForm.encode(cells, preprocessing, notes);
+    }
+
+    @Override
+    public Map<String, byte[]> folder(SavedModel model, PublishedRound origin) {
+        return ModelFolder.files(model, ModelCard.of(origin, model.manifest().schema()));
     }
 
     private static ReadOptions options(InputFile file) {

@@ -3,6 +3,7 @@ package computer.autonet.ml.data.folder;
 import computer.autonet.base.TerminalText;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.Metric;
+import computer.autonet.port.training.PublishedRound;
 import computer.autonet.port.training.SavedModel;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,24 @@ public record ModelCard(
                 name, data, recipe, List.of(), result, List.of(), "", List.of(), Optional.empty(), privacy);
     }
 
+    /** The card that a node can write from a project's state, without its data or logs. */
+    static ModelCard of(PublishedRound origin, ExampleSchema schema) {
+        Metric metric = schema.metric();
+        String score = Optional.ofNullable(origin.curve().get(origin.round()))
+                .map(value -> ", " + metric.label() + " " + metric.format(value) + " on the validation set")
+                .orElse("");
+        return new ModelCard(
+                origin.project().toString(),
+                List.of(schema.toString()),
+                Map.of(),
+                origin.curve().entrySet().stream()
+                        .map(point -> new RoundMetric(point.getKey(), point.getValue()))
+                        .toList(),
+                "round " + origin.round() + score + (origin.pending() ? "; not yet final when downloaded" : ""),
+                List.of(),
+                "autonet export --gateway HOST:PORT --out export && autonet verify export");
+    }
+
     /** A point of the learning curve. */
     public record RoundMetric(int round, double value) {}
 
@@ -99,10 +118,13 @@ public record ModelCard(
                         "## Learning curve",
                         "Validation " + metric.label() + " after each round.",
                         curve.stream().map(point -> "round " + point.round() + ": " + metric.format(point.value())))
-                + section(
-                        "## Contributors",
-                        "Identity, role and pay.",
-                        contributors.stream().map(each -> each.identity() + "  " + each.role() + "  " + each.paid()))
+                + (contributors.isEmpty()
+                        ? ""
+                        : section(
+                                "## Contributors",
+                                "Identity, role and pay.",
+                                contributors.stream()
+                                        .map(each -> each.identity() + "  " + each.role() + "  " + each.paid())))
                 + section("## Verify", "To check the project's record:", Stream.of(verifyCommand));
     }
 

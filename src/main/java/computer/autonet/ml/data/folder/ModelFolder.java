@@ -28,9 +28,12 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.ProviderNotFoundException;
 import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,6 +43,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -97,27 +101,22 @@ public final class ModelFolder {
      */
     public static void write(Path folder, SavedModel trained, ModelCard card) {
         requireWritable(folder);
-        SavedModel model = GrpoFamily.withoutEnvironment(trained);
-        Map<String, byte[]> files = contents(model, card.render(trained));
+        Map<String, Supplier<byte[]>> sources = sources(trained, card);
         if (report(folder).isPresent() || !Files.exists(folder.resolve(REPORT), LinkOption.NOFOLLOW_LINKS)) {
-            card.html().ifPresent(html -> files.put(REPORT, (REPORT_MARK + html).getBytes(StandardCharsets.UTF_8)));
+            card.html()
+                    .ifPresent(html ->
+                            sources.put(REPORT, () -> (REPORT_MARK + html).getBytes(StandardCharsets.UTF_8)));
         }
         boolean exists = Files.isDirectory(folder);
         Path parent =
                 exists ? folder : Objects.requireNonNull(folder.toAbsolutePath().getParent());
         try (var scratch = ScratchFolder.in(Files.isDirectory(parent) ? parent : Files.createDirectories(parent))) {
             Path draft = scratch.newPath();
-            Set<String> names = new HashSet<>(files.keySet());
-            for (var file : files.entrySet()) {
+            for (var file : LazyBlobs.of(sources).entrySet()) {
                 WholeFile.replace(withParent(draft.resolve(file.getKey())), ByteBuffer.wrap(file.getValue()));
             }
-            for (var blob : model.frozen().entrySet()) {
-                String name = BASE + "/" + blob.getKey();
-                WholeFile.replace(withParent(draft.resolve(name)), ByteBuffer.wrap(blob.getValue()));
-                names.add(name);
-            }
             if (exists) {
-                replace(folder, draft, names);
+                replace(folder, draft, sources.keySet());
             } else {
                 Files.move(draft, folder, StandardCopyOption.ATOMIC_MOVE);
             }
@@ -125,6 +124,20 @@ public final class ModelFolder {
         } catch (IOException e) {
             throw notWritten(folder + " cannot be written: " + IoFailure.reason(e));
         }
+    }
+
+    /** The files that {@link #write} would write, without the report. Frozen weights are read on access. */
+    static Map<String, byte[]> files(SavedModel trained, ModelCard card) {
+        return LazyBlobs.of(sources(trained, card));
+    }
+
+    private static Map<String, Supplier<byte[]>> sources(SavedModel trained, ModelCard card) {
+        SavedModel model = GrpoFamily.withoutEnvironment(trained);
+        Map<String, Supplier<byte[]>> sources = new HashMap<>();
+        contents(model, card.render(trained)).forEach((name, content) -> sources.put(name, () -> content));
+        Map<String, byte[]> frozen = model.frozen();
+        frozen.keySet().forEach(name -> sources.put(BASE + "/" + name, () -> Objects.requireNonNull(frozen.get(name))));
+        return sources;
     }
 
     /** All files but the frozen weights. */
@@ -187,17 +200,33 @@ public final class ModelFolder {
         }
     }
 
-    /** Whether the folder has the config of an Autonet model. */
-    public static boolean holdsModel(Path folder) {
-        return config(folder).isPresent();
+    /** Whether the folder, or zip archive, has the config of an Autonet model. */
+    public static boolean holdsModel(Path source) {
+        return inside(source, folder -> config(folder).isPresent());
     }
 
-    /** Reads what {@link #write} wrote. */
-    public static SavedModel read(Path folder) {
+    /** Reads what {@link #write} wrote, or a zip archive of its files, as the console serves it. */
+    public static SavedModel read(Path source) {
+        return inside(source, folder -> read(source, folder));
+    }
+
+    private static <T> T inside(Path source, Function<Path, T> reader) {
+        if (!Files.isRegularFile(source) || !FileFormat.of(source).equals(Optional.of(FileFormat.ZIP))) {
+            return reader.apply(source);
+        }
+        try (FileSystem archive = FileSystems.newFileSystem(source)) {
+            return reader.apply(archive.getPath(""));
+        } catch (IOException | ProviderNotFoundException e) {
+            throw new DataException(
+                    Reason.MODEL_MALFORMED, source + " is an incomplete or damaged zip archive", "download it again", e);
+        }
+    }
+
+    private static SavedModel read(Path source, Path folder) {
         if (!Files.isRegularFile(locate(folder, CONFIG))) {
             throw new DataException(
                     Reason.MODEL_NOT_FOUND,
-                    folder + " is not a folder with a " + CONFIG,
+                    source + " is not a folder with a " + CONFIG,
                     "give the folder that train wrote with --out");
         }
         ModelConfig config = config(folder)
@@ -213,7 +242,7 @@ public final class ModelFolder {
                                         config.preprocessing().toBytes(),
                                         blob.id())
                                 : readBlob(locate(folder, name), blob)));
-        Map<String, byte[]> frozen = frozen(folder, manifest.frozen());
+        Map<String, byte[]> frozen = frozen(source, manifest.frozen());
         TrainableModel opened = ModelFamily.named(manifest.family()).outline(manifest, frozen);
         Path weights = locate(folder, WEIGHTS);
         try {
@@ -234,9 +263,10 @@ public final class ModelFolder {
     }
 
     /** Large weights are read, and checked against their hashes, each time that they are used. */
-    private static Map<String, byte[]> frozen(Path folder, Map<String, BlobRef> blobs) {
+    private static Map<String, byte[]> frozen(Path source, Map<String, BlobRef> blobs) {
         Map<String, Supplier<byte[]>> sources = new HashMap<>();
-        blobs.forEach((name, blob) -> sources.put(name, () -> readBlob(locate(folder, BASE + "/" + name), blob)));
+        blobs.forEach((name, blob) ->
+                sources.put(name, () -> inside(source, folder -> readBlob(locate(folder, BASE + "/" + name), blob))));
         return LazyBlobs.keptIfSmall(sources, blobs);
     }
 

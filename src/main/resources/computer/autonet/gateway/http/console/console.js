@@ -54,7 +54,7 @@ async function show(moved) {
   const mine = ++shown;
   const [page, parameters] = route();
   for (const item of document.querySelectorAll('nav a')) {
-    const current = item.getAttribute('href') === (location.hash || '#/');
+    const current = item.getAttribute('href') === (location.hash || '#/').split('/', 2).join('/');
     current ? item.setAttribute('aria-current', 'page') : item.removeAttribute('aria-current');
   }
   let content;

@@ -86,23 +86,8 @@ async function measureAll(project, found) {
   found.busy = false;
 }
 
-/** Curves of the metric and loss that each round's committee reported. */
-function reported(summaries) {
-  const reports = summaries.filter(({ model, report }) => model && report).map(({ report }) => report);
-  if (!reports.length) return undefined;
-  const { metric } = reports[0];
-  const curve = key => reports.map(report => Number(report[key] ?? 0) / 1e6);
-  return section('Models',
-    el('div', { class: 'charts' },
-      chart(`${metric} by round`, curve('valueMicros'), value => metric === 'accuracy' ? `${(100 * value).toFixed(1)}%` : value.toPrecision(5)),
-      chart('loss by round', curve('lossMicros'), value => value.toFixed(3))),
-    el('p', { role: 'status' }, `Measured on held-out examples by the committees of the last ${reports.length} published rounds.`));
-}
-
 /** Curves over the published rounds, as far as they are measured: all on the same examples. */
-export function measured(project, { terms, models, summaries, finality }) {
-  const stands = ({ round }) => !finality?.withdrawn.some(each => each.round === round);
-  if (terms.recipe.manifest || terms.ownerData) return reported((summaries ?? []).filter(stands));
+export function measured(project, { terms, models, summaries }) {
   const { rows, cols, classes } = terms.recipe;
   const first = summaries?.find(({ model }) => model);
   if (!models.length || !first) return undefined;
@@ -115,7 +100,7 @@ export function measured(project, { terms, models, summaries, finality }) {
   found.failure = undefined;
   if (!found.busy && !failure) measureAll(project, found);
   const left = models.length - found.rounds.length;
-  return section('Models',
+  return section('Learning curve',
     found.rounds.length ? el('div', { class: 'charts' },
       chart('accuracy by round', found.rounds.map(each => 100 * each.accuracy), value => `${value.toFixed(1)}%`),
       chart('loss by round', found.rounds.map(each => each.loss), value => value.toFixed(3))) : undefined,

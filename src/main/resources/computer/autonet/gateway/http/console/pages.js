@@ -5,7 +5,8 @@ import { bridge } from './bridge.js';
 import { cloud, deployment } from './deployment.js';
 import { identityTree } from './identity.js';
 import { market, markets } from './market.js';
-import { measured } from './measure.js';
+import { projectOverview } from './project.js';
+import { LIST_REFRESH_MILLIS, projectList, projects } from './projects.js';
 import { el, facts, link, part, person, section, table, tree } from './view.js';
 import { work } from './work.js';
 import { worker } from './worker.js';
@@ -28,9 +29,6 @@ async function listed(all, kind, tableOf) {
   return [ids.length > MOST_ASKED ? more : undefined, tableOf(await states(ids.slice(0, MOST_ASKED)))];
 }
 
-/** With checkers, each withdrawn round is repeated under a new number. */
-const lastRound = ({ terms, finality }) => terms.rounds + (terms.ownerData?.scaling?.checkers ? finality?.withdrawn.length ?? 0 : 0);
-
 const stage = state => words(Object.keys(state.stage ?? { unfounded: {} })[0]);
 
 /** In the words of project show. The weight is in millionths. */
@@ -43,13 +41,6 @@ const projectData = terms => terms.ownerData ? `supplied by the owner, ${terms.o
 
 const truth = sets => !sets ? "the owner's validation set measures each round"
   : sets === 1 ? "one party's held-out set evaluates each round" : `held-out sets of ${sets} proposers evaluate each round`;
-
-const projectRow = ({ id, state }) => [
-  link(id, state.terms?.name || brief(id)), `${state.stage.complete ? state.models.length : Math.min(state.round, lastRound(state))} of ${lastRound(state)}`,
-  String(state.models.length), stage(state), atn(state.terms.reward), projectData(state.terms), truth(state.terms.truths)];
-
-const projectTable = found => table('Projects', ['name', 'round', '#published', 'stage', '#reward in ATN', 'data', 'evaluation'],
-  found.filter(each => each.state.terms).map(projectRow));
 
 const organisationTable = found => table('Organisations', ['name', '#members', '#proposals', '#open', 'purpose'],
   found.filter(each => each.state.name).map(({ id, state }) => [
@@ -65,32 +56,24 @@ const problemTable = found => table('Problems', ['title', '#pieces', '#solved', 
     String(state.teams.length), state.stage.replace('STAGE_', '').toLowerCase()]));
 
 async function network() {
-  const [known, ids] = await Promise.all([get('GetNetwork'), processes()]);
-  const counts = new Map();
-  ids.forEach(id => counts.set(id.split(':')[0], (counts.get(id.split(':')[0]) ?? 0) + 1));
+  const [known, list] = await Promise.all([get('GetNetwork'), projectList()]);
   return {
     title: `Network ${known.name}`,
+    refreshMillis: LIST_REFRESH_MILLIS,
     body: [
-      facts([
+      section('Projects', list),
+      section('This network', facts([
         ['id', el('code', {}, hex(known.networkId))],
         ['time', time(known.nowMillis)],
         ['issued', `${atn(known.issued)} ATN`],
         ['treasury', person(known.treasury)],
         ['protocol parameters', (known.law.changed ?? []).map(each => `${each.key} ${each.value}`).join(', ') || 'all defaults'],
-      ]),
+      ])),
       (known.enacted ?? []).length
         ? section('Scheduled parameter changes', table('Changes', ['from', 'parameters'], known.enacted.map(next => [time(next.fromMillis), next.changed]))) : undefined,
-      section('Projects', await listed(ids, 'project', projectTable)),
-      section('Organisations', await listed(ids, 'dao', organisationTable)),
-      section('Processes', table('Kinds', ['kind', '#processes'],
-        [...counts].sort().map(([kind, count]) => [el('a', { href: `#/processes/${kind}` }, kind), String(count)]))),
       section('Principles', el('ol', {}, known.principles.map(text => el('li', {}, text.replace(/^P\d /, ''))))),
     ],
   };
-}
-
-async function projects() {
-  return { title: 'Projects', body: await listed(await processes(), 'project', projectTable) };
 }
 
 async function organisations() {
@@ -149,9 +132,13 @@ async function nodes() {
 
 async function list(kind) {
   const ids = (await processes()).filter(id => !kind || id.startsWith(`${kind}:`));
+  const counts = new Map();
+  ids.forEach(id => counts.set(id.split(':')[0], (counts.get(id.split(':')[0]) ?? 0) + 1));
   return {
     title: kind ? `Processes of kind ${kind}` : 'Processes',
     body: [
+      kind ? undefined : el('p', {}, [...counts].sort().map(([name, count], at) =>
+        [at ? ', ' : '', el('a', { href: `#/processes/${name}` }, name), `\u00a0(${count})`])),
       ids.length > 500 ? el('p', {}, `The first 500 of ${ids.length}.`) : undefined,
       table('Processes', ['kind', 'id'], ids.slice(0, 500).map(id => [id.split(':')[0], link(id, id.split(':')[1])])),
     ],
@@ -281,29 +268,24 @@ function published({ round, model }, finality) {
   return `${name}, ${pending.openChallenges ? 'challenged' : `open to challenges until ${time(pending.closesMillis)}`}`;
 }
 
-/** The model that the gateway ranks first. */
-async function result(id, { terms }) {
-  const best = (await get('ListModels', { project: id })).models.find(({ rank }) => rank === 1);
-  if (!best) return 'none';
-  return `round ${best.round}, ${terms.ownerData?.scaling?.bestRound ? 'with the lowest validation loss' : 'the newest valid one'}`;
-}
-
 async function project(id, state, entries) {
   const rounds = state.summaries ?? [];
-  return [
-    facts([['stage', stage(state)], ['owner', person(state.owner)], ['reward', `${atn(state.terms.reward)} ATN a round`],
+  const logged = attempts(entries);
+  const overview = await projectOverview(id, state, entries, logged.map(({ summary }) => summary).reverse());
+  const details = [
+    section('Terms', facts([['stage', stage(state)], ['reward', `${atn(state.terms.reward)} ATN a round`],
       ['model', state.terms.recipe.manifest ? `${state.terms.recipe.model}, ${state.terms.recipe.manifest.parameterCount} trainable parameters`
         : `${state.terms.recipe.model} ${state.terms.recipe.rows}x${state.terms.recipe.cols}, ${state.terms.recipe.classes} classes`],
-      ['data', projectData(state.terms)], ['evaluation', truth(state.terms.truths)], ['result', await result(id, state)]]),
-    measured(id, state),
+      ['data', projectData(state.terms)], ['evaluation', truth(state.terms.truths)]])),
     section('Rounds', table('Attempts', ['#round', '#attempt', 'accepted', 'rejected', 'inactive', 'outcome', '#earned in ATN', 'task'],
       rounds.map(each => [String(each.round), String(each.attempt), each.accepted.flatMap(who => [person(who), each.unaveraged.includes(who) ? ' (not averaged) ' : ' ']),
         each.rejected.flatMap(who => [person(who), ' ']),
         String(each.silent.length || ''), each.model ? published(each, state.finality) : el('span', { class: 'bad' }, words(each.voided)),
         atn(each.earned), link(processId(each.task))]))),
-    section('Who earned what, and why', pay(attempts(entries).slice(0, 100))),
+    section('Who earned what, and why', pay(logged.slice(0, 100))),
     section('Members', table('Members', ['member', 'role', '#stake in ATN', '#earned', '#penalties'], members(state))),
   ];
+  return { ...overview, body: [overview.body, details] };
 }
 
 /** What the last committee of a task measured. */
@@ -371,16 +353,16 @@ async function one(id) {
   const raw = () => [
     section('State', facts([['id', el('code', {}, id)], ['phase', words(phase ?? '')], ['entries', String(entries)]]), tree(state, 'state')),
     ...read.length ? [newest(read.slice(-Math.min(SHOWN + since, MOST_SHOWN)))] : []];
-  const service = kind === 'market' && state.terms ? await market(id) : kind === 'deployment' && state.circle ? await deployment(id) : undefined;
+  const service = kind === 'project' && state.terms ? await project(id, state, read)
+    : kind === 'market' && state.terms ? await market(id) : kind === 'deployment' && state.circle ? await deployment(id) : undefined;
   if (service) return { ...service, process: id, entries, body: [service.body, el('div', { class: 'raw' }, part('Show the log and the raw state', raw))] };
-  const special = kind === 'project' && state.terms ? await project(id, state, read)
-    : kind === 'bridge' && state.terms ? await bridge(id)
+  const special = kind === 'bridge' && state.terms ? await bridge(id)
     : kind === 'autoid' && state.rows?.length ? await identityTree(id, state)
     : kind === 'task' ? task(read)
       : kind === 'dao' && state.charter ? await organisation(id, state)
         : kind === 'proposal' && state.motion ? proposal(state, phase) : [];
   return {
-    title: state.terms?.name ? `Project ${state.terms.name}` : state.motion?.title ?? state.name ?? brief(id),
+    title: state.motion?.title ?? state.name ?? brief(id),
     process: id,
     entries,
     body: [...special, ...raw()],

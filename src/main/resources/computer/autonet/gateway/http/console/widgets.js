@@ -69,3 +69,8 @@ export function duration(millis) {
   if (seconds < 2 * 3600) return `${Math.round(seconds / 60)} min`;
   return seconds < 2 * 86_400 ? `${Math.round(seconds / 3600)} h` : `${Math.round(seconds / 86_400)} days`;
 }
+
+/** @param {Summary} summary */
+export const progress = ({ rounds, roundsDone, phase }) => el('span', { class: 'progress' },
+  el('progress', { max: rounds, value: phase === 'PROJECT_PHASE_COMPLETE' ? rounds : roundsDone, 'aria-label': 'progress' }),
+  `${roundsDone} of ${rounds}`);
