@@ -15,6 +15,7 @@ import computer.autonet.protocol.role.Role;
 import computer.autonet.terminal.AssetOptions;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.ConsolePaths;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.KeystoreOptions;
 import computer.autonet.terminal.MandateOptions;
@@ -122,6 +123,8 @@ public final class AccountCommands implements Runnable {
                     .with("locks", locks(account));
             if (output.json()) {
                 report.with("stakes", stakes(account));
+            } else {
+                report.with("console", ConsolePaths.identity(hash));
             }
             proof.write(session, session.account(hash), report);
             output.print(report);

@@ -32,6 +32,7 @@ import computer.autonet.service.work.ProjectWork;
 import computer.autonet.service.work.StakeReturn;
 import computer.autonet.service.work.WorkReporter;
 import computer.autonet.support.DaemonThreads;
+import computer.autonet.terminal.ConsolePaths;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.OutputOptions;
@@ -214,6 +215,8 @@ public final class WorkerCommand implements Callable<Integer> {
                         "worker",
                         me + " at " + gateway.address(),
                         event -> event.with("identity", me).with("gateway", gateway.address()));
+                String page = ConsolePaths.identity(key.identity().address());
+                console.say("console", "earnings on a node's web console: " + page, event -> event.with("path", page));
                 outside.watchKey(
                         key,
                         joiner != null ? joiner::start : () -> work.project(target.orElseThrow()),

@@ -20,7 +20,9 @@ class AccountCommandsTest extends AtAShell {
                 .json();
         assertThat(sent.get("sent").asText()).isEqualTo("12.5");
         assertThat(sent.get("slot").asLong()).isZero();
-        assertThat(ok("account", "show", "bob").out()).containsPattern("balance +10012.5 ATN");
+        assertThat(ok("account", "show", "bob").out())
+                .containsPattern("balance +10012.5 ATN")
+                .contains("/console/#/identity/" + shell.identity("bob"));
         assertThat(ok("account", "show", shell.identity("alice").toString(), "--json")
                         .json()
                         .get("balance")
