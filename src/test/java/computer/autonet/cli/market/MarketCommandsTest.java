@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.app.demo.LocalMarket;
@@ -39,6 +40,8 @@ import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.TestMarket;
 import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -121,6 +124,20 @@ class MarketCommandsTest {
                             .get("returned")
                             .asText())
                     .isEqualTo("0.5872");
+
+            assertThat(console(network, "ListEarnings", "solver").findValuesAsText("reason"))
+                    .containsExactly("SOLVER_PAY");
+            assertThat(console(network, "ListStakes", "rival").at("/pending/0/amount").asText())
+                    .as("0.344 ATN less the royalty")
+                    .isEqualTo(Amount.parseTokens("0.2752").units().toString());
+        }
+    }
+
+    private static JsonNode console(TestMarket network, String call, String name) throws IOException {
+        URI uri = URI.create("http://127.0.0.1:" + network.node().http().orElseThrow().getPort() + "/v1/" + call
+                + "?owner=" + LocalMarket.key(name).identity());
+        try (InputStream answer = uri.toURL().openStream()) {
+            return new ObjectMapper().readTree(answer);
         }
     }
 

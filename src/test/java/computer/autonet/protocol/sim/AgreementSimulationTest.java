@@ -22,8 +22,12 @@ import computer.autonet.protocol.storage.Manifest;
 import computer.autonet.protocol.storage.Policy;
 import computer.autonet.protocol.storage.ShardTree;
 import computer.autonet.protocol.storage.StripeCode;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -71,7 +75,7 @@ class AgreementSimulationTest {
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3})
-    void onlyTheSilentKeeperIsChargedAndEveryLockIsReleased(long seed) {
+    void onlyTheSilentKeeperIsChargedAndEveryLockIsReleased(long seed, @TempDir Path folder) throws IOException {
         var network = new ScriptedNetwork(seed, RulesFeature.LATEST_VERSION);
         World world = network.world;
         ProcessId id = network.create(0, new AgreementCommand.Found(PEOPLE.get(0), terms), terms.whole());
@@ -104,5 +108,14 @@ class AgreementSimulationTest {
         assertThat(world.host(id).journal.stream().flatMap(stored -> stored.draft().events().stream()))
                 .anyMatch(AgreementEvent.Charged.class::isInstance);
         world.all().forEach(Host::verify);
+        try (var served = new ServedWorld(world, folder)) {
+            assertThat(served.postings(PEOPLE.get(0))).as("the payer").isEmpty();
+            assertThat(served.postings(PEOPLE.get(1)).stream()
+                            .map(posting -> new Amount(new BigInteger(posting.getAmount())))
+                            .reduce(FUNDS, Amount::plus))
+                    .isEqualTo(network.total(1));
+            assertThat(served.postings(PEOPLE.get(SILENT)))
+                    .anyMatch(posting -> posting.getReason().equals("MISSED_AUDIT"));
+        }
     }
 }

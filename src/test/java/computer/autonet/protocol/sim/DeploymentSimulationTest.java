@@ -10,6 +10,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.gateway.http.Browser;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.charter.Alternative;
@@ -35,11 +36,15 @@ import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Outcome;
 import computer.autonet.protocol.proposal.ProposalCommand;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -250,6 +255,26 @@ class DeploymentSimulationTest {
         assertThat(Stream.of(8, 4, 4, 5, 6).map(run::lease)).containsExactly(false, true, true, true, false);
         assertThat(Stream.of(8, 4, 6).map(PEOPLE::get).map(run::balance))
                 .containsExactly(FUNDS, FUNDS.minus(ONE), FUNDS);
+    }
+
+    @Test
+    @Tag("integration")
+    void http10TheConsoleListsADeploymentAndShowsItsProvidersEarnings(@TempDir Path folder) throws IOException {
+        Browser.assumeInstalled();
+        run.approved().lease(4);
+        run.periods(4, 4);
+        try (var served = new ServedWorld(run.world, folder)) {
+            assertThat(Browser.views(
+                            "cloud",
+                            served.http(),
+                            "#/cloud",
+                            run.id.brief() + "|1 of 2 ready|1 ATN per 60 s",
+                            "#/process/" + run.id,
+                            "2 to 3 approved|127.0.0.1:1|Show the log",
+                            "#/identity/" + PEOPLE.get(4),
+                            "Hosting|" + run.state().paid() + " ATN in 24 h"))
+                    .isEqualTo("passed: 9\n");
+        }
     }
 
     @Test

@@ -169,7 +169,7 @@ export async function market(id) {
         ['challenge window', duration(Number(terms.windowMillis))],
         ['court', link(court)],
         ['founder', person(state.founder)],
-        ['to buy', el('code', {}, `autonet infer --market ${brief(id)} --budget ATN`)]])),
+        ['to buy', el('code', {}, `autonet infer --market ${id} --budget 1 --input FILE`)]])),
     ],
   };
 }

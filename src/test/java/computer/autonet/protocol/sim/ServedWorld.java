@@ -1,0 +1,183 @@
+package computer.autonet.protocol.sim;
+
+import com.typesafe.config.ConfigFactory;
+import computer.autonet.adapter.blob.DiskBlobs;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.codec.EntryCodec;
+import computer.autonet.codec.Ids;
+import computer.autonet.codec.MessageCodec;
+import computer.autonet.gateway.GatewayEndpoint;
+import computer.autonet.gateway.ProcessAccess;
+import computer.autonet.gateway.http.HttpBinding;
+import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.process.host.ProcessView;
+import computer.autonet.process.host.Question;
+import computer.autonet.protocol.process.Draft;
+import computer.autonet.protocol.process.Input;
+import computer.autonet.protocol.process.Receipt;
+import computer.autonet.testkit.Local;
+import computer.autonet.testkit.LoneStorage;
+import computer.autonet.app.bench.sim.SimulatedProcess.Stored;
+import computer.autonet.v1.AccountPosting;
+import computer.autonet.v1.ListEarningsRequest;
+import computer.autonet.v1.ListEarningsResponse;
+import computer.autonet.v1.ListMembersResponse;
+import computer.autonet.v1.ListStakesRequest;
+import computer.autonet.v1.ListStakesResponse;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.stream.javadsl.Source;
+
+/** A real, read-only gateway over a simulated network. The simulation must stand still while the gateway is asked. */
+final class ServedWorld implements AutoCloseable {
+    final GatewayEndpoint endpoint;
+
+    private final World world;
+    private final ActorSystem<Void> system;
+
+    ServedWorld(World world, Path folder) throws IOException {
+        this.world = world;
+        system = ActorSystem.create(
+                Behaviors.empty(),
+                "served",
+                ConfigFactory.parseString("pekko.fail-mixed-versions = off").withFallback(ConfigFactory.load()));
+        var logs = new Logs();
+        InstantSource clock = () -> Instant.ofEpochMilli(world.nowMillis());
+        var blobs = DiskBlobs.open(folder.resolve("blobs"), 1 << 20, 2);
+        endpoint = new GatewayEndpoint(
+                system,
+                world.genesis,
+                world::laws,
+                clock,
+                logs,
+                LoneStorage.start(system, folder, blobs, world.genesis.networkId(), logs, clock)
+                        .access(),
+                DispatchingTrainer.withThreads(1),
+                address -> CompletableFuture.completedFuture(Optional.empty()),
+                () -> CompletableFuture.completedFuture(ListMembersResponse.getDefaultInstance()));
+    }
+
+    /** Serves HTTP on a free port, and returns its address. */
+    String http() {
+        HttpBinding binding = Local.await(HttpBinding.bind(system, "127.0.0.1", 0, List.of(), endpoint), 60);
+        return "http://127.0.0.1:" + binding.address().getPort();
+    }
+
+    /** All postings of an account, read in small pages. */
+    List<AccountPosting> postings(Identity who) {
+        List<AccountPosting> all = new ArrayList<>();
+        var request = ListEarningsRequest.newBuilder()
+                .setOwner(Ids.bytes(who.address()))
+                .setMaxEntries(20);
+        while (true) {
+            ListEarningsResponse page = Local.await(endpoint.console().listEarnings(request.build()), 60);
+            if (page.getNextSlot() == request.getFromSlot()) {
+                return all;
+            }
+            all.addAll(page.getPostingsList());
+            request.setFromSlot(page.getNextSlot());
+        }
+    }
+
+    ListStakesResponse stakes(Identity who) {
+        var request = ListStakesRequest.newBuilder().setOwner(Ids.bytes(who.address()));
+        return Local.await(endpoint.console().listStakes(request.build()), 60);
+    }
+
+    @Override
+    public void close() {
+        system.terminate();
+        Local.await(system.getWhenTerminated(), 60);
+    }
+
+    /** Scripted parties sign nothing and their entries have no bytes, so a tick stands in for their messages. */
+    private static Bytes readable(ProcessId process, Stored stored) {
+        if (!stored.bytes().isEmpty()) {
+            return stored.bytes();
+        }
+        Draft draft = stored.draft();
+        var copy = new Draft(
+                draft.slot(),
+                draft.epoch(),
+                draft.timestampMillis(),
+                draft.law(),
+                draft.input() instanceof Input.Signed ? new Input.Tick(draft.timestampMillis()) : draft.input(),
+                draft.events(),
+                draft.bounced(),
+                draft.extendedMillis(),
+                draft.outbox(),
+                draft.mark());
+        return EntryCodec.seal(process, copy, stored.hash()).stored();
+    }
+
+    private final class Logs implements ProcessAccess {
+        @Override
+        public synchronized CompletionStage<Boolean> hasBegun(ProcessId process) {
+            return CompletableFuture.completedFuture(!world.host(process).journal.isEmpty());
+        }
+
+        @Override
+        public synchronized CompletionStage<ProcessView> query(ProcessId process, Question question) {
+            return CompletableFuture.completedFuture(
+                    ProcessView.of(world.host(process).state(), question));
+        }
+
+        @Override
+        public synchronized Source<Bytes, NotUsed> entries(ProcessId process, long fromSlot) {
+            return Source.from(world.host(process).journal.stream().skip(fromSlot).toList())
+                    .map(stored -> readable(process, stored));
+        }
+
+        @Override
+        public Source<Bytes, NotUsed> watch(ProcessId process, long fromSlot) {
+            return entries(process, fromSlot).concat(Source.never());
+        }
+
+        @Override
+        public Source<ProcessId, NotUsed> processIds() {
+            return revisions().map(Map.Entry::getKey);
+        }
+
+        @Override
+        public synchronized Source<Map.Entry<ProcessId, Long>, NotUsed> revisions() {
+            return Source.from(world.all().stream()
+                    .filter(host -> !host.journal.isEmpty())
+                    .map(host -> Map.entry(host.id, (long) host.journal.size()))
+                    .toList());
+        }
+
+        @Override
+        public CompletionStage<Receipt> submit(MessageCodec.Accepted message) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletionStage<Bytes> prove(ProcessId process, String table, Bytes key) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletionStage<Bytes> consult(ProcessId process, Bytes question) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletionStage<Optional<Bytes>> next(ProcessId process, long slot, Duration patience) {
+            throw new UnsupportedOperationException();
+        }
+    }
+}
