@@ -245,6 +245,9 @@ public final class BlobCommands implements Runnable {
             if (!zones.equals(spread.zones())) {
                 output.progress("it stays confined to " + zones + "; blob delete and a new put lift that");
             }
+            if (zones.isConfined()) {
+                who.requireMovable(forms, zones);
+            }
             long nodes = ZoneOption.nodesIn(session, zones);
             Policy policy = spread.policy().orElseGet(() -> Policy.usual(size, time, spread.smallBytes(), nodes));
             Bytes signed = who.keep(id, size, policy, zones, until, forms);

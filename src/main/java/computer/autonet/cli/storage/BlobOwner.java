@@ -7,10 +7,13 @@ import computer.autonet.client.NetworkInfo;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.StorageCodec;
 import computer.autonet.codec.StorageCodec.Wish;
+import computer.autonet.protocol.agreement.AgreementRules;
+import computer.autonet.protocol.agreement.AgreementState;
 import computer.autonet.protocol.agreement.AgreementTerms;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.storage.Policy;
 import computer.autonet.protocol.storage.Zones;
+import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Session;
 import computer.autonet.v1.ProlongBlobRequest;
 import computer.autonet.v1.ReleaseBlobRequest;
@@ -62,6 +65,26 @@ record BlobOwner(Session session, SigningKey key, NetworkInfo network) {
                 .filter(Zones::isConfined)
                 .findFirst()
                 .orElse(Zones.ANY);
+    }
+
+    /** Refuses to move a blob away from providers that an agreement still audits, since they would be penalised. */
+    void requireMovable(List<SpreadBlob> forms, Zones to) {
+        Optional<ProcessId> running = forms.stream()
+                .filter(form -> !AgreementGroup.zones(form).equals(to))
+                .flatMap(this::ownClaims)
+                .filter(claim -> !claim.getAgreement().isEmpty())
+                .map(claim -> new ProcessId(AgreementRules.KIND, Ids.hash(claim.getAgreement())))
+                .filter(agreement -> session.created(agreement, AgreementState.class)
+                        .flatMap(AgreementState::standing)
+                        .filter(standing -> !standing.over())
+                        .isPresent())
+                .findFirst();
+        if (running.isPresent()) {
+            throw CliException.users(
+                    "AGREEMENT_RUNNING",
+                    running.get() + " pays the providers that store this blob now, and would penalise them if it moved",
+                    "change its zones when the agreement is over");
+        }
     }
 
     /**

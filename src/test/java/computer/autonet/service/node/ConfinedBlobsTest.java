@@ -222,6 +222,9 @@ class ConfinedBlobsTest extends AtAShell {
         viaC("blob", "pin", blob, "--as", "alice", "--keep=1y");
         viaC("blob", "pin", blob, "--as", "bob");
         viaC("blob", "pay", blob, "--as", "alice", "--price=0.01", "--periods=2", "--period=1d");
+        assertThat(run("c1", "blob", "put", large + "", "--as", "alice", "--zone=a")
+                        .err())
+                .contains("AGREEMENT_RUNNING: ");
         assertThat(viaC("blob", "stat", blob).out()).contains("allowed zones").doesNotContain("also kept as");
         assertReadable(large);
         assertReadable(small);
