@@ -1,4 +1,4 @@
-"""The exception of this package."""
+"""The exception and the warning of this package."""
 
 import re
 
@@ -14,6 +14,10 @@ class AutonetError(Exception):
 
     def __str__(self) -> str:
         return f"{self.code}: {self.detail}"
+
+
+class AutonetWarning(UserWarning):
+    """A warning of the autonet program about the data or the trained model."""
 
 
 def parse_error(text: str, default_code: str, transient: bool = False) -> AutonetError:

@@ -1,0 +1,72 @@
+"""Shows the program's progress in a terminal, a notebook or a log."""
+
+import shutil
+import sys
+from collections.abc import Callable
+from dataclasses import dataclass
+from typing import Any, Literal
+
+
+@dataclass(frozen=True)
+class Progress:
+    """A line of output that stays, or the current activity, which replaces the previous one."""
+
+    type: Literal["line", "status"]
+    text: str
+
+
+Listener = Callable[[Progress], object]
+
+
+def listener(progress: bool | Listener) -> Listener:
+    if callable(progress):
+        return progress
+    if not progress or sys.stderr is None:
+        return lambda event: None
+    ipython = sys.modules.get("IPython")
+    if ipython and hasattr(ipython.get_ipython(), "kernel"):
+        return _Notebook(sys.modules["IPython.display"].DisplayHandle())
+    return _Terminal() if sys.stderr.isatty() else _log
+
+
+def _log(event: Progress) -> None:
+    if event.type == "line":
+        _write(event.text + "\n")
+
+
+def _write(text: str) -> None:
+    sys.stderr.write(text)
+    sys.stderr.flush()
+
+
+class _Terminal:
+    """Keeps the status in the last row. It is cut to the row's width, so that it can be erased."""
+
+    def __init__(self) -> None:
+        self._status = ""
+
+    def __call__(self, event: Progress) -> None:
+        if event.type == "status":
+            self._status = event.text[: shutil.get_terminal_size().columns - 1]
+        _write("\r\x1b[2K" + (event.text + "\n" if event.type == "line" else "") + self._status)
+
+
+class _Notebook:
+    """Updates one output of the cell."""
+
+    def __init__(self, handle: Any) -> None:
+        self._handle = handle
+        self._lines: list[str] = []
+        self._status = ""
+        self._shown = ""
+
+    def __call__(self, event: Progress) -> None:
+        if event.type == "line":
+            self._lines.append(event.text)
+        else:
+            self._status = event.text
+        text = "\n".join([*self._lines, self._status])
+        if text.strip() and text != self._shown:
+            show = self._handle.update if self._shown else self._handle.display
+            show({"text/plain": text}, raw=True)
+            self._shown = text

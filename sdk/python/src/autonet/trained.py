@@ -1,0 +1,223 @@
+"""A trained model, whose predictions the program computes."""
+
+from __future__ import annotations
+
+import copy
+import csv
+import json
+import os
+import shutil
+import sys
+from collections.abc import Mapping
+from pathlib import Path
+from typing import TYPE_CHECKING, Any, TypeGuard, overload
+
+from .columns import column_key
+from .command import PathLike, find_program, run, warn
+from .errors import AutonetError
+from .labels import Labels
+from .staging import Staging
+
+if TYPE_CHECKING:
+    import pandas as pd
+
+FORMAT = "autonet-model-1"
+
+
+def is_frame(data: object) -> TypeGuard[pd.DataFrame]:
+    pandas = sys.modules.get("pandas")
+    return pandas is not None and isinstance(data, pandas.DataFrame)
+
+
+def data_path(data: object, name: str, staging: Staging, keep_empty_rows: bool = False) -> str:
+    """The path at which the program finds a frame or a file."""
+    if is_frame(data):
+        from .frames import json_lines
+
+        return staging.write(name, json_lines(data, keep_empty_rows))
+    if not isinstance(data, str | os.PathLike):
+        raise TypeError(f"data must be a pandas DataFrame or a path, not {type(data).__name__}")
+    path = os.path.expanduser(data)
+    return os.path.join(".", path) if path.startswith("-") else path
+
+
+def load(folder: PathLike, *, program: PathLike | None = None) -> TrainedModel:
+    """Opens a model folder that train wrote, in Python or on the command line."""
+    return TrainedModel(folder, program=program)
+
+
+class TrainedModel:
+    """A model folder. Each prediction starts the program, so predict many rows at once.
+
+    Attributes:
+        folder: None if the model is held in memory, as an estimator's is.
+        hash: The model's SHA-256 in hex.
+        task: classification, regression, embedding or generation.
+        result: The output of train --json; empty for a loaded model.
+    """
+
+    def __init__(self, folder: PathLike, *, program: PathLike | None = None) -> None:
+        path = Path(folder).expanduser().absolute()
+        config = _read_config(path)
+        self.folder: Path | None = path
+        self.hash: str = config["model"]
+        self.task: str = config["task"]
+        self.family: str = config["family"]
+        self.result: dict[str, Any] = {}
+        self._label: str = config["preprocessing"]["target"].get("column", "")
+        self._names: list[str] = config["labels"]
+        self._labels = Labels.read(path, self.hash, self._names)
+        self._program = program
+        self._files: dict[str, bytes] = {}
+
+    def __repr__(self) -> str:
+        return f"<TrainedModel {self.hash[:8]}: {self.family}, {self.task}, in {self.folder or 'memory'}>"
+
+    def __fspath__(self) -> str:
+        if self.folder is None:
+            raise AutonetError("MODEL_UNSAVED", "the model is only in memory; call save(folder), and use its result")
+        return str(self.folder)
+
+    @property
+    def classes(self) -> list[Any]:
+        """The labels in the order of predict_proba; empty unless the task is classification."""
+        return list(self._labels.values)
+
+    @property
+    def metrics(self) -> dict[str, float]:
+        """The scores that train measured, such as accuracy or rmse; empty for a loaded model or a federation's."""
+        return dict(self.result.get("metrics", {}))
+
+    @overload
+    def predict(self, data: PathLike, **options: Any) -> list[Any]: ...
+    @overload
+    def predict(self, data: pd.DataFrame, **options: Any) -> pd.Series: ...
+    def predict(self, data: PathLike | pd.DataFrame, **options: Any) -> list[Any] | pd.Series:
+        """A class, number or embedding for each row: a Series with the index of a frame, or a list for a path."""
+        outputs = self._outputs(data, options)
+        if self.task == "classification":
+            best = [row.index(max(row)) for row in outputs]
+            if not is_frame(data):
+                return [self._labels.values[index] for index in best]
+            return self._labels.series().take(best).set_axis(data.index).rename(self._label)
+        values = [row[0] for row in outputs] if self.task == "regression" else outputs
+        if not is_frame(data):
+            return values
+        import pandas as pd
+
+        return pd.Series(values, index=data.index, name=self._label, dtype=None if values else float)
+
+    @overload
+    def predict_proba(self, data: PathLike, **options: Any) -> list[list[float]]: ...
+    @overload
+    def predict_proba(self, data: pd.DataFrame, **options: Any) -> pd.DataFrame: ...
+    def predict_proba(self, data: PathLike | pd.DataFrame, **options: Any) -> list[list[float]] | pd.DataFrame:
+        """Each row's probabilities in the order of classes: a frame for a frame, or lists for a path."""
+        if self.task != "classification":
+            raise AutonetError("OPTIONS_INVALID", f"a model for {self.task} has no probabilities; call predict")
+        outputs = self._outputs(data, options)
+        if not is_frame(data):
+            return outputs
+        import pandas as pd
+
+        return pd.DataFrame(outputs, index=data.index, columns=pd.Index(self._labels.series()), dtype=float)
+
+    def report(self, data: PathLike | pd.DataFrame, **options: Any) -> dict[str, Any]:
+        """The output of predict --json, with each input's line or file name, and the score if the data has labels."""
+        with Staging() as staging:
+            return self._run(staging, [data_path(data, "frame", staging, keep_empty_rows=True)], options)
+
+    def generate(self, prompt: str, **options: Any) -> str:
+        """A language model's continuation of the prompt, or with chat=True its answer."""
+        with Staging() as staging:
+            return str(self._run(staging, [], {**options, "prompt": prompt})["text"])
+
+    def save(self, folder: PathLike) -> TrainedModel:
+        """Copies the model to a new or empty folder, and returns the copy."""
+        target = Path(folder).expanduser()
+        if target.exists() and (not target.is_dir() or any(target.iterdir())):
+            raise AutonetError("FILE_NOT_WRITTEN", f"{target} already exists; name a new or empty folder")
+        if self.folder is None:
+            self._write_files(target)
+        else:
+            self._require_unchanged(_read_config(self.folder)["model"])
+            shutil.copytree(self.folder, target, dirs_exist_ok=True)
+        return TrainedModel(target, program=self._program)
+
+    def in_memory(self) -> TrainedModel:
+        """A copy that holds the folder's files itself, also when it is pickled."""
+        model = copy.copy(self)
+        if self.folder is not None:
+            files = (file for file in self.folder.rglob("*") if file.is_file())
+            model._files = {str(file.relative_to(self.folder)): file.read_bytes() for file in files}
+            model.folder = None
+        return model
+
+    def _learn_labels(self, frame: pd.DataFrame) -> None:
+        """Saves the types of the training labels beside the model."""
+        for name, column in frame.items():
+            if self._names and self.folder and column_key(name) == self._label:
+                self._labels = Labels.of(column, self._names)
+                self._labels.write(self.folder, self.hash, self._names)
+
+    def _write_files(self, folder: Path) -> None:
+        for name, content in self._files.items():
+            (folder / name).parent.mkdir(parents=True, exist_ok=True)
+            (folder / name).write_bytes(content)
+
+    def _require_unchanged(self, found: str) -> None:
+        if found != self.hash:
+            raise AutonetError(
+                "MODEL_CHANGED",
+                f"{self.folder} now holds another model; load it again, or give each training its own out",
+            )
+
+    def _run(self, staging: Staging, inputs: list[str], options: Mapping[str, Any]) -> dict[str, Any]:
+        folder = self.folder or staging.folder / "model"
+        self._write_files(folder)
+        self._require_unchanged(_read_config(folder)["model"])
+        result = run(find_program(self._program), "predict", [str(folder), *inputs], options, staging)
+        for message in result.get("warnings", []):
+            warn(message)
+        return result
+
+    def _outputs(self, data: object, options: Mapping[str, Any]) -> list[list[float]]:
+        """The model's output vector for each input. They pass through a file, because printed results are limited."""
+        if unusable := sorted({"out", "keep"} & options.keys()):
+            raise AutonetError("OPTIONS_INVALID", f"{unusable[0]} does not apply to returned predictions; use report")
+        if is_frame(data) and len(data) == 0:
+            return []
+        with Staging() as staging:
+            file = staging.folder / "predictions.csv"
+            wanted = {"out": file, "probabilities": True if self._names else None}
+            self._run(staging, [data_path(data, "frame", staging, keep_empty_rows=True)], {**options, **wanted})
+            with file.open(encoding="utf-8", newline="") as text:
+                rows = csv.reader(text)
+                header = next(rows)
+                if self._names:
+                    columns = slice(-len(self._names), None)
+                elif self.task == "regression":
+                    columns = slice(header.index("value"), header.index("value") + 1)
+                else:
+                    columns = slice(header.index("e0"), None)
+                return [[float(cell) for cell in row[columns]] for row in rows]
+
+
+def _read_config(folder: Path) -> dict[str, Any]:
+    # A writer that was killed leaves the current files in this subfolder (DATA-12).
+    pending = folder / ".autonet-pending/config.json"
+    try:
+        config = json.loads((pending if pending.exists() else folder / "config.json").read_bytes())
+    except OSError as error:
+        raise AutonetError(
+            "MODEL_NOT_FOUND", f"{folder} has no readable config.json; name a folder that train wrote"
+        ) from error
+    except ValueError:
+        config = None
+    match config:
+        case {"model": str(), "task": str(), "family": str(), "labels": list(), "preprocessing": {"target": dict()}}:
+            if config.get("format") == FORMAT:
+                return dict(config)
+    raise AutonetError(
+        "MODEL_MALFORMED", f"{folder} holds no model that this SDK can read; name a folder that train wrote"
+    )

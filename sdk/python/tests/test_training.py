@@ -1,0 +1,433 @@
+"""Tests of train, load and the estimators. PythonTrainingTest runs each class, with AUTONET_PROGRAM set."""
+
+import datetime
+import json
+import os
+import pickle
+import pty
+import re
+import select
+import shutil
+import signal
+import subprocess
+import sys
+import tempfile
+import unittest
+import warnings
+from concurrent.futures import ThreadPoolExecutor
+from pathlib import Path
+from unittest import mock
+
+import numpy as np
+import pandas as pd
+from sklearn.base import clone
+from sklearn.compose import ColumnTransformer
+from sklearn.exceptions import NotFittedError
+from sklearn.model_selection import GridSearchCV, cross_val_score
+from sklearn.pipeline import make_pipeline
+from sklearn.preprocessing import OneHotEncoder, StandardScaler
+
+import autonet
+from autonet import AutonetClassifier, AutonetError, AutonetRegressor, AutonetWarning
+from autonet.frames import json_lines
+from autonet.labels import Labels
+
+SDK = Path(__file__).resolve().parents[1]
+PENGUINS = SDK.parents[1] / "examples/penguins.csv"
+QUICK = {"rounds": 1, "progress": False}
+
+
+def table(rows=150):
+    """An ordinary frame, in which y follows from x and colour."""
+    random = np.random.default_rng(1)
+    frame = pd.DataFrame(
+        {
+            "x": random.normal(size=rows),
+            "single": random.normal(size=rows).astype("float32"),
+            "count": pd.array(random.integers(0, 50, rows), dtype="Int64"),
+            "large": 2**60 + random.integers(0, 40, rows),
+            "flag": pd.array(random.random(rows) < 0.5, dtype="boolean"),
+            "colour": pd.Categorical(random.choice(["red", "grün", 'a "b",\nc'], rows)),
+            "day": pd.Timestamp("2024-01-01") + pd.to_timedelta(random.integers(0, 700, rows), unit="D"),
+            "seen": pd.Timestamp("2024-03-01", tz="Europe/Berlin")
+            + pd.to_timedelta(random.integers(0, 5 * 10**15, rows), unit="ns"),
+        },
+        index=[f"row {number}" for number in range(rows, 0, -1)],
+    )
+    frame["y"] = np.where(frame["x"] + (frame["colour"] == "red") > 0.3, 10, -2)
+    for offset, name in enumerate(["single", "count", "flag", "colour", "seen"]):
+        frame.loc[frame.index[offset::17], name] = None
+    return frame
+
+
+def config(model):
+    return json.loads((model.folder / "config.json").read_bytes())
+
+
+class InFolder(unittest.TestCase):
+    """Runs each test in an empty folder, and checks that it leaves no temporary file."""
+
+    def setUp(self):
+        folder = Path(self.enterContext(tempfile.TemporaryDirectory()))
+        self.addCleanup(os.chdir, Path.cwd())
+        os.chdir(folder)
+        self.temporary = folder / "tmp"
+        self.temporary.mkdir()
+        self.enterContext(mock.patch.object(tempfile, "tempdir", str(self.temporary)))
+        self.enterContext(warnings.catch_warnings())
+        warnings.simplefilter("ignore", AutonetWarning)
+
+    def tearDown(self):
+        self.assertEqual(list(self.temporary.iterdir()), [])
+
+    def refusal(self, code, call, *arguments, **options):
+        with self.assertRaises(AutonetError) as raised:
+            call(*arguments, **options)
+        self.assertEqual(raised.exception.code, code, raised.exception)
+        return str(raised.exception)
+
+    def python(self, source, **environment):
+        done = subprocess.run(
+            [sys.executable, "-c", source], env=os.environ | environment, capture_output=True, check=False
+        )
+        self.assertEqual(done.returncode, 0, done.stderr.decode())
+        return done.stdout.decode().strip()
+
+
+class WithoutProgram(InFolder):
+    def test_cells_keep_their_types_and_bits(self):
+        frame = pd.DataFrame(
+            {
+                "double": [0.1 + 0.2, 5e-324, np.nan],
+                "single": np.array([0.1, np.inf, np.nan], dtype="float32"),
+                "nullable": pd.array([0.1, 1, None], dtype="Float32"),
+                7: pd.array([2**63 - 1, -1, None], dtype="Int64"),
+                "flag": pd.array([True, False, None], dtype="boolean"),
+                "text": ["007", "NA", None],
+                "more": ["None", 'é\n"', ""],
+                "code": pd.Categorical([3, 1, None]),
+                "time": pd.to_datetime(["2024-03-05 14:30", "2024-07-05 00:00", None]).tz_localize("Europe/Berlin"),
+                "wait": pd.to_timedelta(["90s", "1ms", None]),
+                "mixed": [datetime.date(2024, 3, 5), {"a": [1, None]}, pd.NA],
+            }
+        )
+        rows = [json.loads(line) for line in json_lines(frame)]
+        expected = {
+            "double": [0.30000000000000004, 5e-324, None],
+            "single": [0.1, float("inf"), None],
+            "nullable": [0.1, 1.0, None],
+            "7": [2**63 - 1, -1, None],
+            "flag": [True, False, None],
+            "text": ["007", "NA", None],
+            "more": ["None", 'é\n"', ""],
+            "code": [3, 1, None],
+            "time": ["2024-03-05T14:30:00+01:00", "2024-07-05T00:00:00+02:00", None],
+            "wait": [90.0, 0.001, None],
+            "mixed": ["2024-03-05", {"a": [1, None]}, None],
+        }
+        self.assertEqual(repr({name: [row[name] for row in rows] for name in rows[0]}), repr(expected))
+
+    def test_rows_keep_their_order_across_chunks(self):
+        frame = pd.DataFrame({"n": range(250_000, 0, -1)})
+        self.assertEqual(list(json_lines(frame)), [f'{{"n":{n}}}\n' for n in frame["n"]])
+
+    def test_columns_that_cannot_be_sent_are_named(self):
+        for names in (["a", "a"], ["A b", "a_b"], [1, "1"]):
+            self.refusal("COLUMN_DUPLICATE", list, json_lines(pd.DataFrame([[1, 2]], columns=names)))
+        self.assertIn("'raw'", self.refusal("COLUMN_UNSUPPORTED", list, json_lines(pd.DataFrame({"raw": [b"x"]}))))
+
+    def test_labels_are_saved_with_their_types(self):
+        for labels, names in [
+            (pd.Series([False, True]), ["false", "true"]),
+            (pd.Series([False, True], dtype="boolean"), ["false", "true"]),
+            (pd.Series([1, 2**60 + 1], dtype="Int64"), ["1", str(2**60 + 1)]),
+            (pd.Series([0.1, 2], dtype="float32"), ["0.1", "2"]),
+            (pd.Series(["007", "7"]), ["007", "7"]),
+            (pd.Series(["False", " padded"]), ["false", "padded"]),
+            (pd.Series(pd.Categorical(["high", "low"], ["low", "mid", "high"], ordered=True)), ["high", "low"]),
+        ]:
+            with self.subTest(labels.tolist()):
+                Labels.of(labels[::-1], names).write(Path(), "hash", names)
+                pd.testing.assert_series_equal(Labels.read(Path(), "hash", names).series(), labels)
+        self.assertEqual(Labels.read(Path(), "another hash", ["1", "2"]).values, [1, 2])
+        with self.assertWarnsRegex(AutonetWarning, r"never predicted: \[''\]"):
+            Labels.of(pd.Series(["a", "b", ""]), ["a", "b"])
+
+    def test_a_missing_program_says_how_to_install_it(self):
+        with mock.patch.dict(os.environ, {"PATH": str(self.temporary), "AUTONET_PROGRAM": ""}):
+            message = self.refusal("PROGRAM_MISSING", autonet.train, table(), label="y")
+        self.assertRegex(message, "Java 17.*release archive.*PATH.*AUTONET_PROGRAM")
+        self.assertIn("'nowhere'", self.refusal("PROGRAM_MISSING", autonet.train, "a.csv", program="nowhere"))
+
+    def test_another_program_or_folder_is_refused(self):
+        self.refusal("PROGRAM_FAILED", autonet.train, "a.csv", program="true")
+        self.refusal("PROGRAM_FAILED", autonet.train, "a.csv", program="false")
+        self.refusal("MODEL_NOT_FOUND", autonet.load, "nothing")
+        Path("config.json").write_text('{"model_type": "bert"}')
+        self.refusal("MODEL_MALFORMED", autonet.load, ".")
+
+    def test_keywords_become_flags_and_the_password_does_not(self):
+        echo = Path("echo.py")
+        echo.write_text(
+            f"#!{sys.executable}\nimport json, os, sys\n"
+            "print(json.dumps({'line': sys.argv[1:], 'password': os.environ['AUTONET_KEYSTORE_PASSWORD']}))"
+        )
+        echo.chmod(0o700)
+        options = {"as_": "a; b", "new_option": [0, Path("@p")], "seed": None, "ignore": ["a,b", 0], "numeric": "c,d"}
+        result = autonet.train("-a.csv", detach=np.True_, password="secret", program="./echo.py", **options)
+        self.assertEqual(result["password"], "secret")
+        self.assertCountEqual(
+            result["line"],
+            ["train", "--json", "--detach", "--as=a; b", "--new-option=0", "--new-option=@p", "--ignore=a\\,b"]
+            + ["--ignore=0", "--numeric=c", "--numeric=d", "--model=auto", "--out=model", "--", "./-a.csv"],
+        )
+
+    def test_estimators_have_the_parameters_that_scikit_learn_expects(self):
+        estimator = AutonetClassifier(rounds=2).set_params(seed=3, model="mlp")
+        expected = {"model": "mlp", "program": None, "progress": False, "rounds": 2, "seed": 3}
+        self.assertEqual(clone(estimator).get_params(), expected)
+        self.assertEqual(repr(estimator), "AutonetClassifier(model='mlp', rounds=2, seed=3)")
+        for unfitted in (estimator, AutonetRegressor()):
+            self.assertRaises(NotFittedError, unfitted.predict, [[1.0]])
+        self.refusal("OPTIONS_INVALID", AutonetRegressor(out="m").fit, [[1.0]], [1.0])
+        self.assertRaisesRegex(ValueError, "continuous", estimator.fit, [[1], [2]], [0.5, 1.5])
+        self.assertRaisesRegex(ValueError, "inconsistent", estimator.fit, [[1], [2]], [0, 1, 1])
+
+
+class RoundTrip(InFolder):
+    def test_a_frame_and_its_csv_give_the_same_model_and_predictions(self):
+        frame = table()
+        frame.to_csv("table.csv", index=False)
+        model = autonet.train(frame, label="y", **QUICK)
+        from_file = autonet.train("table.csv", label="y", out="from-file", **QUICK)
+
+        self.assertEqual(model.hash, from_file.hash)
+        self.assertEqual(model.family, "trees")
+        inputs = config(model)["preprocessing"]["input"]
+        self.assertCountEqual([each["column"] for each in inputs["numeric"] + inputs["categorical"]], frame.columns[:-1])
+        predicted = autonet.load("model").predict(frame.drop(columns="y"))
+        self.assertEqual(predicted.dtype, frame["y"].dtype)
+        self.assertGreater((predicted == frame["y"]).mean(), 0.9)
+        self.assertEqual(from_file.predict("table.csv"), predicted.tolist())
+
+
+class Local(InFolder):
+    def test_users_text_stays_text_in_the_c_locale(self):
+        source = r"""
+import autonet, numpy as np, pandas as pd
+label, codes = "-h\u00f6he, \"a\" $(b)", ["007", "7", "07"]
+words = ["NA", "None", "=1+(2)", "gr\u00fcn,\n\"x\""]
+frame = pd.DataFrame({"@code, x": codes * 40, 0: words * 30, "a,b": np.arange(120) % 7, label: words * 30})
+model = autonet.train(frame, label=label, ignore="a,b", out="-o @\u00fc 'x'", rounds=2, progress=False)
+assert (model.predict(frame) == frame[label]).all()
+frame.to_csv("@\u00e9.csv", index=False)
+assert len(model.predict_proba("@\u00e9.csv")) == 120
+"""
+        self.python(source, LANG="C", LC_ALL="C")
+        model = autonet.load("-o @ü 'x'")
+        self.assertCountEqual(model.classes, ["NA", "None", "=1+(2)", 'grün,\n"x"'])
+        categories = {
+            each["column"]: each["categories"] for each in config(model)["preprocessing"]["input"]["categorical"]
+        }
+        self.assertCountEqual(categories["@code,_x"], ["007", "7", "07"])
+        self.assertCountEqual(categories["0"], model.classes)
+        self.assertEqual(config(model)["preprocessing"]["input"]["numeric"], [])
+
+    def test_empty_rows_are_predicted_and_string_labels_stay_strings_in_a_new_process(self):
+        frame = table()[["x"]].assign(y=lambda rows: np.where(rows["x"] > 0, "1", "2"))
+        frame.loc[frame.index[:3], ["x", "y"]] = None
+        model = autonet.train(frame, label="y", test=frame[100:], **QUICK)
+        self.assertEqual(model.result["evaluation"]["examples"], 50)
+
+        new = pd.DataFrame({"x": [np.nan, 2, np.nan, -2, np.nan]}, index=[9, 9, 3, 1, 0])
+        probabilities = model.predict_proba(new)
+        self.assertEqual(probabilities.index.tolist(), [9, 9, 3, 1, 0])
+        self.assertEqual(probabilities.idxmax(axis="columns").tolist()[1::2], ["1", "2"])
+        self.assertEqual(len(model.predict(new[:0])), 0)
+        source = "import autonet, pandas; print(autonet.load('model').predict(pandas.DataFrame({'x': [-2]})).tolist())"
+        self.assertEqual(self.python(source), "['2']")
+        self.assertEqual([row["line"] for row in model.report(new)["predictions"]], [1, 2, 3, 4, 5])
+        self.assertEqual(len(model.predict(pd.DataFrame({"x": np.zeros(100_001)}))), 100_001)
+
+    def test_an_mlp_of_a_frame_equals_that_of_its_csv_and_can_be_continued(self):
+        frame = table().assign(y=lambda rows: rows["y"] > 0)
+        frame.to_csv("table.csv", index=False)
+        model = autonet.train(frame, label="y", model="mlp", **QUICK)
+        copy = model.save("copy")
+        self.assertEqual(autonet.train("table.csv", label="y", model="mlp", out="csv", **QUICK).hash, model.hash)
+
+        later = autonet.train(frame, from_=copy, **QUICK)
+        self.assertEqual(later.predict(frame).dtype, bool)
+        self.refusal("MODEL_CHANGED", model.predict, frame)
+
+    def test_errors_have_the_programs_code(self):
+        frame = table()
+        self.assertIn("did you mean --label?", self.refusal("USAGE", autonet.train, frame, lable="y"))
+        self.refusal("USAGE", autonet.train, frame, label="y", forced_errors=False)
+        message = self.refusal("COLUMN_UNKNOWN", autonet.train, frame, label="z", detach=False, **QUICK)
+        self.assertIn(": frame has no column 'z'", message)
+
+    def test_an_estimate_is_returned_and_warnings_point_at_the_caller(self):
+        frame = table().assign(leak=lambda rows: rows["y"])
+        with self.assertWarnsRegex(AutonetWarning, "leak") as caught:
+            estimate = autonet.train(frame, label="y", estimate=True, **QUICK)
+        self.assertEqual(caught.filename, __file__)
+        self.assertIn("cost", estimate)
+        self.assertFalse(Path("model").exists())
+
+
+class Interruption(InFolder):
+    """Trains in another Python, whose terminal shows the progress."""
+
+    SOURCE = f"""
+import sys; sys.path.insert(0, {str(SDK / "tests")!r})
+import signal; signal.signal(signal.SIGINT, signal.default_int_handler)
+import autonet, test_training
+autonet.train(test_training.table(), label="y", model="mlp", rounds=12, steps=300)
+"""
+
+    def start(self):
+        """Returns Python and a descriptor of the program's process, once the status shows a later round."""
+        terminal, device = pty.openpty()
+        self.addCleanup(os.close, terminal)
+        python = subprocess.Popen(
+            [sys.executable, "-c", self.SOURCE], stderr=device, env=os.environ | {"TMPDIR": str(self.temporary)}
+        )
+        self.addCleanup(python.kill)
+        os.close(device)
+        shown = b""
+        while not re.search(rb"\r\x1b\[2Kround ([2-9]|1\d) of 12", shown):
+            shown += os.read(terminal, 4096)
+        child = int(subprocess.check_output(["pgrep", "-P", str(python.pid)]))
+        program = os.pidfd_open(child)
+        self.addCleanup(os.close, program)
+        self.project = re.search(rb"project:\w+", shown)[0].decode()
+        return python, program
+
+    def test_ctrl_c_stops_the_program_and_the_same_call_continues(self):
+        python, program = self.start()
+        (staged,) = self.temporary.iterdir()
+        self.assertEqual(staged.stat().st_mode & 0o777, 0o700)
+        python.send_signal(signal.SIGINT)
+        self.assertEqual(python.wait(60), -signal.SIGINT)
+        self.assertEqual(select.select([program], [], [], 0)[0], [program])
+        self.assertFalse(Path("model").exists())
+
+        events = []
+        options = {"label": "y", "model": "mlp", "rounds": 12, "steps": 300}
+        model = autonet.train(table(), progress=events.append, **options)
+        self.assertEqual(model.result["project"], self.project)
+        self.assertEqual(len(list(Path(".autonet").iterdir())), 1)
+        self.assertEqual([event for event in events if event.text.startswith("round 1 of")], [])
+        self.assertEqual(len(model.result["rounds"]), 12)
+
+    def test_a_killed_python_leaves_no_program_and_no_data(self):
+        python, program = self.start()
+        python.kill()
+        python.wait()
+        self.assertEqual(select.select([program], [], [], 60)[0], [program])
+        self.assertFalse(Path("model").exists())
+        (staged,) = self.temporary.iterdir()
+        self.assertEqual([file.is_symlink() for file in staged.iterdir()], [True])
+        shutil.rmtree(staged)
+
+
+class Estimators(InFolder):
+    def test_a_classifier_of_a_frame_survives_pickling(self):
+        frame = table()
+        X, y = frame.drop(columns="y").assign(X=1.5), frame["y"].astype("Int64")
+        fitted = pickle.loads(pickle.dumps(AutonetClassifier(rounds=1).fit(X, y)))
+
+        self.assertEqual(list(Path().iterdir()), [Path("tmp")])
+        self.assertEqual((fitted.n_features_in_, fitted.feature_names_in_.tolist()), (9, X.columns.tolist()))
+        self.assertEqual(repr(fitted.classes_.tolist()), "[-2, 10]")
+        self.assertGreater(fitted.score(X, y), 0.9)
+        self.assertRaisesRegex(ValueError, "feature names", fitted.predict, X[X.columns[::-1]])
+        self.assertEqual(autonet.load(fitted.model_.save("saved")).classes, [-2, 10])
+
+    def test_probabilities_are_in_the_order_of_classes_for_any_labels(self):
+        X = np.arange(120.0).reshape(-1, 1)
+        for labels in (["9", "10", "b"], ["NA", "", "1"]):
+            with self.subTest(labels):
+                fitted = AutonetClassifier(rounds=2).fit(X, np.repeat(labels, 40))
+                probabilities = fitted.predict_proba([[10], [60], [110]])
+                self.assertEqual(fitted.classes_.tolist(), sorted(labels))
+                self.assertEqual(fitted.classes_[probabilities.argmax(axis=1)].tolist(), labels)
+                np.testing.assert_allclose(probabilities.sum(axis=1), 1, rtol=1e-12)
+
+    def test_cross_validation_of_a_pipeline_with_sparse_columns(self):
+        penguins = pd.read_csv(PENGUINS)
+        columns = ColumnTransformer(
+            [("words", OneHotEncoder(), ["island"]), ("numbers", StandardScaler(), ["bill_length_mm", "bill_depth_mm"])],
+            sparse_threshold=1,
+        )
+        self.assertTrue(hasattr(columns.fit_transform(penguins), "toarray"))
+        pipeline = make_pipeline(columns, AutonetClassifier(rounds=1))
+        scores = cross_val_score(pipeline, penguins, penguins["species"], cv=2, n_jobs=2, error_score="raise")
+        self.assertGreater(scores.min(), 0.85)
+
+    def test_grid_search_of_a_regressor_whose_label_has_few_values(self):
+        X = np.random.default_rng(1).normal(size=(200, 2))
+        y = (X[:, 0] > 0) * 3
+        search = GridSearchCV(
+            make_pipeline(StandardScaler(), AutonetRegressor(rounds=1)),
+            {"autonetregressor__learning_rate": [0.001, 0.3]},
+            cv=[(np.arange(150), np.arange(150, 200))],
+            error_score="raise",
+        ).fit(X, y)
+        self.assertEqual(search.best_params_, {"autonetregressor__learning_rate": 0.3})
+        self.assertGreater(search.best_score_, 0.8)
+        self.assertEqual(search.best_estimator_[-1].model_.task, "regression")
+
+
+class Notebook(InFolder):
+    def test_the_example_runs_in_a_kernel_and_shows_progress(self):
+        import nbclient
+        import nbformat
+
+        notebook = nbformat.read(SDK / "examples/train.ipynb", as_version=4)
+        self.assertEqual([cell for cell in notebook.cells if cell.get("outputs")], [])
+        nbclient.execute(notebook, cwd=str(Path.cwd()))
+
+        outputs = [output for cell in notebook.cells for output in cell.get("outputs", [])]
+        (progress,) = [output.data["text/plain"] for output in outputs if output.output_type == "display_data"]
+        self.assertRegex(progress, r"(?s)round +accuracy.*saved")
+        self.assertGreater(float(outputs[-1].data["text/plain"]), 0.85)
+
+
+class Network(InFolder):
+    """Needs NETWORK, the folder of network create, GATEWAY, MEMBERS, and the profile "owner"."""
+
+    def keys(self, keystore, name):
+        network = Path(os.environ["NETWORK"])
+        password = (network / f"{keystore}.password").read_text().splitlines()[0]
+        keystore = network / f"{keystore}.p12"
+        return {"gateway": os.environ["GATEWAY"], "keystore": keystore, "password": password, "as_": name}
+
+    def test_a_project_is_funded_through_a_gateway_and_found_again_with_a_profile(self):
+        frame, job = table(), {"label": "y", "budget": 500, **QUICK}
+        self.refusal("CONSENT_MISSING", autonet.train, frame, profile="owner", **job)
+        funded = autonet.train(frame, publish_data=True, detach=True, **self.keys("owner", "owner"), **job)
+
+        model = autonet.train(frame, publish_data=True, profile="owner", **job)
+        self.assertEqual(model.result["project"], funded["project"])
+        self.assertGreater((model.predict(frame) == frame["y"]).mean(), 0.9)
+        resumed = autonet.train(resume=funded["project"], profile="owner", out="resumed", progress=False)
+        self.assertEqual((resumed.hash, resumed.classes), (model.hash, [-2, 10]))
+
+    def test_two_members_train_one_model_in_a_federation(self):
+        frame = table(600)[["x", "colour", "y"]].astype({"y": str})
+        Path("study.conf").write_text(f"name=python\nmembers={os.environ['MEMBERS']}\nlabel=y\nclasses=[10, -2]\n")
+
+        def take_part(member):
+            keys = self.keys("b", f"solver-{member + 1}")
+            return autonet.train(frame[member::2], federation="study.conf", out=f"m{member}", progress=False, **keys)
+
+        with self.assertWarnsRegex(AutonetWarning, "other member"), ThreadPoolExecutor() as members:
+            first, second = members.map(take_part, range(2))
+        self.assertEqual((first.hash, first.classes), (second.hash, ["10", "-2"]))
+        self.assertGreater((first.predict(frame) == frame["y"]).mean(), 0.85)
+
+
+if __name__ == "__main__":
+    unittest.main()
