@@ -9,6 +9,7 @@ import re
 import select
 import shutil
 import signal
+import struct
 import subprocess
 import sys
 import tempfile
@@ -318,7 +319,7 @@ autonet.train(test_training.table(), label="y", model="mlp", rounds=12, steps=30
         model = autonet.train(table(), progress=events.append, **options)
         self.assertEqual(model.result["project"], self.project)
         self.assertEqual(len(list(Path(".autonet").iterdir())), 1)
-        self.assertEqual([event for event in events if event.text.startswith("round 1 of")], [])
+        self.assertIn("resuming", [event.text.partition(" ")[0] for event in events])
         self.assertEqual(len(model.result["rounds"]), 12)
 
     def test_a_killed_python_leaves_no_program_and_no_data(self):
@@ -378,6 +379,28 @@ class Estimators(InFolder):
         self.assertEqual(search.best_params_, {"autonetregressor__learning_rate": 0.3})
         self.assertGreater(search.best_score_, 0.8)
         self.assertEqual(search.best_estimator_[-1].model_.task, "regression")
+
+
+class OtherModels(InFolder):
+    """Needs LANGUAGE_MODEL, the folder of a tiny Llama."""
+
+    def test_a_language_model_learns_from_a_frame_of_chats(self):
+        chats = [[{"role": "user", "content": str(n)}, {"role": "assistant", "content": "yes"}] for n in range(60)]
+        options = {"steps": 60, "batch": 1, "learning_rate": 0.02, **QUICK}
+        model = autonet.train(pd.DataFrame({"messages": chats}), model=os.environ["LANGUAGE_MODEL"], **options)
+        self.assertRegex(model.generate("-h 77", chat=True, temperature=0, stop=["a,b", "c"]), "^y")
+        self.refusal("OPTIONS_INVALID", model.predict_proba, "any.csv")
+
+    def test_images_are_classified(self):
+        random = np.random.default_rng(1)
+        header = struct.pack("<2sI4xIIiiHH24x", b"BM", 54 + 192, 54, 40, 8, 8, 1, 24)
+        for name, low in (("dark", 0), ("light", 156)):
+            Path("photos", name).mkdir(parents=True)
+            for number in range(30):
+                pixels = random.integers(low, low + 100, 192, dtype=np.uint8)
+                Path("photos", name, f"{number}.bmp").write_bytes(header + pixels.tobytes())
+        model = autonet.train("photos", model="cnn", steps=40, **QUICK)
+        self.assertEqual(model.predict("photos"), ["dark"] * 30 + ["light"] * 30)
 
 
 class Notebook(InFolder):

@@ -7,6 +7,7 @@ import computer.autonet.service.node.NodeKeystore;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Printed;
 import computer.autonet.testkit.Subprocess;
+import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,6 +83,11 @@ class PythonReleaseTest {
     @ValueSource(strings = {"Local", "Interruption", "Estimators", "Notebook"})
     void pythonTrainsLocally(String testClass) throws Exception {
         PythonSdk.test(testClass, release.resolve("autonet"));
+    }
+
+    @Test
+    void pythonTrainsOnImagesAndChats() throws Exception {
+        PythonSdk.test("OtherModels", release.resolve("autonet"), "LANGUAGE_MODEL=" + TinyLlama.write(folder.resolve("base")));
     }
 
     @Test
