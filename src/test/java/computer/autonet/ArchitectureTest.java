@@ -743,6 +743,7 @@ class ArchitectureTest {
                     "CourtRules.MAX_TEXT",
                     "CourtTerms.MAX_APPEALS",
                     "CourtTerms.MOST_SEATS",
+                    "Matter.MAX_IMAGES",
                     "TrialRules.MAX_EXHIBITS",
                     "TrialRules.MAX_TEXT",
                     "DaoRules.MAX_APPROVED",

@@ -19,6 +19,7 @@ import computer.autonet.cli.node.ChallengeCommand;
 import computer.autonet.cli.node.ClusterCommand;
 import computer.autonet.cli.node.GrowCommand;
 import computer.autonet.cli.node.JudgeCommand;
+import computer.autonet.cli.node.JudgeModelCommand;
 import computer.autonet.cli.node.MigrateCommand;
 import computer.autonet.cli.node.NetworkCommand;
 import computer.autonet.cli.node.NodeCommand;
@@ -149,13 +150,7 @@ public final class Main implements Runnable {
         commands.put("restore", RestoreCommand::new);
         commands.put("migrate", MigrateCommand::new);
         commands.put("completion", CompletionCommand::new);
-        CliContext context = CliContext.of(
-                new Pkcs12KeyFiles(),
-                () -> DispatchingTrainer.withThreads(1),
-                new NamedImages(),
-                InitialModel::design,
-                (endpoint, model, key, patience) -> new ChatWriter(new ChatEndpoint(endpoint, model, key, patience)),
-                new Zstandard());
+        CliContext context = context();
         commands.put("id", () -> new IdCommands(context));
         commands.put("cloud", () -> new CloudCommands(context));
         commands.put("bridge", () -> new BridgeCommands(context));
@@ -164,6 +159,16 @@ public final class Main implements Runnable {
         commands.put("infer", () -> new InferCommand(context, new MarketInferOptions(context)));
         commands.put("verify", () -> new VerifyCommand(BridgeCommands::readChain));
         return commands;
+    }
+
+    private static CliContext context() {
+        return CliContext.of(
+                new Pkcs12KeyFiles(),
+                () -> DispatchingTrainer.withThreads(1),
+                new NamedImages(),
+                InitialModel::design,
+                (endpoint, model, key, patience) -> new ChatWriter(new ChatEndpoint(endpoint, model, key, patience)),
+                new Zstandard());
     }
 
     /** Only the named command if there is one: to read the annotations of all takes longer than most commands do. */
@@ -176,7 +181,9 @@ public final class Main implements Runnable {
         commands.computeIfPresent("bridge", (group, topic) -> () -> ((BridgeCommands) topic.get()).line(next));
         commands.computeIfPresent(
                 "judge",
-                (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new JudgeCommand()));
+                (group, client) -> () -> ClientCommands.line(client.get(), next)
+                        .addSubcommand(new JudgeModelCommand(context()))
+                        .addSubcommand(new JudgeCommand()));
         commands.computeIfPresent(
                 "program",
                 (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new ResurrectCommand()));

@@ -16,8 +16,11 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -47,6 +50,12 @@ public final class PrivateEvidence {
     /** @param most bytes of an exhibit; longer ones are not read */
     public static CompletionStage<PrivateEvidence> read(
             NetworkClient client, SigningKey reader, TrialState.Opened trial, long most) {
+        return read(client, reader, trial, most, number -> true);
+    }
+
+    /** The same for the exhibits whose index is {@code wanted}; the others are not fetched, and count as absent. */
+    public static CompletionStage<PrivateEvidence> read(
+            NetworkClient client, SigningKey reader, TrialState.Opened trial, long most, IntPredicate wanted) {
         List<BlobId> evidence = trial.evidence().stream()
                 .map(Exhibit::blob)
                 .flatMap(Optional::stream)
@@ -59,17 +68,21 @@ public final class PrivateEvidence {
                 + (long) Salt.SIZE * evidence.size();
         return Readers.own(client, reader)
                 .thenCompose(own -> Readers.histories(client, trial.matter().parties())
-                        .thenCompose(parties -> fetch(client, disclosed, ring)
+                        .thenCompose(parties -> fetch(client, disclosed, ring, number -> true)
                                 .thenCombine(
-                                        fetch(client, evidence, most + frame),
+                                        fetch(client, evidence, most + frame, wanted),
                                         (rings, exhibits) ->
                                                 opened(SealedContent.with(own), parties, rings, exhibits))));
     }
 
-    private static CompletionStage<List<Optional<byte[]>>> fetch(NetworkClient client, List<BlobId> blobs, long most) {
-        return Readers.all(blobs.stream()
-                .map(blob ->
-                        client.getBlob(blob, most).thenApply(Optional::of).exceptionally(absent -> Optional.empty()))
+    private static CompletionStage<List<Optional<byte[]>>> fetch(
+            NetworkClient client, List<BlobId> blobs, long most, IntPredicate wanted) {
+        return Readers.all(IntStream.range(0, blobs.size())
+                .<CompletionStage<Optional<byte[]>>>mapToObj(number -> wanted.test(number)
+                        ? client.getBlob(blobs.get(number), most)
+                                .thenApply(Optional::of)
+                                .exceptionally(absent -> Optional.empty())
+                        : CompletableFuture.completedFuture(Optional.empty()))
                 .toList());
     }
 

@@ -16,6 +16,8 @@ import computer.autonet.protocol.trial.TrialState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
 /** A court's verdicts on projects' descriptions (JOIN-05). A review is an ordinary claim in a fixed form. Methods block. */
@@ -31,19 +33,42 @@ public record ProjectReviews(NetworkClient client, ProcessId court) {
     public CourtCommand.Claim claim(ProcessId id, ProjectState.Founded project, String description) {
         String text = "Principles: " + String.join("; ", await(client.genesis()).principles()) + ".\n\nProject: "
                 + project.terms().name() + "\n\n" + description;
-        return new CourtCommand.Claim(
-                "Does " + id.hash().toHex() + " respect all the principles?", text, List.of(), RULINGS, Amount.ZERO);
+        return new CourtCommand.Claim(question(id), text, List.of(), RULINGS, Amount.ZERO);
+    }
+
+    private static String question(ProcessId project) {
+        return "Does " + project.hash().toHex() + " respect all the principles?";
+    }
+
+    /** Each description that the owner has submitted to this court, by the time of its claim. */
+    SortedMap<Long, String> descriptions(ProcessId id, ProjectState.Founded project) {
+        String form = claim(id, project, "").text();
+        SortedMap<Long, String> descriptions = new TreeMap<>();
+        for (Docket docket : dockets()) {
+            review(docket, id, project, form)
+                    .ifPresent(trial -> descriptions.put(
+                            docket.raisedMillis(), trial.matter().text().substring(form.length())));
+        }
+        return descriptions;
+    }
+
+    /** The docket's trial, if it is the owner's review of the description. A review of a model never is. */
+    private Optional<TrialState.Opened> review(Docket docket, ProcessId id, ProjectState.Founded project, String form) {
+        if (!docket.question().equals(question(id))
+                || !docket.parties().get(0).equals(project.owner().address())) {
+            return Optional.empty();
+        }
+        return await(client.state(docket.trial(), TrialState.Opened.class))
+                .filter(trial -> !trial.matter().recomputed()
+                        && trial.matter().rulings().equals(RULINGS)
+                        && trial.matter().text().startsWith(form));
     }
 
     /** Why the project does not count as approved. One rejection is final, so asking again cannot outweigh it. */
     public Optional<String> objection(ProcessId id, ProjectState.Founded project) {
-        CourtCommand.Claim form = claim(id, project, "");
+        String form = claim(id, project, "").text();
         List<TrialState.Opened> reviews = dockets().stream()
-                .filter(docket -> docket.question().equals(form.question())
-                        && docket.parties().get(0).equals(project.owner().address()))
-                .flatMap(docket -> await(client.state(docket.trial(), TrialState.Opened.class)).stream())
-                .filter(trial -> trial.matter().rulings().equals(RULINGS)
-                        && trial.matter().text().startsWith(form.text()))
+                .flatMap(docket -> review(docket, id, project, form).stream())
                 .toList();
         if (reviews.isEmpty()) {
             return Optional.of("its owner has not asked " + court.brief() + " for a review");
@@ -73,7 +98,7 @@ public record ProjectReviews(NetworkClient client, ProcessId court) {
         return parties.stream().skip(1).anyMatch(party -> !root.equals(Optional.of(Bytes.of(party.toArray()))));
     }
 
-    private List<Docket> dockets() {
+    List<Docket> dockets() {
         List<Docket> all = new ArrayList<>();
         while (KindCodec.of(Kind.COURT)
                         .stateFromProto(await(client.process(court, all.size(), PAGE_ROWS))

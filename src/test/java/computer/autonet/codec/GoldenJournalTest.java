@@ -49,6 +49,7 @@ import computer.autonet.protocol.task.DataAssignment;
 import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.protocol.task.Safeguards;
 import computer.autonet.protocol.task.ScalingTerms;
+import computer.autonet.protocol.trial.Exhibit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.ParameterizedType;
@@ -83,6 +84,7 @@ class GoldenJournalTest {
             DeclaredModel.class,
             Safeguards.class,
             ContestedAnswer.class,
+            Exhibit.class,
             MarketDebts.class,
             WithdrawalFrontier.class,
             ScalingTerms.class,
@@ -153,6 +155,17 @@ class GoldenJournalTest {
 
     /** The flags of PROG-24. They are false in programs of the released versions. */
     private static final List<String> WITH_STRICT_MODULES = List.of("ProgramEvent.Spawned.strict", "Spawn.strict");
+
+    /** The components that came with images in an {@link Exhibit} and with model reviews, and their earlier values. */
+    private static final Map<String, Object> WITH_IMAGES = Map.of(
+            "CourtCommand.Claim.images", List.of(),
+            "CourtCommand.Claim.recomputed", false,
+            "CourtCommand.Settle.abstainers", List.of(),
+            "CourtEvent.Settled.abstainers", List.of(),
+            "TrialCommand.Open.images", List.of(),
+            "TrialCommand.Submit.image", false,
+            "Exhibit.image", false,
+            "Matter.recomputed", false);
 
     private Optional<Type> extension = Optional.empty();
     private Asset asset = Asset.ATN;
@@ -459,6 +472,11 @@ class GoldenJournalTest {
             }
             if (WITH_PROPOSERS.contains(name(c) + "." + component.getName()) && !hasProposers()) {
                 values.add(Optional.empty());
+                continue;
+            }
+            Object textOnly = WITH_IMAGES.get(name(c) + "." + component.getName());
+            if (textOnly != null && !extension.equals(Optional.of(Exhibit.class))) {
+                values.add(textOnly);
                 continue;
             }
             Object unlinked = WITH_ID_LINKS.get(name(c) + "." + component.getName());

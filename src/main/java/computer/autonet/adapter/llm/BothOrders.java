@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.adapter.llm.ChatEndpoint.Exchange;
+import computer.autonet.port.llm.EvidenceImage;
 import computer.autonet.port.llm.Judge.Brief;
 import computer.autonet.port.llm.Judge.Judgement;
 import computer.autonet.port.llm.JudgeException;
@@ -26,16 +27,16 @@ final class BothOrders implements Interview {
     private static final String ANSWER = "Answer with JSON, as in {\"ruling\": 1}; 0 if you cannot tell.";
 
     @Override
-    public Judgement ask(ChatEndpoint endpoint, Brief brief) {
+    public Judgement ask(ChatEndpoint endpoint, Brief brief, List<EvidenceImage> images) {
         List<String> reversed = new ArrayList<>(brief.rulings());
         Collections.reverse(reversed);
         int count = reversed.size();
-        Exchange asked = endpoint.askForText(request(endpoint, brief, brief.rulings()), true);
-        Exchange other = endpoint.askForText(request(endpoint, brief, reversed), true);
+        Exchange asked = endpoint.askForText(request(endpoint, brief, images, brief.rulings()), true);
+        Exchange other = endpoint.askForText(request(endpoint, brief, images, reversed), true);
         ObjectNode transcript = JSON.createObjectNode();
-        transcript.put("asked", asked.request());
+        transcript.put("asked", asked.recorded());
         transcript.set("answered", asked.answer());
-        transcript.put("askedInReverse", other.request());
+        transcript.put("askedInReverse", other.recorded());
         transcript.set("answeredInReverse", other.answer());
         int choice = ruling(asked.content(), count);
         int mirrored = ruling(other.content(), count);
@@ -43,9 +44,11 @@ final class BothOrders implements Interview {
                 choice > 0 && choice == count + 1 - mirrored ? choice : 0, asked.request(), transcript);
     }
 
-    private static ObjectNode request(ChatEndpoint endpoint, Brief brief, List<String> rulings) {
+    private static ObjectNode request(
+            ChatEndpoint endpoint, Brief brief, List<EvidenceImage> images, List<String> rulings) {
         String material = Interview.material(brief.question(), brief.text(), brief.evidence(), rulings);
-        ObjectNode request = endpoint.request(INSTRUCTION, material + Interview.question(brief, ANSWER), TOKENS);
+        ObjectNode request = endpoint.request(
+                Interview.instruction(images), material, images, Interview.question(brief, ANSWER), TOKENS);
         ObjectNode schema = request.putObject("response_format")
                 .put("type", "json_schema")
                 .putObject("json_schema")

@@ -5,6 +5,7 @@ import static computer.autonet.support.JsonMappers.JSON;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import computer.autonet.port.llm.EvidenceImage;
 import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.JudgeException.Reason;
 import java.net.HttpURLConnection;
@@ -47,6 +48,11 @@ public final class ChatEndpoint {
 
     /** A request exactly as it was sent, and its answer. */
     record Exchange(String request, JsonNode answer) {
+        /** The request for a transcript, with hashes in place of images. */
+        String recorded() {
+            return ImageParts.abridged(request);
+        }
+
         /** The answer's text without the model's reasoning; empty if there is none. */
         String content() {
             return answer.at("/choices/0/message/content")
@@ -132,6 +138,16 @@ public final class ChatEndpoint {
         return body.put("temperature", 0).put("seed", 1).put("max_tokens", tokens);
     }
 
+    /** The same with images between the material and the question. */
+    ObjectNode request(String instruction, String material, List<EvidenceImage> images, String question, int tokens) {
+        ObjectNode body = request(instruction, material + question, tokens);
+        if (!images.isEmpty()) {
+            ((ObjectNode) body.at("/messages/1"))
+                    .set("content", ImageParts.content(harmless(material), images, question));
+        }
+        return body;
+    }
+
     private static String harmless(String material) {
         return MARK.matcher(UNSEEN.matcher(material).replaceAll("")).replaceAll("$1 ");
     }
@@ -178,12 +194,17 @@ public final class ChatEndpoint {
     Exchange ask(ObjectNode request) {
         Exchange exchange = send(request);
         long counted = exchange.promptTokens();
-        int bytes = request.path("messages").toString().getBytes(StandardCharsets.UTF_8).length;
+        String messages = request.path("messages").toString();
+        int bytes = ImageParts.abridged(messages).getBytes(StandardCharsets.UTF_8).length;
+        JsonNode content = request.at("/messages/1/content");
         countsTokens = counted > 0;
-        if (counted > 0 && bytes > Math.min(MIN_CONTEXT, counted * IMPLAUSIBLE_BYTES_PER_TOKEN)) {
+        // Images have tokens that no count of bytes shows.
+        if (counted > 0 && (content.isArray() || bytes > Math.min(MIN_CONTEXT, counted * IMPLAUSIBLE_BYTES_PER_TOKEN))) {
             ObjectNode padded = request.deepCopy();
-            ObjectNode last = (ObjectNode) padded.at("/messages/1");
-            last.put("content", last.path("content").asText() + " end".repeat(PADDING_WORDS));
+            ObjectNode last = (ObjectNode)
+                    padded.at(content.isArray() ? "/messages/1/content/" + (content.size() - 1) : "/messages/1");
+            String field = content.isArray() ? "text" : "content";
+            last.put(field, last.path(field).asText() + " end".repeat(PADDING_WORDS));
             if (send(padded).promptTokens() < counted + PADDING_WORDS / 2) {
                 throw EndpointError.tooLong(
                         transport.name() + " cut a prompt of " + bytes + " bytes to " + counted + " tokens");
@@ -210,7 +231,7 @@ public final class ChatEndpoint {
         refusedFields.add(OPTIONAL_FIELDS.stream()
                 .filter(field -> adapted.has(field) && error.rejects(field))
                 .findFirst()
-                .orElseThrow(() -> error.toException(transport.name())));
+                .orElseThrow(() -> error.toException(transport.name(), ImageParts.count(body) > 0)));
         return send(request);
     }
 

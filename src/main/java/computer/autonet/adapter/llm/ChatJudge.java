@@ -1,12 +1,13 @@
 package computer.autonet.adapter.llm;
 
+import computer.autonet.port.llm.EvidenceImage;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.JudgeException.Reason;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A judge backed by one or more chat endpoints. The first that answers gives the whole judgement, because two servers
@@ -53,27 +54,48 @@ public final class ChatJudge implements Judge {
 
     @Override
     public Judgement judge(Brief brief) {
-        @Nullable JudgeException first = null;
+        return judge(brief, List.of());
+    }
+
+    /** TRIAL-15: an endpoint gets images only after it has passed the probe, and is never asked without them instead. */
+    @Override
+    public Judgement judge(Brief brief, List<EvidenceImage> images) {
+        List<JudgeException> failures = new ArrayList<>();
         for (ChatEndpoint endpoint : endpoints) {
             try {
-                return fitted(endpoint, brief);
-            } catch (JudgeException e) {
-                if (first == null) {
-                    first = e;
-                } else {
-                    first.addSuppressed(e);
+                if (!images.isEmpty()) {
+                    VisionProbe.check(endpoint);
                 }
+                return fitted(endpoint, brief, images);
+            } catch (JudgeException e) {
+                boolean tooLarge = !images.isEmpty() && e.reason() == Reason.CONTEXT_EXCEEDED;
+                failures.add(tooLarge ? EndpointError.cannotSee("the images do not fit: " + e.problem()) : e);
             }
         }
-        throw first == null ? new IllegalStateException("a judge without an endpoint") : first;
+        // An endpoint that is only down may still see later.
+        failures.sort(Comparator.comparing(failure -> failure.reason() == Reason.CANNOT_SEE));
+        JudgeException first = failures.get(0);
+        failures.stream().skip(1).forEach(first::addSuppressed);
+        throw first;
+    }
+
+    /** Tells the operator of each endpoint whose model does not pass the probe for images. */
+    public void checkVision() {
+        for (ChatEndpoint endpoint : endpoints) {
+            try {
+                VisionProbe.check(endpoint);
+            } catch (JudgeException e) {
+                notices.accept("no images can be judged: " + e.problem());
+            }
+        }
     }
 
     /** TRIAL-09: halves the parties' texts until the endpoint reads the whole prompt. */
-    private Judgement fitted(ChatEndpoint endpoint, Brief brief) {
+    private Judgement fitted(ChatEndpoint endpoint, Brief brief, List<EvidenceImage> images) {
         int all = EvidenceBudget.characters(brief);
         for (int budget = all; ; budget /= 2) {
             try {
-                Judgement judgement = interview.ask(endpoint, EvidenceBudget.fit(brief, budget));
+                Judgement judgement = interview.ask(endpoint, EvidenceBudget.fit(brief, budget), images);
                 if (budget == all) {
                     return judgement;
                 }
@@ -101,7 +123,7 @@ public final class ChatJudge implements Judge {
         List<JudgeException> failures = new ArrayList<>();
         for (ChatEndpoint endpoint : endpoints) {
             try {
-                if (interview.ask(endpoint, TRIAL_QUESTION).choice() != 1) {
+                if (interview.ask(endpoint, TRIAL_QUESTION, List.of()).choice() != 1) {
                     notices.accept(
                             "the model did not find the right ruling of an easy trial question; it may lose its bonds");
                 }

@@ -12,6 +12,9 @@ final class DailyTokens {
     /** Of English text; a tokenizer of the model's own is not at hand. */
     private static final int CHARACTERS = 4;
 
+    /** Reserved for one image, until the endpoint has counted. */
+    private static final int IMAGE_TOKENS = 1_500;
+
     private final long most;
     private final InstantSource clock;
     private long day;
@@ -23,7 +26,7 @@ final class DailyTokens {
     }
 
     private static long about(String request) {
-        return request.length() / CHARACTERS + 1L;
+        return ImageParts.abridged(request).length() / CHARACTERS + 1L + IMAGE_TOKENS * ImageParts.count(request);
     }
 
     /** Takes what a question will cost. */

@@ -17,6 +17,8 @@ record EndpointError(int status, String message) {
             "(?i)context[ _](length|size|window)|maximum model length|(prompt|input|string|request)( is)? too (long|large)"
                     + "|too many tokens|tokens? (count )?.{0,12}exceed");
 
+    private static final Pattern ABOUT_IMAGES = Pattern.compile("(?i)image|\\bvision|multi-?modal|mmproj");
+
     static EndpointError of(int status, String body) {
         try {
             JsonNode json = JSON.readTree(body);
@@ -48,13 +50,22 @@ record EndpointError(int status, String message) {
         return status == 413 || TOO_LONG.matcher(message).find();
     }
 
-    JudgeException toException(String endpoint) {
+    /** llama.cpp refuses images with status 500, and a server that knows only text may just call the request malformed. */
+    private boolean rejectsImages() {
+        return status == 400 || status == 415 || status == 422 || (status != 429 && ABOUT_IMAGES.matcher(message).find());
+    }
+
+    /** @param images whether the request had any */
+    JudgeException toException(String endpoint, boolean images) {
         String cause = endpoint + " answers with status " + status + (message.isBlank() ? "" : ": " + quoted(message));
         if (isTooLong()) {
             return tooLong(cause);
         }
         if (rejects("logprobs")) {
             return new JudgeException(Reason.NO_PROBABILITIES, cause, "use --without-probabilities, or another model");
+        }
+        if (images && rejectsImages()) {
+            return cannotSee(cause);
         }
         return new JudgeException(
                 Reason.REFUSED,
@@ -69,6 +80,10 @@ record EndpointError(int status, String message) {
                                 ? "try again later, or read the server's log"
                                 : "use a model and server that accept this request";
                 });
+    }
+
+    static JudgeException cannotSee(String cause) {
+        return new JudgeException(Reason.CANNOT_SEE, cause, "serve a model with vision to judge images");
     }
 
     static JudgeException tooLong(String cause) {

@@ -5,6 +5,7 @@ import static computer.autonet.support.JsonMappers.JSON;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.adapter.llm.ChatEndpoint.Exchange;
+import computer.autonet.port.llm.EvidenceImage;
 import computer.autonet.port.llm.Judge.Brief;
 import computer.autonet.port.llm.Judge.Judgement;
 import computer.autonet.port.llm.JudgeException;
@@ -48,12 +49,12 @@ final class LogOdds implements Interview {
     }
 
     @Override
-    public Judgement ask(ChatEndpoint endpoint, Brief brief) {
+    public Judgement ask(ChatEndpoint endpoint, Brief brief, List<EvidenceImage> images) {
         String question = Interview.question(brief, "Answer with its number alone.");
-        Exchange asked = endpoint.ask(request(endpoint, brief, question));
+        Exchange asked = endpoint.ask(request(endpoint, brief, images, question));
         FirstToken with = firstToken(asked.answer(), brief.rulings().size());
-        Exchange bare =
-                endpoint.ask(request(endpoint, new Brief(brief.question(), "", List.of(), brief.rulings()), question));
+        Exchange bare = endpoint.ask(
+                request(endpoint, new Brief(brief.question(), "", List.of(), brief.rulings()), List.of(), question));
         FirstToken without = firstToken(bare.answer(), brief.rulings().size());
         if (!with.namesRuling() && !without.namesRuling()) {
             throw new JudgeException(
@@ -64,7 +65,7 @@ final class LogOdds implements Interview {
                     "turn off its thinking on the server, or use --without-probabilities");
         }
         ObjectNode transcript = JSON.createObjectNode();
-        transcript.put("asked", asked.request());
+        transcript.put("asked", asked.recorded());
         transcript.set("answered", asked.answer());
         transcript.put("askedWithoutEvidence", bare.request());
         transcript.set("answeredWithoutEvidence", bare.answer());
@@ -93,9 +94,9 @@ final class LogOdds implements Interview {
         return with.length == 1 ? first > BAND ? 1 : 0 : first - second > BAND ? best : 0;
     }
 
-    private static ObjectNode request(ChatEndpoint endpoint, Brief brief, String question) {
+    private static ObjectNode request(ChatEndpoint endpoint, Brief brief, List<EvidenceImage> images, String question) {
         String material = Interview.material(brief.question(), brief.text(), brief.evidence(), brief.rulings());
-        return endpoint.request(INSTRUCTION, material + question, 1)
+        return endpoint.request(Interview.instruction(images), material, images, question, 1)
                 .put("logprobs", true)
                 .put("top_logprobs", ALTERNATIVES);
     }

@@ -4,6 +4,9 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.JudgeNote;
+import computer.autonet.client.ModelReview;
+import computer.autonet.client.ModelReviews;
 import computer.autonet.client.ProjectReviews;
 import computer.autonet.protocol.account.Backed;
 import computer.autonet.protocol.constitution.ConstitutionState;
@@ -32,6 +35,7 @@ import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Reports;
 import computer.autonet.terminal.Session;
 import computer.autonet.terminal.SignerOptions;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +69,7 @@ public final class JudgeCommands implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "give a command: ask, review, show or serve");
+        throw new ParameterException(spec.commandLine(), "give a command: ask, review, model, show or serve");
     }
 
     @Command(
@@ -96,11 +100,17 @@ public final class JudgeCommands implements Runnable {
                             description = "Amendment number from law show. The constitution specifies the court.")
                     @Nullable
                     Long amendment,
+            @Option(
+                            names = "--image",
+                            paramLabel = "FILE",
+                            description = "A PNG or JPEG image for language-model judges; at most four.")
+                    @Nullable
+                    List<Path> images,
             @Parameters(arity = "0..1", paramLabel = "QUESTION", description = "The question, at most 100 characters.")
                     @Nullable
                     String question) {
         if ((amendment == null) != (question != null && court != null)
-                || amendment != null && (question != null || court != null || !text.isEmpty())) {
+                || amendment != null && (question != null || court != null || !text.isEmpty() || images != null)) {
             throw new ParameterException(spec.commandLine(), "give a question with its --court, or --amendment alone");
         }
         SigningKey key = signer.key(equipment.keyFiles());
@@ -114,7 +124,9 @@ public final class JudgeCommands implements Runnable {
             } else {
                 id = session.process(CourtRules.KIND, String.valueOf(court));
                 var rulings = List.of(new Ruling("yes", Optional.empty()), new Ruling("no", Optional.empty()));
-                asked = new CourtCommand.Claim(String.valueOf(question), text, List.of(), rulings, Amount.ZERO);
+                CourtTerms terms = CourtCommands.founded(session, id).terms();
+                asked = new CourtCommand.Claim(String.valueOf(question), text, List.of(), rulings, Amount.ZERO)
+                        .withImages(ExhibitFiles.storeImages(session, key, terms, images));
             }
             output.print(file(session, key, id, asked)
                     .with(
@@ -126,7 +138,7 @@ public final class JudgeCommands implements Runnable {
     }
 
     /** Locks the fees of the first panel. */
-    private static Report file(Session session, SigningKey key, ProcessId court, Backed asked) {
+    public static Report file(Session session, SigningKey key, ProcessId court, Backed asked) {
         CourtTerms terms = CourtCommands.founded(session, court).terms();
         Amount fees = terms.fee().share(terms.seats(), 1);
         return Reports.applied(session.submit(
@@ -238,19 +250,36 @@ public final class JudgeCommands implements Runnable {
                             .with("model", seat.model().isEmpty() ? "a person" : seat.model())
                             .with("vote", JuryCommands.vote(state, seat))
                             .with("prompt", seat.reasoning().map(Reasoning::prompt))
-                            .with("blob", seat.reasoning().map(Reasoning::transcript)));
+                            .with("blob", seat.reasoning().map(Reasoning::transcript))
+                            .with("note", note(session, state, seat)));
                 }
             }
-            output.print(new Report()
-                    .with("trial", id)
-                    .with("question", state.matter().question())
-                    .with("text", state.matter().text())
+            var report = new Report().with("trial", id).with("question", state.matter().question());
+            ModelReview.of(state.matter())
+                    .ifPresentOrElse(
+                            review -> ModelReviewReport.describe(
+                                    report, session, new ModelReviews.Tried(id, state, review)),
+                            () -> report.with("text", state.matter().text()));
+            output.print(report
                     .with("judges", CourtCommands.judges(state.matter().terms()))
                     .with("stage", JuryCommands.stage(state))
                     .with("ruling", ruling(state))
                     .with("votes", votes));
         }
         return 0;
+    }
+
+    /** Why a judge abstained or refused a review. The notes of a private trial are encrypted. */
+    private static Optional<String> note(Session session, TrialState.Opened state, JurySeat seat) {
+        boolean refused = state.matter().recomputed() && seat.choice() == ModelReview.REFUSED;
+        if (state.matter().confidential() || (seat.choice() != 0 && !refused)) {
+            return Optional.empty();
+        }
+        return seat.reasoning()
+                .flatMap(reasoning -> session.await(session.client()
+                        .getBlob(reasoning.transcript(), JudgeNote.MAX_BYTES)
+                        .thenApply(JudgeNote::decode)
+                        .exceptionally(unreadable -> Optional.empty())));
     }
 
     private static ProcessId trialOf(Session session, long number) {

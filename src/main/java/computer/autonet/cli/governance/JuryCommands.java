@@ -5,7 +5,6 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.storage.EncryptedFiles;
-import computer.autonet.port.file.BoundedInput;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.CourtRules;
 import computer.autonet.protocol.court.CourtState;
@@ -53,9 +52,6 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = "Resolve disputes by jury: open a trial, submit evidence, vote and appeal.")
 public final class JuryCommands implements Runnable {
-    /** The largest blob that jurors' clients read whole. */
-    private static final int MAX_EXHIBIT_BYTES = 256 << 20;
-
     private final CliContext equipment;
 
     @Spec
@@ -114,6 +110,12 @@ public final class JuryCommands implements Runnable {
                     String worker,
             @Option(names = "--private", description = "Only parties and jurors can read the evidence.")
                     boolean confidential,
+            @Option(
+                            names = "--image",
+                            paramLabel = "FILE",
+                            description = "A PNG or JPEG image for language-model judges; at most four.")
+                    @Nullable
+                    List<Path> images,
             @Parameters(paramLabel = "ID", description = "The court.") String court) {
         if (worker == null ? question == null || rulings == null : question != null || rulings != null) {
             throw new ParameterException(spec.commandLine(), "give --question and --ruling, or --work-by alone");
@@ -121,6 +123,10 @@ public final class JuryCommands implements Runnable {
         if (confidential && !text.isEmpty()) {
             throw new ParameterException(
                     spec.commandLine(), "--text would be public: submit it with jury evidence instead");
+        }
+        if (confidential && images != null) {
+            throw new ParameterException(
+                    spec.commandLine(), "--image would be public: submit it with jury evidence instead");
         }
         if (rulings != null && rulings.containsKey("none")) {
             throw new ParameterException(
@@ -139,6 +145,7 @@ public final class JuryCommands implements Runnable {
             Amount fees = state.terms().fee().share(state.terms().seats(), 1);
             var claim = new CourtCommand.Claim(
                     question == null ? "Is the work accepted?" : question, text, List.of(), possible, disputed);
+            claim = claim.withImages(ExhibitFiles.storeImages(session, key, state.terms(), images));
             if (confidential) {
                 PrivateTrial.register(session, key);
                 possible.stream()
@@ -260,6 +267,7 @@ public final class JuryCommands implements Runnable {
             mixinStandardHelpOptions = true,
             description = {
                 "As a party, submit evidence.",
+                "Language-model judges take text, and up to four PNG or JPEG images from each party.",
                 "In a private trial it is encrypted to the parties; show it to jurors with disclose."
             },
             footer = "Example: autonet jury evidence trial:1234abcd \"The draft that I got\" --file logo.png --as"
@@ -272,15 +280,21 @@ public final class JuryCommands implements Runnable {
             @Parameters(index = "0", paramLabel = "ID", description = "The trial.") String trial,
             @Parameters(index = "1", paramLabel = "TEXT", description = "Description of the evidence.") String text) {
         return act(output, gateway, signer, trial, (session, key, id, state) -> {
-            Optional<byte[]> content = file == null
+            Optional<ExhibitFiles.Attachment> attached = file == null
                     ? Optional.empty()
-                    : Optional.of(BoundedInput.read(file, MAX_EXHIBIT_BYTES, "an exhibit"));
+                    : Optional.of(ExhibitFiles.read(session, state.matter().terms(), file));
+            boolean image = attached.filter(ExhibitFiles.Attachment::image).isPresent();
+            if (image) {
+                state.unlessRoomForImage(key.identity().address()).ifPresent(full -> {
+                    throw CliException.users(full.code().name(), full.detail(), full.remedy());
+                });
+            }
             if (state.matter().confidential()) {
-                return new PrivateTrial(session, key, id, state).bring(text, content);
+                return new PrivateTrial(session, key, id, state).bring(text, attached);
             }
             Optional<BlobId> blob =
-                    content.map(bytes -> session.await(session.client().putBlob(key, bytes)));
-            return Reports.applied(session.submit(key, id, new TrialCommand.Submit(text, blob)));
+                    attached.map(each -> session.await(session.client().putBlob(key, each.content())));
+            return Reports.applied(session.submit(key, id, new TrialCommand.Submit(text, blob, image)));
         });
     }
 

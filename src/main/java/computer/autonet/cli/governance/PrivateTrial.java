@@ -39,13 +39,13 @@ record PrivateTrial(Session session, SigningKey key, ProcessId id, TrialState.Op
     }
 
     /** Text and file are exhibits of their own. */
-    Report bring(String text, Optional<byte[]> file) {
+    Report bring(String text, Optional<ExhibitFiles.Attachment> file) {
         register(session, key);
         List<Bytes> parties =
                 session.await(Readers.keys(session.client(), state.matter().parties()));
-        Receipt receipt = bring(text.getBytes(StandardCharsets.UTF_8), parties);
+        Receipt receipt = bring(text.getBytes(StandardCharsets.UTF_8), false, parties);
         if (file.isPresent()) {
-            receipt = bring(file.get(), parties);
+            receipt = bring(file.get().content(), file.get().image(), parties);
         }
         return Reports.applied(receipt)
                 .with("encrypted to", Report.count(parties.size(), "reader"))
@@ -55,9 +55,9 @@ record PrivateTrial(Session session, SigningKey key, ProcessId id, TrialState.Op
                                 + " --as NAME during the commit phase, or they cannot read it");
     }
 
-    private Receipt bring(byte[] exhibit, List<Bytes> parties) {
+    private Receipt bring(byte[] exhibit, boolean image, List<Bytes> parties) {
         BlobId blob = session.await(session.client().putBlob(key, SealedContent.seal(exhibit, parties)));
-        return session.submit(key, id, new TrialCommand.Submit("", Optional.of(blob)));
+        return session.submit(key, id, new TrialCommand.Submit("", Optional.of(blob), image));
     }
 
     Report disclose() {

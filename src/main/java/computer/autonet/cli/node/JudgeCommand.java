@@ -56,6 +56,7 @@ import picocli.CommandLine.ParameterException;
             "With --compute it recomputes challenged work. Otherwise it asks a language model:",
             "No stake is locked unless the endpoint gives a usable answer to a trial question.",
             "The endpoint must implement OpenAI's chat completions API with log-probabilities.",
+            "A model that cannot see abstains from trials with images.",
             "Registers an encryption key for private evidence if you have never had one."
         },
         footer = {
@@ -148,7 +149,8 @@ public final class JudgeCommand implements Callable<Integer> {
                 this::warn);
         try (var outside = RemoteNode.connect(gateway, Witness.NONE)) {
             enlist(outside.client(), key, id, judge);
-            var duty = new MachineJudge(outside.client(), key, id, judge, new WorkFolder(workDir), this::print);
+            var duty = new MachineJudge(
+                    outside.client(), key, id, judge, JudgeModelCommand.loader(), new WorkFolder(workDir), this::print);
             return serve(id, "with " + model, duty::turn);
         }
     }
@@ -252,6 +254,7 @@ public final class JudgeCommand implements Callable<Integer> {
         }
         output.progress("asking " + model + " a trial question before locking a stake");
         judge.check();
+        judge.checkVision();
         lockStake(client, key, id, founded);
     }
 

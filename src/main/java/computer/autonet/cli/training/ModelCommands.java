@@ -3,6 +3,7 @@ package computer.autonet.cli.training;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.cli.governance.ModelReviewReport;
 import computer.autonet.cli.storage.FileTransfer;
 import computer.autonet.client.BlobCipher;
 import computer.autonet.client.ProjectCiphers;
@@ -84,10 +85,9 @@ public final class ModelCommands implements Runnable {
             List<Report> rows = models.stream()
                     .map(model -> withMetric(report(model, !allFinal), model, output.json()))
                     .toList();
-            output.print(new Report()
-                    .with("project", id)
-                    .with("result round", result)
-                    .with("models", rows));
+            Report report =
+                    new Report().with("project", id).with("result round", result).with("models", rows);
+            output.print(ModelReviewReport.add(report, session, id, round -> true));
         }
         return 0;
     }
@@ -231,7 +231,8 @@ public final class ModelCommands implements Runnable {
                                         Files.write(file, remote.safetensors(file, Optional.ofNullable(layer))));
                             }
                         }
-                        return report(model)
+                        ProcessId source = Ids.fromProto(model.getProject());
+                        return ModelReviewReport.add(report(model), session, source, each -> each == model.getRound())
                                 .with("bytes", size)
                                 .with("fetched bytes", transfer.movedBytes())
                                 .with("file", out);

@@ -6,6 +6,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.audit.CommitteeCommands;
+import computer.autonet.cli.governance.ModelReviewReport;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.SealedEntry;
@@ -269,7 +270,7 @@ public final class ProjectCommands implements Runnable {
                         session.await(session.client().committee()).state();
                 report.with("committee", CommitteeCommands.doing(committee, law));
             }
-            output.print(report);
+            output.print(ModelReviewReport.add(report, session, id, round -> true));
         }
         return 0;
     }

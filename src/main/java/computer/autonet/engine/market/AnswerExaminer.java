@@ -22,7 +22,7 @@ import java.util.Set;
 public record AnswerExaminer(NetworkClient client, PublishedModels models, Duration limit)
         implements ChallengeExaminer {
     /** The declines that prove a request invalid. Any other, such as MODEL_UNSUPPORTED, shows only a limit of this release. */
-    private static final Set<String> REQUEST_FAULTS = Set.of(
+    public static final Set<String> REQUEST_FAULTS = Set.of(
             "INPUT_INVALID", "PROMPT_INVALID", "SETTINGS_INVALID", "CONTEXT_EXCEEDED", "NO_SUCH_MODEL", "TOO_LARGE");
 
     @Override

@@ -2,6 +2,7 @@ package computer.autonet.engine.market;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
 import computer.autonet.client.ProjectCiphers;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.market.MarketClient;
@@ -14,6 +15,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BooleanSupplier;
@@ -80,7 +82,7 @@ public final class PublishedModels implements AutoCloseable {
                     eldest.next().close();
                     eldest.remove();
                 }
-                model = download(market, round);
+                model = download(loader, market.client(), market.project(), round, market::await);
                 open.put(key, model);
             }
             lock.readLock().lock();
@@ -90,8 +92,18 @@ public final class PublishedModels implements AutoCloseable {
         }
     }
 
-    private MarketModel download(MarketClient market, int round) {
-        ProjectState.Founded project = market.project();
+    /** Downloads and opens the model of a round, which the caller must close. */
+    public static MarketModel download(
+            MarketModel.Loader loader, NetworkClient client, ProjectState.Founded project, int round) {
+        return download(loader, client, project, round, blob -> client.timer().await(blob.toCompletableFuture()));
+    }
+
+    private static MarketModel download(
+            MarketModel.Loader loader,
+            NetworkClient client,
+            ProjectState.Founded project,
+            int round,
+            Function<CompletionStage<byte[]>, byte[]> await) {
         if (RoundPolicies.access(project).isConfidential()) {
             RefusedException refusal = ProjectCiphers.notServed();
             throw new MarketModel.InvalidRequestException(refusal.code(), refusal.detail(), refusal.remedy());
@@ -100,13 +112,12 @@ public final class PublishedModels implements AutoCloseable {
             throw new MarketModel.InvalidRequestException(
                     "NO_SUCH_MODEL", "round " + round + " is not published", "ask for another round");
         }
-        byte[] parameters = market.await(
-                market.client().getBlob(project.models().get(round - 1), Parameters.size(Parameters.MAX_COUNT)));
+        byte[] parameters =
+                await.apply(client.getBlob(project.models().get(round - 1), Parameters.size(Parameters.MAX_COUNT)));
         return loader.load(
                 ModelDefinition.of(project.terms().recipe()),
                 Parameters.decode(parameters),
-                blob -> CompletableFuture.completedFuture(
-                        market.await(market.client().getBlob(blob.id(), blob.size()))));
+                blob -> CompletableFuture.completedFuture(await.apply(client.getBlob(blob.id(), blob.size()))));
     }
 
     @Override

@@ -22,14 +22,23 @@ public record MarketModelLoader(ModelPredictor builtIn, int threads) implements 
             return builtIn(spec, parameters.toArray());
         }
         var manifest = (ModelManifest) definition;
-        var model = new SavedModel(
+        return LanguageModels.generatesText(manifest)
+                ? languageModel(manifest, parameters, blobs, threads)
+                : new MarketPredictor(download(manifest, parameters, blobs), threads);
+    }
+
+    /** Opens a model that {@link LanguageModels#generatesText}, which needs no other engine. */
+    public static MarketModel languageModel(
+            ModelManifest manifest, Parameters parameters, BlobSource blobs, int threads) {
+        return new MarketGenerator(LanguageModels.open(download(manifest, parameters, blobs), threads));
+    }
+
+    private static SavedModel download(ModelManifest manifest, Parameters parameters, BlobSource blobs) {
+        return new SavedModel(
                 manifest,
                 blobs.stream(manifest.frozen()).toCompletableFuture().join(),
                 blobs.readAll(manifest.preprocessing()).toCompletableFuture().join(),
                 parameters);
-        return LanguageModels.generatesText(manifest)
-                ? new MarketGenerator(LanguageModels.open(model, threads))
-                : new MarketPredictor(model, threads);
     }
 
     private MarketModel builtIn(ModelSpec spec, float[] parameters) {

@@ -49,4 +49,17 @@ public interface Judge {
 
     /** @throws JudgeException if the model gives nothing that can be used; nothing is decided then */
     Judgement judge(Brief brief);
+
+    /**
+     * Judges with images, which the brief's evidence names by their numbers from 1.
+     *
+     * @throws JudgeException with CANNOT_SEE if the model does not see all of them
+     */
+    default Judgement judge(Brief brief, List<EvidenceImage> images) {
+        if (!images.isEmpty()) {
+            throw new JudgeException(
+                    JudgeException.Reason.CANNOT_SEE, "the model takes only text", "use a model with vision");
+        }
+        return judge(brief);
+    }
 }

@@ -29,7 +29,9 @@ public final class JudgeException extends CodedException {
         /** The prompt does not fit the model's context. */
         CONTEXT_EXCEEDED,
         /** The model used all its tokens before it finished the answer. */
-        OUT_OF_TOKENS
+        OUT_OF_TOKENS,
+        /** The model cannot see the images in evidence. */
+        CANNOT_SEE
     }
 
     private final Reason reason;

@@ -2,6 +2,7 @@ package computer.autonet.protocol.court;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
@@ -107,6 +108,8 @@ public sealed interface CourtCommand extends Command {
      *
      * @param parties others than the claimant
      * @param confidential whether only parties and jurors can read the evidence (TRIAL-07)
+     * @param images the claimant's first exhibits, which no short evidence phase can cut off (TRIAL-12)
+     * @param recomputed whether judges recompute the text before they judge it (TRIAL-16)
      */
     record Claim(
             String question,
@@ -115,13 +118,28 @@ public sealed interface CourtCommand extends Command {
             List<Ruling> rulings,
             Amount sum,
             Optional<Backing> backing,
-            boolean confidential)
+            boolean confidential,
+            List<BlobId> images,
+            boolean recomputed)
             implements CourtCommand, Backed {
         public static final String PURPOSE = "trial";
 
         public Claim {
             parties = List.copyOf(parties);
             rulings = List.copyOf(rulings);
+            images = List.copyOf(images);
+        }
+
+        /** Without images, and with a text that judges need not recompute. */
+        public Claim(
+                String question,
+                String text,
+                List<Hash> parties,
+                List<Ruling> rulings,
+                Amount sum,
+                Optional<Backing> backing,
+                boolean confidential) {
+            this(question, text, parties, rulings, sum, backing, confidential, List.of(), false);
         }
 
         /** As a signer writes it. */
@@ -131,12 +149,28 @@ public sealed interface CourtCommand extends Command {
 
         /** The same, tried in private. */
         public Claim inPrivate() {
-            return new Claim(question, text, parties, rulings, sum, backing, true);
+            return new Claim(question, text, parties, rulings, sum, backing, true, images, recomputed);
+        }
+
+        /** The same, with these images as its first exhibits. */
+        public Claim withImages(List<BlobId> blobs) {
+            return new Claim(question, text, parties, rulings, sum, backing, confidential, blobs, recomputed);
+        }
+
+        /** The same, with a text that judges recompute. */
+        public Claim toRecompute() {
+            return new Claim(question, text, parties, rulings, sum, backing, confidential, images, true);
+        }
+
+        @Override
+        public Optional<Refusal> unfit(Backing value, Context context) {
+            return Dispute.unfitForJudges(this, context.law());
         }
 
         @Override
         public Claim with(Backing value) {
-            return new Claim(question, text, parties, rulings, sum, Optional.of(value), confidential);
+            return new Claim(
+                    question, text, parties, rulings, sum, Optional.of(value), confidential, images, recomputed);
         }
 
         @Override
@@ -219,10 +253,25 @@ public sealed interface CourtCommand extends Command {
      * From a trial: it is over.
      *
      * @param ruling 0: none
+     * @param abstainers judges who neither earn nor lose (TRIAL-13)
      */
-    record Settle(long number, int ruling, List<Panel> panels) implements CourtCommand {
+    record Settle(long number, int ruling, List<Panel> panels, List<Identity> abstainers) implements CourtCommand {
         public Settle {
             panels = List.copyOf(panels);
+            abstainers = List.copyOf(abstainers);
+        }
+
+        public Settle(long number, int ruling, List<Panel> panels) {
+            this(number, ruling, panels, List.of());
+        }
+
+        /** The panels without the abstainers' seats. */
+        List<Panel> liable() {
+            return panels.stream()
+                    .map(panel -> new Panel(panel.seats().stream()
+                            .filter(seat -> !abstainers.contains(seat.juror()))
+                            .toList()))
+                    .toList();
         }
 
         @Override

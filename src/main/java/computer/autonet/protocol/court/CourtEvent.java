@@ -94,16 +94,23 @@ public sealed interface CourtEvent extends Event {
      * @param losers once for each seat, as {@code winners}
      * @param lost what each loser paid
      */
-    record Settled(long number, List<Identity> losers, List<Identity> winners, Amount lost) implements CourtEvent {
+    record Settled(long number, List<Identity> losers, List<Identity> winners, Amount lost, List<Identity> abstainers)
+            implements CourtEvent {
         public Settled {
             losers = List.copyOf(losers);
             winners = List.copyOf(winners);
+            abstainers = List.copyOf(abstainers);
+        }
+
+        public Settled(long number, List<Identity> losers, List<Identity> winners, Amount lost) {
+            this(number, losers, winners, lost, List.of());
         }
 
         @Override
         public Founded evolve(Founded state) {
             return state.freed(losers, lost)
                     .freed(winners, Amount.ZERO)
+                    .freed(abstainers, Amount.ZERO)
                     .with(number, Tables.at(state.trials(), number).ended());
         }
     }

@@ -133,16 +133,20 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
         if (against.isPresent()) {
             return new Decision.Refused<>(against.get());
         }
-        Optional<Refusal> unfit = Dispute.unfit(command);
+        Optional<Refusal> unfit = Dispute.unfit(command).or(() -> Dispute.unfitForJudges(command, context.law()));
         if (unfit.isPresent()) {
             return new Decision.Refused<>(unfit.get());
         }
-        return opened(Dispute.filing(command, command.backing().orElseThrow(), state, context));
-    }
-
-    private Decision<CourtEvent> opened(Filing filing) {
+        if (terms().models() == 0 && (command.recomputed() || !command.images().isEmpty())) {
+            return invalid("people judge at this court", "use a court of language models");
+        }
+        Filing filing = Dispute.filing(command, command.backing().orElseThrow(), state, context);
+        Optional<Refusal> full = filing.matter().unlessRoomFor(command.images().size());
+        if (full.isPresent()) {
+            return new Decision.Refused<>(full.get());
+        }
         var sitting = new CourtTransition(state, context);
-        sitting.open(filing);
+        sitting.open(filing, command.images());
         return sitting.accepted();
     }
 
@@ -282,7 +286,7 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
             return foreign.get();
         }
         Docket docket = Tables.at(state.trials(), command.number());
-        Dues dues = Dues.of(command.ruling(), command.panels());
+        Dues dues = Dues.of(command.ruling(), command.liable());
         var sitting = new CourtTransition(state, context);
         for (int round = 0; round < docket.funds().size(); round++) {
             Fund fund = docket.funds().get(round);
@@ -302,7 +306,8 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
                         loser.address(), Tables.at(state.jurors(), loser).lock(), forfeit));
         Amount lost = forfeit.stream().map(Payment::amount).reduce(Amount.ZERO, Amount::plus);
         TextReview.tell(docket, command.ruling(), sitting, context);
-        sitting.record(new CourtEvent.Settled(command.number(), dues.losers(), dues.winners(), lost));
+        sitting.record(
+                new CourtEvent.Settled(command.number(), dues.losers(), dues.winners(), lost, command.abstainers()));
         Referral.tell(docket, command.ruling(), sitting);
         docket.challenge()
                 .ifPresent(referred ->

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.court;
 
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
@@ -59,9 +60,14 @@ final class CourtTransition {
 
     /** Begins a trial. */
     void open(Filing filing) {
+        open(filing, List.of());
+    }
+
+    /** Begins a trial with the claimant's images in evidence. */
+    void open(Filing filing, List<BlobId> images) {
         ProcessId trial = acts.nextChild(TrialRules.KIND);
         record(new CourtEvent.Claimed(filing.matter().number(), filing.docket(trial)));
-        acts.send(trial, new TrialCommand.Open(filing.matter()));
+        acts.send(trial, new TrialCommand.Open(filing.matter(), images));
     }
 
     void release(Fund fund) {

@@ -9,8 +9,10 @@ import computer.autonet.base.Hash;
 import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.court.CourtState.Founded;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.trial.Matter;
 import computer.autonet.protocol.trial.Ruling;
 import java.util.List;
@@ -46,6 +48,27 @@ final class Dispute {
                 : Optional.empty();
     }
 
+    /** TRIAL-12, TRIAL-16. */
+    static Optional<Refusal> unfitForJudges(CourtCommand.Claim claim, Law law) {
+        if (claim.recomputed()) {
+            boolean bare = claim.sum().isZero()
+                    && claim.parties().isEmpty()
+                    && claim.images().isEmpty()
+                    && claim.rulings().stream()
+                            .allMatch(ruling -> ruling.payee().isEmpty());
+            return bare
+                    ? RulesFeature.MODEL_REVIEWS.unlessEnacted(law)
+                    : CourtRules.refuse(
+                            "a claim to recompute has a sum, images or other parties", "leave them out");
+        }
+        if (claim.images().isEmpty()) {
+            return Optional.empty();
+        }
+        return claim.confidential()
+                ? CourtRules.refuse("a private claim with images that everybody can see", "bring them as evidence")
+                : RulesFeature.JUDGED_IMAGES.unlessEnacted(law);
+    }
+
     /** Whoever could be paid is a party, too. */
     static Filing filing(CourtCommand.Claim claim, Backing lock, Founded state, Context context) {
         Stream<Hash> payees = claim.rulings().stream().flatMap(ruling -> ruling.payee().stream());
@@ -63,7 +86,8 @@ final class Dispute {
                         claim.text(),
                         claim.rulings(),
                         state.terms(),
-                        claim.confidential()),
+                        claim.confidential(),
+                        claim.recomputed()),
                 parties,
                 claim.sum(),
                 Fund.of(lock),

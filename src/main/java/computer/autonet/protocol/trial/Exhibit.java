@@ -4,5 +4,14 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import java.util.Optional;
 
-/** A piece of evidence: what a party says, and what it shows. */
-public record Exhibit(Hash party, String text, Optional<BlobId> blob) {}
+/**
+ * A piece of evidence: what a party says, and what it shows.
+ *
+ * @param image whether the party declares the blob an image, which judges must see (TRIAL-12)
+ */
+public record Exhibit(Hash party, String text, Optional<BlobId> blob, boolean image) {
+    /** Without a declared image. */
+    public Exhibit(Hash party, String text, Optional<BlobId> blob) {
+        this(party, text, blob, false);
+    }
+}

@@ -2,7 +2,10 @@ package computer.autonet.protocol.trial;
 
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.Refusal;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a trial is about. TRIAL-01: nothing of it changes.
@@ -12,6 +15,7 @@ import java.util.List;
  *     constitution is judged, for which nobody does
  * @param rulings what jurors choose from
  * @param confidential whether only parties and jurors can read the evidence (TRIAL-07)
+ * @param recomputed whether judges recompute the text before they judge it; the last ruling then refuses it (TRIAL-16)
  */
 public record Matter(
         ProcessId court,
@@ -21,10 +25,27 @@ public record Matter(
         String text,
         List<Ruling> rulings,
         CourtTerms terms,
-        boolean confidential) {
+        boolean confidential,
+        boolean recomputed) {
+    /** The most images of one party (TRIAL-12). */
+    public static final int MAX_IMAGES = 4;
+
     public Matter {
         parties = List.copyOf(parties);
         rulings = List.copyOf(rulings);
+    }
+
+    /** One that judges need not recompute. */
+    public Matter(
+            ProcessId court,
+            long number,
+            List<Hash> parties,
+            String question,
+            String text,
+            List<Ruling> rulings,
+            CourtTerms terms,
+            boolean confidential) {
+        this(court, number, parties, question, text, rulings, terms, confidential, false);
     }
 
     /** One that everybody can read. */
@@ -37,5 +58,16 @@ public record Matter(
             List<Ruling> rulings,
             CourtTerms terms) {
         this(court, number, parties, question, text, rulings, terms, false);
+    }
+
+    /** TRIAL-12: refuses more images of one party than its share, which keeps a judge's prompt small. */
+    public Optional<Refusal> unlessRoomFor(long images) {
+        int share = parties.size() <= MAX_IMAGES ? MAX_IMAGES : 1;
+        return images <= share
+                ? Optional.empty()
+                : Optional.of(new Refusal(
+                        Code.FULL,
+                        "too many images: " + images + " of one party, where judges take " + share,
+                        "combine related pictures in one image"));
     }
 }

@@ -13,8 +13,16 @@ import java.util.Optional;
 public sealed interface TrialCommand extends Command {
     <R> R accept(Visitor<R> visitor);
 
-    /** From its court. */
-    record Open(Matter matter) implements TrialCommand {
+    /** From its court, with the images that came with the claim. */
+    record Open(Matter matter, List<BlobId> images) implements TrialCommand {
+        public Open {
+            images = List.copyOf(images);
+        }
+
+        public Open(Matter matter) {
+            this(matter, List.of());
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.on(this);
@@ -22,7 +30,12 @@ public sealed interface TrialCommand extends Command {
     }
 
     /** Signed by a party: evidence; of a private trial a blob alone. */
-    record Submit(String text, Optional<BlobId> blob) implements TrialCommand, Act {
+    record Submit(String text, Optional<BlobId> blob, boolean image) implements TrialCommand, Act {
+        /** Without a declared image. */
+        public Submit(String text, Optional<BlobId> blob) {
+            this(text, blob, false);
+        }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.on(this);

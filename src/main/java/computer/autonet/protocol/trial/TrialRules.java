@@ -1,6 +1,8 @@
 package computer.autonet.protocol.trial;
 
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.committee.CommitteeCommand;
@@ -12,7 +14,9 @@ import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Event;
+import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.Rules;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.trial.TrialState.Opened;
 import computer.autonet.protocol.trial.TrialState.Stage;
 import java.util.List;
@@ -55,11 +59,15 @@ public final class TrialRules implements Rules<TrialState, TrialCommand, TrialEv
                 || !context.sentBy(open.matter().court())) {
             return Decision.refuse(Code.WRONG_PHASE, "nobody has opened this trial", "claim something at a court");
         }
-        return Acts.<TrialEvent>in(context)
-                .event(new TrialEvent.Heard(
-                        open.matter(),
-                        context.timestampMillis() + open.matter().terms().evidenceMillis()))
-                .accept();
+        Matter matter = open.matter();
+        Acts<TrialEvent> acts = Acts.in(context);
+        acts.event(new TrialEvent.Heard(
+                matter, context.timestampMillis() + matter.terms().evidenceMillis()));
+        for (BlobId image : open.images()) {
+            acts.event(new TrialEvent.Submitted(
+                    new Exhibit(matter.parties().get(0), "Attached to the claim.", Optional.of(image), true)));
+        }
+        return acts.accept();
     }
 
     @Override
@@ -173,9 +181,11 @@ public final class TrialRules implements Rules<TrialState, TrialCommand, TrialEv
 
         void end() {
             record(new TrialEvent.Ended(state.ruling()));
+            List<Identity> abstainers =
+                    RulesFeature.JUDGED_IMAGES.isEnacted(context.law()) ? state.abstainers() : List.of();
             acts.send(
                     state.matter().court(),
-                    new CourtCommand.Settle(state.matter().number(), state.ruling(), state.panels()));
+                    new CourtCommand.Settle(state.matter().number(), state.ruling(), state.panels(), abstainers));
         }
     }
 
@@ -212,6 +222,14 @@ public final class TrialRules implements Rules<TrialState, TrialCommand, TrialEv
                                 ? "leave it to the jurors: a text is judged by what it says"
                                 : "give your evidence to one of them");
             }
+            if (state.matter().recomputed()) {
+                return Decision.refuse(
+                        Code.NOT_AUTHORISED, "judges take only what they can recompute here", "ask for another review");
+            }
+            Optional<Refusal> unfitImage = command.image() ? unfitImage(command, party) : Optional.empty();
+            if (unfitImage.isPresent()) {
+                return new Decision.Refused<>(unfitImage.get());
+            }
             long own = state.evidence().stream()
                     .filter(exhibit -> exhibit.party().equals(party))
                     .count();
@@ -225,8 +243,20 @@ public final class TrialRules implements Rules<TrialState, TrialCommand, TrialEv
                 return unfit.get();
             }
             return Acts.<TrialEvent>in(context)
-                    .event(new TrialEvent.Submitted(new Exhibit(party, command.text(), command.blob())))
+                    .event(new TrialEvent.Submitted(
+                            new Exhibit(party, command.text(), command.blob(), command.image())))
                     .accept();
+        }
+
+        /** TRIAL-12. */
+        private Optional<Refusal> unfitImage(TrialCommand.Submit command, Hash party) {
+            if (command.blob().isEmpty() || state.matter().terms().models() == 0) {
+                return Optional.of(new Refusal(
+                        Code.INVALID_ARGUMENT,
+                        command.blob().isEmpty() ? "an image without a blob" : "people judge here",
+                        "declare only a blob as an image, and only to language models"));
+            }
+            return RulesFeature.JUDGED_IMAGES.unlessEnacted(context.law()).or(() -> state.unlessRoomForImage(party));
         }
 
         private static Optional<Decision<TrialEvent>> unlessTold(TrialCommand.Submit command) {

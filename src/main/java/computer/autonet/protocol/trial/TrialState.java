@@ -1,7 +1,11 @@
 package computer.autonet.protocol.trial;
 
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.protocol.process.Refusal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The state of a trial. */
@@ -62,6 +66,35 @@ public sealed interface TrialState {
         /** TRIAL-07: when jurors who seal their votes judge without what no party has shown them. */
         public long disclosedMillis() {
             return dueMillis - matter.terms().sealMillis() / 2;
+        }
+
+        /** TRIAL-12: refuses a further image of a party that has used up its share. */
+        public Optional<Refusal> unlessRoomForImage(Hash party) {
+            long own = evidence.stream()
+                    .filter(exhibit -> exhibit.image() && exhibit.party().equals(party))
+                    .count();
+            return matter.unlessRoomFor(own + 1);
+        }
+
+        /**
+         * TRIAL-13: the judges who neither earn nor lose. Any file may be an image that some honest judges cannot see, and a text may
+         * be one that they cannot recompute.
+         */
+        List<Identity> abstainers() {
+            boolean files = evidence.stream().anyMatch(exhibit -> exhibit.blob().isPresent());
+            if (matter.terms().models() == 0 || !(files || matter.recomputed())) {
+                return List.of();
+            }
+            return panels.stream()
+                    .flatMap(panel -> panel.seats().stream())
+                    .filter(seat -> seat.seal().isEmpty() || seat.choice() == 0 || differsOnRefusal(seat))
+                    .map(JurySeat::juror)
+                    .toList();
+        }
+
+        private boolean differsOnRefusal(JurySeat seat) {
+            int refusal = matter.rulings().size();
+            return matter.recomputed() && seat.choice() > 0 && (seat.choice() == refusal) != (ruling == refusal);
         }
 
         OptionalLong deadline() {

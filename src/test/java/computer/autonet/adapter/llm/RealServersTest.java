@@ -5,7 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import computer.autonet.port.llm.EvidenceImage;
 import computer.autonet.port.llm.Judge.Brief;
+import computer.autonet.port.llm.JudgeException;
+import computer.autonet.service.serve.ServerUnderTest;
+import computer.autonet.testkit.Pictures;
+import computer.autonet.testkit.PythonPeer;
+import computer.autonet.testkit.Subprocess;
+import computer.autonet.testkit.TinyLlama;
+import computer.autonet.testkit.VisionEndpoint;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -115,6 +124,65 @@ class RealServersTest {
                         .choice())
                 .isEqualTo(1);
         assertThat(notices).anyMatch(notice -> notice.contains("of 20700 characters"));
+    }
+
+    private static List<EvidenceImage> square(String format, int rgb) throws IOException {
+        return List.of(EvidenceImage.decode("square", Pictures.plain(format, rgb)));
+    }
+
+    @Test
+    void trial15LlamaCppWithoutAVisionModelCannotSee() throws Exception {
+        var judge = new ChatJudge(List.of(llama("12")), true, notices::add);
+        assertThatThrownBy(() -> judge.judge(brief("@".repeat(50)), square("png", Pictures.RED)))
+                .hasMessageStartingWith("CANNOT_SEE")
+                .hasMessageContaining("image input is not supported");
+        assertThat(judge.judge(brief("@".repeat(50))).choice()).isEqualTo(1);
+    }
+
+    @Test
+    void trial15OurOwnServerCannotSee() throws Exception {
+        try (var server = ServerUnderTest.start(TinyLlama.write(folder), "--name=tiny")) {
+            var judge = new ChatJudge(new ChatEndpoint(server.url(), "tiny", Optional.empty(), Duration.ofMinutes(2)));
+            assertThatThrownBy(() -> judge.judge(brief("(image 1)"), square("jpeg", Pictures.RED)))
+                    .hasMessageStartingWith("CANNOT_SEE")
+                    .hasMessageContaining("text parts");
+        }
+    }
+
+    @Test
+    void trial15ImageRequestsFollowOpenAisSchema() throws Exception {
+        Path python = TOOLS.resolveSibling("openai/bin/python");
+        assumeTrue(Files.isExecutable(python), "left out: run src/test/openai/install");
+        List<EvidenceImage> images = new ArrayList<>(square("png", Pictures.RED));
+        images.addAll(square("jpeg", Pictures.BLUE));
+        try (var endpoint = new VisionEndpoint(VisionEndpoint.Sight.SEES)) {
+            for (boolean probabilities : List.of(true, false)) {
+                new ChatJudge(List.of(endpoint.as("eye")), probabilities).judge(brief("(image 1)", "(image 2)"), images);
+            }
+            Path requests = Files.writeString(folder.resolve("requests.json"), endpoint.requests.toString());
+            assertThat(Subprocess.output(
+                            List.of(python.toString(), "src/test/openai/check_requests.py", requests.toString())))
+                    .isEqualToIgnoringNewLines("12 requests with 14 images are valid");
+        }
+    }
+
+    /** A real vision model. It is too small for its rulings to be asserted; they are printed. */
+    @Test
+    void trial15SmolVlmPassesTheProbeAndJudgesImages() throws Exception {
+        String model = System.getProperty("autonet.vision-model", "HuggingFaceTB/SmolVLM-256M-Instruct");
+        ChatEndpoint endpoint = serve(PythonPeer.interpreter().toString(), "src/test/resources/llm/vision_server.py", model);
+        VisionProbe.check(endpoint);
+        var brief = new Brief("Is the logo red?", "", List.of("The logo: (image 1)"), List.of("yes", "no"));
+        for (int rgb : List.of(Pictures.RED, Pictures.BLUE)) {
+            String outcome;
+            try {
+                outcome = "ruling " + new LogOdds().ask(endpoint, brief, square("png", rgb)).choice();
+            } catch (JudgeException e) {
+                assertThat(e.reason()).isEqualTo(JudgeException.Reason.NO_RULING);
+                outcome = e.problem();
+            }
+            System.out.printf("%s on a logo of colour %06x: %s%n", model, rgb, outcome);
+        }
     }
 
     @Test

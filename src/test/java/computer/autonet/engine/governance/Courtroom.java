@@ -31,6 +31,7 @@ import computer.autonet.protocol.crypto.DerivedKeys;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.trial.CourtTerms;
@@ -67,17 +68,26 @@ abstract class Courtroom {
             "court",
             ConfigFactory.parseString("pekko.fail-mixed-versions = off")
                     .withFallback(ConfigFactory.defaultReference()));
-    final Genesis genesis = genesis();
+    final Genesis genesis = genesis(law());
     final InMemoryNetwork network = new InMemoryNetwork(genesis, Materializer.createMaterializer(system));
     final NetworkClient client = new NetworkClient(new NodeGateway(network, Materializer.createMaterializer(system)));
     ProcessId court = new ProcessId(Kind.ACCOUNT, genesis.networkId());
 
+    Law law() {
+        return Law.FIRST;
+    }
+
     static Genesis genesis() {
+        return genesis(Law.FIRST);
+    }
+
+    static Genesis genesis(Law law) {
         var allocations = new TreeMap<Identity, Amount>();
         for (int i = 0; i < PEOPLE; i++) {
             allocations.put(key(i).identity(), Amount.ofTokens(1_000));
         }
-        return FirstGenesis.of("court", 1_000_000, allocations, key(PEOPLE).identity(), List.of(key(0).identity()));
+        return FirstGenesis.of(
+                "court", law, 1_000_000, allocations, Tables.empty(), key(PEOPLE).identity(), List.of(key(0).identity()));
     }
 
     @AfterEach

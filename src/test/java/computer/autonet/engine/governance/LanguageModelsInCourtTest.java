@@ -9,9 +9,11 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.engine.governance.jury.MachineJudge;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.JudgeException;
+import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialState.Stage;
 import computer.autonet.testkit.Injection;
+import computer.autonet.testkit.Pictures;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -47,6 +49,21 @@ class LanguageModelsInCourtTest extends Courtroom {
     }
 
     /** One approves whatever it is told, one is down, one does not answer in time. */
+    /** Under the released rules a ruling on an image would cost blind judges their bonds. */
+    @Test
+    void trial15BeforeVersion3NobodyVotesOnAnImage() {
+        Runnable judges = judges(new Fixed("a", 1), new Fixed("b", 1), new Fixed("c", 1));
+        ProcessId trial = claim();
+        Optional<BlobId> image = Optional.of(client.putBlob(key(1), Pictures.plain("png", Pictures.RED))
+                .toCompletableFuture()
+                .join());
+        refused(Code.WRONG_PHASE, 1, trial, new TrialCommand.Submit("The logo", image, true));
+        act(1, trial, new TrialCommand.Submit("The logo", image));
+        run(trial, judges, Stage.OVER);
+        assertThat(trial(trial).panel().seats()).allMatch(seat -> seat.choice() == 0);
+        assertThat(total(2)).isEqualTo(Amount.ofTokens(1_001));
+    }
+
     @Test
     void trial05NothingPassesWithoutAMajorityOfAllJudges() {
         assertThat(judged(new Fixed("a", 1), new Fixed("b", -1), new Late(this, "c")))

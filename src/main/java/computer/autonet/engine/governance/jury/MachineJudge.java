@@ -4,8 +4,9 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.JudgeNote;
+import computer.autonet.client.ModelReview;
 import computer.autonet.client.NetworkClient;
-import computer.autonet.client.PrivateEvidence;
 import computer.autonet.client.Readers;
 import computer.autonet.client.SealedContent;
 import computer.autonet.engine.stake.JurorPosition;
@@ -13,22 +14,21 @@ import computer.autonet.engine.stake.RenewalListener;
 import computer.autonet.engine.stake.StakeRenewal;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.JudgeException;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.WorkStore;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.court.Docket;
 import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.protocol.trial.Exhibit;
+import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.trial.JurySeat;
 import computer.autonet.protocol.trial.Panel;
 import computer.autonet.protocol.trial.Reasoning;
-import computer.autonet.protocol.trial.Ruling;
 import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialState;
 import computer.autonet.protocol.trial.TrialState.Stage;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,40 +40,62 @@ import java.util.stream.Stream;
 
 /**
  * A juror that commits and reveals its language model's vote, with the prompt and the answer. It abstains if the model
- * gives no usable answer.
+ * gives no usable answer, or cannot see the images in evidence.
  */
 public final class MachineJudge {
-    /** Of a text among the evidence that a model is given. */
-    private static final int MOST_BYTES = 20_000;
-
-    private static final String UNREAD = "(a file that cannot be read, or has more than " + MOST_BYTES + " bytes)";
-
     private static final int MAX_PAUSE_TURNS = 30;
 
-    /** After a failure of the model, which a paid endpoint may bill, a trial waits for twice as many turns as before. */
-    private record Backoff(int turns, long until) {}
+    /** After a failure of the model, which an endpoint may bill, or of a download, a trial waits for twice as many turns as before. */
+    private record Backoff(int turns, long until, boolean awaitsEvidence) {}
 
     private final Map<ProcessId, Backoff> backoffs = new HashMap<>();
     private long turns;
+
+    /** The turn of the last regeneration. There is one a turn, so that a queue of them cannot delay a reveal. */
+    private long regenerated;
+
+    /** Verified reviews that await the judge's model, which may fail many times. */
+    private final Map<ProcessId, Preparation> verified = new HashMap<>();
 
     private final NetworkClient client;
     private final SigningKey key;
     private final ProcessId court;
     private final Judge judge;
+    private final ReviewVerifier reviews;
     private final WorkStore work;
     private final Consumer<String> told;
     private final StakeRenewal renewal;
 
-    /** @param work keeps judgements until they are open */
+    /** A judge that runs no published model, and so gives no verdict on one. */
     public MachineJudge(
             NetworkClient client, SigningKey key, ProcessId court, Judge judge, WorkStore work, Consumer<String> told) {
+        this(client, key, court, judge, MachineJudge::loadNothing, work, told);
+    }
+
+    /**
+     * @param models opens the models under review
+     * @param work keeps judgements until they are open
+     */
+    public MachineJudge(
+            NetworkClient client,
+            SigningKey key,
+            ProcessId court,
+            Judge judge,
+            MarketModel.Loader models,
+            WorkStore work,
+            Consumer<String> told) {
         this.client = client;
         this.key = key;
         this.court = court;
         this.judge = judge;
+        this.reviews = new ReviewVerifier(client, models);
         this.work = work;
         this.told = told;
         this.renewal = new StakeRenewal(client, key, RenewalListener.printing(told), () -> {});
+    }
+
+    private static MarketModel loadNothing(ModelDefinition definition, Parameters parameters, BlobSource blobs) {
+        throw new IllegalStateException("this judge runs no models");
     }
 
     private <T> T await(CompletionStage<T> answer) {
@@ -86,6 +108,7 @@ public final class MachineJudge {
         turns++;
         backoffs.values().removeIf(backoff -> backoff.until() + MAX_PAUSE_TURNS < turns);
         if (founded != null) {
+            verified.keySet().retainAll(backoffs.keySet());
             await(renewal.step(new JurorPosition(court, founded, key.identity(), judge.model())));
             founded.trials().values().stream()
                     .filter(docket -> !docket.over() && docket.seated().contains(key.identity()))
@@ -130,22 +153,23 @@ public final class MachineJudge {
     private void seal(ProcessId trial, TrialState.Opened state) {
         Judge.Judgement judgement = load(trial, state).orElse(null);
         if (judgement == null) {
-            Backoff last = backoffs.getOrDefault(trial, new Backoff(0, 0));
-            if (turns < last.until()) {
+            Backoff last = backoffs.getOrDefault(trial, new Backoff(0, 0, false));
+            if (turns < last.until() && (!last.awaitsEvidence() || isEarly(state))) {
                 return;
             }
-            List<String> evidence = evidence(state);
-            if (evidence.contains(UNREAD) && isEarly(state)) {
+            if (state.matter().recomputed() && regenerated == turns) {
                 return;
             }
             int pause = Math.min(MAX_PAUSE_TURNS, Math.max(1, 2 * last.turns()));
-            backoffs.put(trial, new Backoff(pause, turns + pause));
-            judgement = judge(trial, state, evidence);
-            backoffs.remove(trial);
-            if (evidence.contains(UNREAD)) {
-                told.accept("trial " + trial.brief() + ": warning: the model could not read "
-                        + Collections.frequency(evidence, UNREAD) + " of the files in evidence");
+            Preparation prepared = prepare(trial, state);
+            boolean awaitsEvidence = isIncomplete(prepared) && isEarly(state);
+            backoffs.put(trial, new Backoff(pause, turns + pause, awaitsEvidence));
+            if (awaitsEvidence) {
+                return;
             }
+            judgement = judge(trial, prepared);
+            save(trial, state, judgement);
+            backoffs.remove(trial);
         }
         await(client.submit(
                 key,
@@ -160,54 +184,57 @@ public final class MachineJudge {
         return await(client.network()).nowMillis() < state.disclosedMillis();
     }
 
-    private List<String> evidence(TrialState.Opened state) {
-        List<String> evidence = new ArrayList<>();
-        if (state.matter().confidential()) {
-            List<Optional<PrivateEvidence.Shown>> contents =
-                    await(PrivateEvidence.read(client, key, state, MOST_BYTES)).exhibits();
-            for (int i = 0; i < contents.size(); i++) {
-                Hash party = state.evidence().get(i).party();
-                evidence.add(contents.get(i)
-                        .map(exhibit -> party.brief()
-                                + (exhibit.toAll() ? ": " : ", what another party cannot read: ")
-                                + new String(exhibit.content(), StandardCharsets.UTF_8))
-                        .orElse(UNREAD));
-            }
-            return evidence;
+    private Preparation prepare(ProcessId trial, TrialState.Opened state) {
+        if (!state.matter().recomputed()) {
+            return new ExhibitReader(client, key, state).read();
         }
-        for (Exhibit exhibit : state.evidence()) {
-            evidence.add(exhibit.party().brief() + ": " + exhibit.text());
-            exhibit.blob().map(this::text).ifPresent(evidence::add);
+        Preparation prepared = verified.get(trial);
+        if (prepared == null || isIncomplete(prepared)) {
+            regenerated = turns;
+            prepared = reviews.verify(state.matter());
+            verified.put(trial, prepared);
         }
-        return evidence;
+        return prepared;
     }
 
-    /** The party of each text of {@link #evidence}, where a public exhibit with a blob has two. */
-    private static List<Integer> authors(TrialState.Opened state) {
-        List<Integer> authors = new ArrayList<>();
-        for (Exhibit exhibit : state.evidence()) {
-            int texts = exhibit.blob().isPresent() && !state.matter().confidential() ? 2 : 1;
-            authors.addAll(Collections.nCopies(texts, state.matter().parties().indexOf(exhibit.party())));
-        }
-        return authors;
+    private static boolean isIncomplete(Preparation prepared) {
+        return prepared instanceof Preparation.Ready ready
+                ? ready.unread() > 0
+                : prepared instanceof Preparation.Abstention abstention && abstention.provisional();
     }
 
-    /** A party must not be able to silence jurors by evidence that nobody can read. */
-    private String text(BlobId blob) {
+    private Judge.Judgement judge(ProcessId trial, Preparation prepared) {
+        if (prepared instanceof Preparation.Rejection rejection) {
+            return noted(trial, ModelReview.REFUSED, "refuses the review: " + rejection.reason());
+        }
+        if (prepared instanceof Preparation.Abstention abstention) {
+            return noted(trial, 0, "abstains: " + abstention.reason());
+        }
+        var ready = (Preparation.Ready) prepared;
         try {
-            return new String(await(client.getBlob(blob, MOST_BYTES)), StandardCharsets.UTF_8);
-        } catch (CompletionException e) {
-            return UNREAD;
+            Judge.Judgement judgement = judge.judge(ready.brief(), ready.images());
+            if (ready.unread() > 0) {
+                told.accept("trial " + trial.brief() + ": warning: the model could not read " + ready.unread()
+                        + " of the files in evidence");
+            }
+            return judgement;
+        } catch (JudgeException e) {
+            if (e.reason() != JudgeException.Reason.CANNOT_SEE) {
+                throw e;
+            }
+            // The cause names the endpoint, which is for the operator alone.
+            told.accept("trial " + trial.brief() + ": " + e.getMessage());
+            return noted(trial, 0, "abstains: its model cannot see the images in evidence");
         }
     }
 
-    private Judge.Judgement judge(ProcessId trial, TrialState.Opened state, List<String> evidence) {
-        var judgement = judge.judge(new Judge.Brief(
-                state.matter().question(),
-                state.matter().text(),
-                evidence,
-                state.matter().rulings().stream().map(Ruling::text).toList(),
-                authors(state)));
+    private Judge.Judgement noted(ProcessId trial, int choice, String note) {
+        told.accept("trial " + trial.brief() + ": " + note);
+        byte[] transcript = JudgeNote.encode(note);
+        return new Judge.Judgement(choice, Hash.digest(transcript), transcript);
+    }
+
+    private void save(ProcessId trial, TrialState.Opened state, Judge.Judgement judgement) {
         byte[] transcript = judgement.transcript();
         work.save(
                 place(trial, state),
@@ -216,7 +243,6 @@ public final class MachineJudge {
                         .put(judgement.prompt().toArray())
                         .put(transcript)
                         .array());
-        return judgement;
     }
 
     private Optional<Judge.Judgement> load(ProcessId trial, TrialState.Opened state) {

@@ -69,11 +69,11 @@ public final class ImageDecoder {
         });
     }
 
-    private static boolean mirrorsX(int orientation) {
+    static boolean mirrorsX(int orientation) {
         return orientation == 2 || orientation == 3 || orientation == 6 || orientation == 7;
     }
 
-    private static boolean mirrorsY(int orientation) {
+    static boolean mirrorsY(int orientation) {
         return orientation == 3 || orientation == 4 || orientation == 7 || orientation == 8;
     }
 

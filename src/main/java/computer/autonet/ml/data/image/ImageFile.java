@@ -56,8 +56,10 @@ record ImageFile(
     }
 
     static <T> T read(Path file, Reading<T> reading) {
-        String name = ScratchFolder.nameOf(file);
-        byte[] bytes = bytes(DataFile.of(file));
+        return read(ScratchFolder.nameOf(file), bytes(DataFile.of(file)), reading);
+    }
+
+    static <T> T read(String name, byte[] bytes, Reading<T> reading) {
         Optional<FileFormat> found = FileFormat.of(bytes);
         FileFormat format = found.filter(ImageFolder.FORMATS::contains)
                 .orElseThrow(() -> DataException.malformed(

@@ -1,0 +1,17 @@
+package computer.autonet.engine.governance.jury;
+
+import computer.autonet.port.llm.EvidenceImage;
+import computer.autonet.port.llm.Judge;
+import java.util.List;
+
+/** What a judge has made of a trial before it asks its model. */
+sealed interface Preparation {
+    /** @param unread how many files the brief could not include */
+    record Ready(Judge.Brief brief, List<EvidenceImage> images, int unread) implements Preparation {}
+
+    /** @param provisional whether what is missing may still arrive */
+    record Abstention(String reason, boolean provisional) implements Preparation {}
+
+    /** The evidence of a model review is not genuine (TRIAL-16). */
+    record Rejection(String reason) implements Preparation {}
+}

@@ -1,0 +1,74 @@
+package computer.autonet.engine.governance.jury;
+
+import computer.autonet.base.Causes;
+import computer.autonet.base.Hash;
+import computer.autonet.client.ModelReview;
+import computer.autonet.client.ModelReviews;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.engine.market.AnswerExaminer;
+import computer.autonet.port.llm.Judge;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.trial.Matter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+
+/** Checks a model review against its project, and regenerates its answers, before a judge's model sees any of it (TRIAL-16). */
+record ReviewVerifier(NetworkClient client, MarketModel.Loader loader) {
+    private static final String QUESTION = "Do the language model's answers show that it meets the description in the text?";
+
+    Preparation verify(Matter matter) {
+        if (!ModelReview.isAsked(matter)) {
+            return new Preparation.Abstention("this question cannot be recomputed", false);
+        }
+        try {
+            return ModelReview.of(matter)
+                    .map(review -> verify(review, matter))
+                    .orElseGet(() -> new Preparation.Rejection("the claim does not have the form of a model review"));
+        } catch (MarketModel.InvalidRequestException e) {
+            return AnswerExaminer.REQUEST_FAULTS.contains(e.code())
+                    ? new Preparation.Rejection("a request has no answer (" + e.problem() + ")")
+                    : new Preparation.Abstention("this release cannot run the model (" + e.problem() + ")", false);
+        } catch (RuntimeException e) {
+            // Anybody can publish a model that fails to load, and a limit of this machine proves nothing.
+            return new Preparation.Abstention(
+                    "the answers cannot be regenerated (" + Causes.of(e).getMessage() + ")",
+                    e instanceof CompletionException);
+        }
+    }
+
+    private Preparation verify(ModelReview review, Matter matter) {
+        ProjectState.Founded project = client.timer()
+                .await(client.state(review.project(), ProjectState.Founded.class)
+                        .toCompletableFuture())
+                .orElse(null);
+        if (project == null || !review.isOfModelOf(project)) {
+            return new Preparation.Rejection("the project did not publish this model in round " + review.round());
+        }
+        if (RoundPolicies.access(project).isConfidential()) {
+            return new Preparation.Rejection("the project is confidential");
+        }
+        String description = new ModelReviews(client).description(review, project, matter);
+        if (!Hash.digest(description).equals(review.description())) {
+            return new Preparation.Rejection("the description is not the project's");
+        }
+        // Half of the shorter phase, so that no vote in another trial is revealed too late.
+        long end = client.timer().millis()
+                + Math.min(matter.terms().sealMillis(), matter.terms().openMillis()) / 2;
+        List<String> evidence = new ArrayList<>();
+        try (var generator = new ReviewGenerator(loader, client, project, review.round())) {
+            for (ModelReview.Generation claimed : review.generations()) {
+                if (!generator
+                        .generate(claimed.request(), () -> client.timer().millis() > end)
+                        .equals(claimed)) {
+                    return new Preparation.Rejection("the model gives another answer to prompt " + (evidence.size() + 1));
+                }
+                evidence.add("Request: " + claimed.request() + " The model's answer: " + claimed.answer());
+            }
+        }
+        return new Preparation.Ready(
+                new Judge.Brief(QUESTION, description, evidence, ModelReview.VERDICTS), List.of(), 0);
+    }
+}

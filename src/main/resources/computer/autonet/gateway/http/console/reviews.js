@@ -1,0 +1,76 @@
+// @ts-check
+// Courts' verdicts on a project's language models (TRIAL-17).
+
+import { get, hex, process, processId, processes } from './api.js';
+import { el, link, person, section, table } from './view.js';
+
+/** @typedef {{ trial: string, court: string, asker: string, round: number, model: string, verdict: string }} Review */
+
+const VERDICTS = ['no verdict', 'meets the description', 'does not meet the description', "no verdict: the asker's evidence was refused"];
+const RULINGS = 'yes,no,review refused';
+const HEADER = /^project ([0-9a-f]{64})\nround ([1-9][0-9]{0,5})\nmodel ([0-9a-f]{64})\n/;
+const PAGE_ROWS = 1000;
+
+/** The search reads every court, and the page is redrawn more often than that is worth. */
+const FRESH_MILLIS = 30_000;
+
+/** @type {{ project: string, until: number, reviews: Review[] } | undefined} */
+let last;
+
+/**
+ * The trials of a court that ask this question.
+ * @param {string} court
+ * @param {string} question
+ * @returns {Promise<string[]>}
+ */
+async function trials(court, question) {
+  const found = [];
+  for (let from = 0, more = true; more; from += PAGE_ROWS) {
+    const page = await get('GetProcess', { process: court, from_row: from, max_rows: PAGE_ROWS });
+    /** @type {{ value: { question: string, trial: object } }[]} */
+    const rows = page.decoded?.founded?.trials ?? [];
+    found.push(...rows.filter(row => row.value.question === question).map(row => processId(row.value.trial)));
+    more = rows.length === PAGE_ROWS;
+  }
+  return found;
+}
+
+/**
+ * @param {string} project
+ * @returns {Promise<Review[]>}
+ */
+async function search(project) {
+  const hash = project.split(':')[1];
+  const reviews = [];
+  for (const court of (await processes()).filter(id => id.startsWith('court:'))) {
+    for (const trial of await trials(court, `Does ${hash} meet its description?`)) {
+      const { matter, stage, ruling } = (await process(trial)).state;
+      const [, named, round, model] = HEADER.exec(matter?.text ?? '') ?? [];
+      /** @type {{ text: string }[]} */
+      const rulings = matter?.rulings ?? [];
+      if (named === hash && matter.recomputed && rulings.length === 3 && rulings.map(each => each.text).join() === RULINGS) {
+        const verdict = stage === 'STAGE_OVER' ? VERDICTS[ruling ?? 0] : 'pending';
+        reviews.push({ trial, court, asker: matter.parties[0], round: Number(round), model, verdict });
+      }
+    }
+  }
+  return reviews;
+}
+
+/**
+ * The section on reviews, if there are any.
+ * @param {string} project
+ * @param {string[]} models the ids of the published models by round, in base64
+ */
+export async function modelReviews(project, models) {
+  if (!models.length) return undefined;
+  if (last?.project !== project || last.until < Date.now()) {
+    last = { project, until: Date.now() + FRESH_MILLIS, reviews: await search(project) };
+  }
+  const rows = last.reviews.filter(({ round, model }) => hex(models[round - 1]) === model).map(review =>
+    [String(review.round), review.verdict, link(review.court), person(review.asker), link(review.trial)]);
+  if (!rows.length) return undefined;
+  return section('Reviews by judges',
+    el('p', {}, 'Anybody can found a court and choose the prompts, so a verdict is worth as much as your trust in both.'),
+    table('Verdicts on the model', ['#round', 'verdict', 'court', 'asked by', 'trial'], rows));
+}
