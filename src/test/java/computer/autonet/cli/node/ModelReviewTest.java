@@ -23,6 +23,7 @@ import computer.autonet.client.ModelReviews;
 import computer.autonet.client.ProjectReviews;
 import computer.autonet.engine.governance.jury.MachineJudge;
 import computer.autonet.engine.governance.jury.ReviewGenerator;
+import computer.autonet.gateway.http.Browser;
 import computer.autonet.ml.data.NamedImages;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.port.llm.Judge;
@@ -289,6 +290,12 @@ class ModelReviewTest {
         assertThat(new ProjectReviews(market.client(), court).objection(market.project(), before))
                 .as("the approval of the description stands")
                 .isEmpty();
+
+        Browser.assumeInstalled();
+        String console = "http://127.0.0.1:" + market.node().http().orElseThrow().getPort();
+        String expected = "Reviews by judges|does not meet the description|" + court.brief();
+        assertThat(Browser.views("review", console, "#/process/" + market.project(), expected))
+                .isEqualTo("passed: 3\n");
     }
 
     @Test

@@ -5,6 +5,7 @@ import { atn, brief, get, time, words } from './api.js';
 import { ROUNDS, lineChart } from './chart.js';
 import { measured } from './measure.js';
 import { modelSection } from './model.js';
+import { modelReviews } from './reviews.js';
 import { el, person, section } from './view.js';
 import { cards, duration, phaseBadge, progress } from './widgets.js';
 
@@ -180,6 +181,7 @@ export async function projectOverview(id, state, entries, logged) {
       waiting(status),
       builtIn && !state.terms.ownerData ? measured(id, state) : curves(attempts, state, resultRound),
       await modelSection(id, state.models[resultRound - 1], builtIn, describeResult(status, state, attempts)),
+      builtIn ? undefined : await modelReviews(id, state.models),
     ],
   };
 }
