@@ -8,6 +8,10 @@ import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
+import computer.autonet.cli.network.InvitationsCommand;
+import computer.autonet.cli.network.InviteCommand;
+import computer.autonet.cli.network.JoinCommand;
+import computer.autonet.cli.network.ProfileCommands;
 import computer.autonet.codec.GenesisCodec;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.codec.LawCodec;
@@ -42,7 +46,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "network",
         mixinStandardHelpOptions = true,
-        description = "Create a network's genesis file, keys and TLS certificates.",
+        description = "Create a network, invite others, join one, and manage profiles.",
+        subcommands = {InviteCommand.class, InvitationsCommand.class, JoinCommand.class, ProfileCommands.class},
         subcommandsRepeatable = false)
 public final class NetworkCommand {
     /** The keys of each node: enough to fill a round of three solvers, its committee and an appeal. */

@@ -1,0 +1,131 @@
+package computer.autonet.cli.network;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
+import computer.autonet.base.HostPort;
+import computer.autonet.port.file.WholeFile;
+import computer.autonet.port.keys.KeyFiles;
+import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.terminal.KeystoreOptions;
+import computer.autonet.terminal.Password;
+import computer.autonet.terminal.Profile;
+import computer.autonet.terminal.ProfileOption;
+import computer.autonet.terminal.ProfileStore;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The folder of a profile while it is joining. The key is on disk before the claim, with a marker that names the invitation,
+ * so that an interrupted join finds it again (INVITE-06).
+ *
+ * @param ownPassword the user's password file, if one is named
+ */
+record JoinFolder(ProfileStore store, String name, Invitation invitation, Optional<Path> ownPassword) {
+    /** The profile that an interrupted join of this invitation began. */
+    static Optional<String> interrupted(ProfileStore store, Invitation invitation) throws IOException {
+        return store.folders().stream()
+                .filter(name -> new JoinFolder(store, name, invitation, Optional.empty()).isInterrupted())
+                .findFirst();
+    }
+
+    Path path() {
+        return store.folder(name);
+    }
+
+    private Path marker() {
+        return path().resolve("joining-" + invitation.key().identity().address().toHex());
+    }
+
+    private Path keystore() {
+        return path().resolve("keys.p12");
+    }
+
+    private Path generatedPassword() {
+        return path().resolve("password");
+    }
+
+    private boolean isInterrupted() {
+        return Files.exists(marker());
+    }
+
+    /** Whether a finished profile has this name. */
+    boolean isTaken() {
+        return store.has(name) && !isInterrupted();
+    }
+
+    /** The key that an interrupted join or a deleted profile left here. */
+    Optional<SigningKey> existingKey() {
+        if (!Files.exists(keystore())) {
+            return Optional.empty();
+        }
+        KeyFiles.Store keys = new Pkcs12KeyFiles().open(keystore(), password());
+        return keys.names().contains(name) ? Optional.of(keys.signer(name)) : Optional.empty();
+    }
+
+    /** Marks the join as begun. */
+    void begin() throws IOException {
+        store.createFolder(name);
+        WholeFile.replacePrivate(marker());
+    }
+
+    /** Without a password from the user, one is generated and stored beside the keystore, so that a worker starts unattended. */
+    SigningKey createKey() throws IOException {
+        boolean exists = Files.exists(keystore());
+        if (!exists
+                && passwordFile().isEmpty()
+                && ProfileOption.variable(KeystoreOptions.PASSWORD).isEmpty()) {
+            WholeFile.replacePrivate(
+                    generatedPassword(), UTF_8.encode(Secrets.random().toHex() + "\n"));
+        }
+        var files = new Pkcs12KeyFiles();
+        KeyFiles.Store keys = exists ? files.open(keystore(), password()) : files.create(keystore(), password());
+        SigningKey key = Ed25519Key.ofSeed(Secrets.random().toArray());
+        keys.add(name, key);
+        return key;
+    }
+
+    private Optional<Path> passwordFile() {
+        return Files.exists(generatedPassword()) ? Optional.of(generatedPassword()) : ownPassword;
+    }
+
+    private char[] password() {
+        return Password.find(
+                passwordFile().orElse(null),
+                KeystoreOptions.PASSWORD,
+                "the keystore's",
+                "Password of " + keystore() + ": ");
+    }
+
+    /** Saves the profile and makes it the current one. */
+    Profile finish(List<HostPort> gateways, Optional<Path> clientCertificate) throws IOException {
+        Path authority = path().resolve("ca.crt");
+        if (invitation.authority().isPresent()) {
+            WholeFile.replacePrivate(
+                    authority, UTF_8.encode(invitation.authority().get()));
+        }
+        var profile = new Profile(
+                name,
+                gateways,
+                invitation.authority().map(pem -> authority),
+                clientCertificate,
+                Optional.of(keystore()),
+                passwordFile(),
+                Optional.of(name),
+                invitation.checkpoint(),
+                Optional.of(path().resolve("worker-" + invitation.network().brief())));
+        store.write(profile);
+        store.use(name);
+        end();
+        return profile;
+    }
+
+    /** Removes the marker. */
+    void end() throws IOException {
+        Files.deleteIfExists(marker());
+    }
+}
