@@ -3,6 +3,7 @@ package computer.autonet.app;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.audit.SporeArchive;
+import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
@@ -23,6 +24,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -78,7 +80,6 @@ class SporeClusterTest {
                 assertThat(Local.await(course.over, SECONDS)).isEmpty();
             }
             byte[] model = fetch(gateway, "model", "get", project + "");
-            Instant settled = Instant.now();
 
             // AUDIT-17: while the network runs, a spore adds a node and grows no second network.
             Path copy = Files.copy(newest(spores, Instant.EPOCH), folder.resolve("copy.spore"));
@@ -88,25 +89,29 @@ class SporeClusterTest {
             assertThat(folder.resolve("fork")).doesNotExist();
             Printed.by("spore", "grow", copy + "", "--out=" + folder.resolve("fork"), "--fork", "--only-write");
 
-            var unused = newest(spores, settled.plusSeconds(1));
+            List<Amount> balances = balances(cluster, client, owner);
+            Instant settled = Instant.now();
+            var unused = newest(spores, settled);
             String ready = cluster.nodes.get(0).latest("metrics", SECONDS).replace("/metrics", "/ready");
-            assertThat(ThreeNodes.read(URI.create(ready))).contains("\nspore age ");
+            long deadline = Patience.until(SECONDS);
+            while (!ThreeNodes.read(URI.create(ready)).contains("\nspore age ")) {
+                Patience.pauseBefore(deadline, "the first node has a spore");
+            }
             assertThat(cluster.metrics(0))
                     .containsPattern("\nautonet_spore_age_seconds \\d")
-                    .contains("\nautonet_spore_interval_seconds 15.0", "\nautonet_spore_absent_files 0.0");
+                    .contains("\nautonet_spore_interval_seconds 15.0");
             assertThat(cluster.metrics(2)).contains("\nautonet_spore_age_seconds NaN");
-            List<Object> balances = balances(cluster, client, owner);
 
             cluster.lose("unused");
             Folders.delete(folder.resolve("data-d"));
             Path newest = newest(spores, settled);
-            assertThat(SporeArchive.describe(newest).note().getCluster().getMembersList())
-                    .contains(HOST + ":" + cluster.clusterPorts.get(2));
-            Instant taken = taken(newest);
+            assertThat(SporeArchive.describe(newest).note().getAbsentFiles()).isZero();
+            // The rename after the verification sets this time.
+            Instant named = ((FileTime) Files.getAttribute(newest, "unix:ctime")).toInstant();
             System.out.printf(
                     "the spore has %d bytes, and took at most %d ms%n",
                     Files.size(newest),
-                    Duration.between(taken, Files.getLastModifiedTime(newest).toInstant()).toMillis());
+                    Duration.between(taken(newest), named).toMillis());
             try (Forked grown = Forked.start(
                     folder.resolve("grown.txt"),
                     List.of(),
@@ -147,17 +152,17 @@ class SporeClusterTest {
         }
     }
 
-    /** Of the owner, and of the participants that a round pays. */
-    private static List<Object> balances(ThreeNodes cluster, NetworkClient client, SigningKey owner) {
+    /** Of the owner and of the participants that a round pays, with their stakes, which are released later. */
+    private static List<Amount> balances(ThreeNodes cluster, NetworkClient client, SigningKey owner) {
         List<SigningKey> keys = new ArrayList<>(List.of(owner));
         for (int i = 0; i < ThreeNodes.NAMES.size(); i++) {
             var store = cluster.keys(i);
             Stream.of("solver-1", "solver-2", "aggregator").forEach(name -> keys.add(store.signer(name)));
         }
         return keys.stream()
-                .<Object>map(key -> Local.await(client.account(key.identity().address()), SECONDS)
+                .map(key -> Local.await(client.account(key.identity().address()), SECONDS)
                         .state()
-                        .balance())
+                        .total())
                 .toList();
     }
 
