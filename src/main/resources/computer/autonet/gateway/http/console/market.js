@@ -86,7 +86,7 @@ async function tried(market, court) {
   const read = known;
   const first = read.next;
   const entries = first < end ? await all('ReadEntries', { process: court, from_slot: first, max_entries: end - first }) : [];
-  for (const entry of entries.map(each => each.decoded).filter(Boolean)) {
+  for (const entry of entries.map((/** @type {{ decoded: any }} */ each) => each.decoded).filter(Boolean)) {
     const message = entry.input.fromProcess;
     const [claimed, settled] = [event(entry.events.events, 'Claimed'), event(entry.events.events, 'Settled')];
     const admitted = claimed && message && processId(message.source) === market && event(message.payload.done?.events, 'Challenged');
@@ -176,7 +176,7 @@ export async function market(id) {
 
 /** @returns {Promise<import('./widgets.js').Page>} */
 export async function markets() {
-  const ids = (await processes()).filter((/** @type {string} */ id) => id.startsWith('market:'));
+  const ids = /** @type {string[]} */ (await processes()).filter(id => id.startsWith('market:'));
   /** @type {{ id: string, state: Market }[]} */
   const read = await Promise.all(ids.slice(0, MAX_MARKETS).map(async id => ({ id, ...await process(id, PROVIDER_ROWS) })));
   const founded = read.filter(({ state }) => state.terms);
