@@ -30,7 +30,7 @@ public final class ConsoleApi {
     private final InstantSource clock;
     private final ProjectSummaries summaries;
     private final ProjectIndex projects;
-    private final Earnings earnings;
+    private final AccountEarnings earnings;
     private final Stakes stakes;
     private final ResultModels results;
     private final ModelDownloads downloads;
@@ -50,7 +50,7 @@ public final class ConsoleApi {
         this.clock = clock;
         this.summaries = new ProjectSummaries(queries, log, materializer);
         this.projects = new ProjectIndex(log, summaries, law, materializer);
-        this.earnings = new Earnings(genesis, log, materializer);
+        this.earnings = new AccountEarnings(genesis, log, materializer);
         this.stakes = new Stakes(queries, log, materializer);
         this.results = new ResultModels(queries, blobs);
         this.downloads = new ModelDownloads(results, materializer);

@@ -415,7 +415,8 @@ class IdCommandsTest {
                         "identity",
                         "http://127.0.0.1:" + node.http().orElseThrow().getPort(),
                         "#/process/" + acme,
-                        "acme/ann/buyer|revoked|active"))
+                        "acme/ann/buyer|revoked|active|of all keys|"
+                                + key("bot").identity().brief()))
                 .startsWith("passed");
     }
 

@@ -29,7 +29,7 @@ import org.apache.pekko.stream.javadsl.Sink;
  * Lists the earnings and penalties in a part of an account's log (HTTP-20). Each message names the entry that sent it, so a credit
  * leads to the payer's account, and from there to the process that ordered the payment.
  */
-final class Earnings {
+final class AccountEarnings {
     /** Each entry costs up to two more reads of the journal. */
     private static final int MAX_ENTRIES = 250;
 
@@ -39,7 +39,7 @@ final class Earnings {
     private final ProcessAccess log;
     private final Materializer materializer;
 
-    Earnings(Genesis genesis, ProcessAccess log, Materializer materializer) {
+    AccountEarnings(Genesis genesis, ProcessAccess log, Materializer materializer) {
         this.genesis = genesis;
         this.log = log;
         this.materializer = materializer;
