@@ -235,8 +235,8 @@ class ConfinedBlobsTest extends AtAShell {
                                 .build(),
                         HttpResponse.BodyHandlers.ofByteArray());
         assertThat(large).hasBinaryContent(overHttp.body());
-        assertThat(overHttp.headers().firstValue("cache-control")).contains("no-store");
         assertNothingInC(large, small);
+        assertThat(overHttp.headers().firstValue("cache-control")).contains("no-store");
 
         loseAHolderOf(blob);
         assertReadable(large);
