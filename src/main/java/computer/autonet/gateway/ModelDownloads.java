@@ -6,7 +6,7 @@ import computer.autonet.port.training.DataFileException;
 import computer.autonet.port.training.LazyBlobs;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.ModelManifest;
-import computer.autonet.port.training.PublishedRound;
+import computer.autonet.port.training.ModelOrigin;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.MalformedParameters;
 import computer.autonet.protocol.learning.Parameters;
@@ -109,7 +109,7 @@ public final class ModelDownloads {
         return results.read(blob).toCompletableFuture().join();
     }
 
-    private static PublishedRound origin(Result result) {
+    private static ModelOrigin origin(Result result) {
         var curve = new TreeMap<Integer, Double>();
         for (RoundSummary summary : result.state().summaries()) {
             if (summary.model().isPresent() && !result.state().isWithdrawn(summary.round())) {
@@ -117,6 +117,6 @@ public final class ModelDownloads {
             }
         }
         int round = result.round();
-        return new PublishedRound(result.project(), round, result.state().isPending(round), curve);
+        return new ModelOrigin(result.project(), round, result.state().isPending(round), curve);
     }
 }

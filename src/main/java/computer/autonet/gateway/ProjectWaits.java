@@ -4,6 +4,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.Ids;
+import computer.autonet.codec.RefusalWording;
 import computer.autonet.protocol.aggregator.AggregatorState;
 import computer.autonet.protocol.project.CheckJob;
 import computer.autonet.protocol.project.MemberKey;
@@ -14,6 +15,7 @@ import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Seat;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.v1.ProjectWait;
+import io.grpc.Status;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +32,7 @@ record ProjectWaits(Queries queries) {
         if (state.stage() instanceof Stage.Running running && running.vacancy().isEmpty()) {
             // A task that is not found is being created.
             return queries.domain(running.task(), TaskState.class)
-                    .exceptionallyCompose(failure -> Problems.of(failure).status() == io.grpc.Status.Code.NOT_FOUND
+                    .exceptionallyCompose(failure -> Problems.of(failure).status() == Status.Code.NOT_FOUND
                             ? CompletableFuture.completedFuture(new TaskState.Unopened())
                             : CompletableFuture.failedFuture(failure))
                     .thenApply(task -> Optional.of(inTask(task)));
@@ -48,7 +50,8 @@ record ProjectWaits(Queries queries) {
     private static Optional<ProjectWait> inProject(ProjectState.Founded state, List<String> missing) {
         Stage stage = state.stage();
         if (stage instanceof Stage.Paused paused) {
-            return Optional.of(event("the owner, because " + paused.reason()));
+            return Optional.of(event("the owner to resume or close the project. It paused because "
+                    + RefusalWording.plain(paused.reason())));
         }
         if (stage instanceof Stage.Proposing turn) {
             List<MemberKey> late = who(Role.PROPOSER, turn.proposers(), turn::awaits);

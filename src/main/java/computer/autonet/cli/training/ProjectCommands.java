@@ -13,6 +13,7 @@ import computer.autonet.codec.SealedEntry;
 import computer.autonet.codec.StorageCodec.Wish;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.ProjectName;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.committee.CommitteeState;
@@ -294,7 +295,7 @@ public final class ProjectCommands implements Runnable {
             if (once || state.stage() instanceof Stage.Complete) {
                 session.entries(id, from).forEach(entry -> EntryReport.print(output, entry));
             } else {
-                output.progress("watching " + state.terms().name() + ", Ctrl-C ends");
+                output.progress("watching " + ProjectName.display(state.terms().name()) + ", Ctrl-C ends");
                 EntryReport.follow(output, session, id, from);
             }
         }

@@ -63,7 +63,7 @@ public interface ModelFiles {
     EncodedExamples encodeRow(Map<String, String> cells, Map<String, byte[]> preprocessing, Consumer<String> notes);
 
     /** The files of a model folder by relative path. Frozen weights are read from {@code model} on access. */
-    Map<String, byte[]> folder(SavedModel model, PublishedRound origin);
+    Map<String, byte[]> folder(SavedModel model, ModelOrigin origin);
 
     /** Streams inputs for a built-in network: rows of numbers as they are, or images as grey values from 0 to 1. */
     void readPixels(InputFile file, ModelSpec model, Consumer<String> progress, Consumer<float[]> rows);

@@ -120,7 +120,7 @@ class ConsoleTest {
                             "digits",
                             address,
                             "#/projects",
-                            "2 of 2|which replay each training|proposers evaluate",
+                            "2 of 2|complete",
                             "#/process/" + project,
                             "On all 1797 digits|its update|it missed a deadline|which replay each"
                                     + " training|proposers evaluate",

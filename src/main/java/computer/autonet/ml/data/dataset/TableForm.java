@@ -69,11 +69,16 @@ public final class TableForm {
                 + line("1", columns.stream().map(column -> cells.getOrDefault(column, "")));
         try (var scratch = ScratchFolder.create()) {
             Path file = Files.writeString(scratch.newPath(), csv);
-            Pattern location = Pattern.compile(Pattern.quote(file.toString()) + "(,? line \\d+)?[,:]? ?");
-            return read(file, files, text -> location.matcher(text).replaceAll(""), notes);
+            return read(file, files, text -> withoutPosition(text, file), notes);
         } catch (IOException e) {
             throw DataException.scratchFailed(e);
         }
+    }
+
+    private static String withoutPosition(String message, Path file) {
+        return message.replaceAll(Pattern.quote(file.toString()) + "(, line \\d+)?[,:]? ?", "")
+                .replaceFirst("^column \\d+ \\((.*?)\\):", "column $1:")
+                .replaceFirst("(: '')? \\(1 row\\)$", "");
     }
 
     private static EncodedExamples read(

@@ -16,8 +16,8 @@ import computer.autonet.port.training.GraphReport;
 import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.ModelOrigin;
 import computer.autonet.port.training.ModelSpec;
-import computer.autonet.port.training.PublishedRound;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TableColumns;
 import computer.autonet.protocol.learning.Parameters;
@@ -63,7 +63,7 @@ public final class LocalModelFiles implements ModelFiles {
     }
 
     @Override
-    public Map<String, byte[]> folder(SavedModel model, PublishedRound origin) {
+    public Map<String, byte[]> folder(SavedModel model, ModelOrigin origin) {
         return ModelFolder.files(model, ModelCard.of(origin, model.manifest().schema()));
     }
 

@@ -3,7 +3,7 @@ package computer.autonet.ml.data.folder;
 import computer.autonet.base.TerminalText;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.Metric;
-import computer.autonet.port.training.PublishedRound;
+import computer.autonet.port.training.ModelOrigin;
 import computer.autonet.port.training.SavedModel;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +67,7 @@ public record ModelCard(
     }
 
     /** The card that a node can write from a project's state, without its data or logs. */
-    static ModelCard of(PublishedRound origin, ExampleSchema schema) {
+    static ModelCard of(ModelOrigin origin, ExampleSchema schema) {
         Metric metric = schema.metric();
         String score = Optional.ofNullable(origin.curve().get(origin.round()))
                 .map(value -> ", " + metric.label() + " " + metric.format(value) + " on the validation set")

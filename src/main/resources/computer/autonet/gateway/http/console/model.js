@@ -1,7 +1,7 @@
 // @ts-check
 // A project's model: its download, and a form that tries a prediction.
 
-import { get, hex, post } from './api.js';
+import { brief, get, hex, post } from './api.js';
 import { el, section, table } from './view.js';
 
 /** @typedef {{ name: string, choices: string[], example: string }} Column */
@@ -81,7 +81,7 @@ function predictionForm(id, { target, columns }) {
  */
 const download = (href, text, name, ...note) => [
   el('p', {}, el('a', { class: 'primary', href, download: name }, text)),
-  el('p', { class: 'soft' }, ...note, " This project's models are public: anybody can fetch them, also if a market sells their answers."),
+  el('p', { class: 'soft' }, ...note, " This project's models are public: anybody can fetch them, even if a market sells their answers."),
 ];
 
 /**
@@ -90,7 +90,7 @@ const download = (href, text, name, ...note) => [
  */
 function offers(id, access) {
   /** @param {string} refusal */
-  const refused = refusal => el('p', { class: 'refusal' }, sentence(refusal.replace('PROJECT', id)));
+  const refused = refusal => el('p', { class: 'refusal' }, sentence(refusal.replace('PROJECT', brief(id))));
   const { downloadRefusal, predictionRefusal } = access;
   return [
     downloadRefusal ? refused(downloadRefusal) : download(`/v1/models/${id.split(':')[1]}`, 'Download the model', '',

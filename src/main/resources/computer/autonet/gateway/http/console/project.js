@@ -38,7 +38,7 @@ import { cards, duration, phaseBadge, progress } from './widgets.js';
 
 /** @typedef {{ timestampMillis: string, events?: { events?: { name: string, body: { summary: Attempt } }[] } }} Entry */
 
-/** The phases of a round are not in the project's log, so the page asks again. */
+/** The phases of a round and the escrow's balance are not in the project's log, so the page asks again. */
 const REFRESH_MILLIS = 3000;
 
 /** The time left follows from this many of the latest rounds. */
@@ -173,7 +173,7 @@ export async function projectOverview(id, state, entries, logged) {
   const builtIn = !state.terms.recipe.manifest;
   return {
     title: summary.name,
-    refreshMillis: status.wait ? REFRESH_MILLIS : undefined,
+    refreshMillis: status.wait || BigInt(summary.escrow) ? REFRESH_MILLIS : undefined,
     body: [
       el('p', { class: 'byline' }, phaseBadge(summary), el('span', { class: 'id', title: id }, brief(id)),
         el('span', {}, 'owner ', person(summary.owner)), el('span', {}, 'created ', el('time', {}, time(summary.createdMillis)))),

@@ -42,7 +42,7 @@ async function trials(court, question) {
 async function search(project) {
   const hash = project.split(':')[1];
   const reviews = [];
-  for (const court of (await processes()).filter(id => id.startsWith('court:'))) {
+  for (const court of /** @type {string[]} */ (await processes()).filter(id => id.startsWith('court:'))) {
     for (const trial of await trials(court, `Does ${hash} meet its description?`)) {
       const { matter, stage, ruling } = (await process(trial)).state;
       const [, named, round, model] = HEADER.exec(matter?.text ?? '') ?? [];

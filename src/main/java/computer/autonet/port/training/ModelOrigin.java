@@ -9,4 +9,4 @@ import java.util.SortedMap;
  * @param pending whether a check or a challenge can still withdraw the round
  * @param curve the validation metric of the project's recent rounds
  */
-public record PublishedRound(ProcessId project, int round, boolean pending, SortedMap<Integer, Double> curve) {}
+public record ModelOrigin(ProcessId project, int round, boolean pending, SortedMap<Integer, Double> curve) {}
