@@ -168,7 +168,7 @@ class RealServersTest {
 
     /** A real vision model. It is too small for its rulings to be asserted; they are printed. */
     @Test
-    void trial15SmolVlmPassesTheProbeAndJudgesImages() throws Exception {
+    void trial15SmolVlmPassesTheProbeAndTakesATrialsImages() throws Exception {
         String model = System.getProperty("autonet.vision-model", "HuggingFaceTB/SmolVLM-256M-Instruct");
         ChatEndpoint endpoint = serve(PythonPeer.interpreter().toString(), "src/test/resources/llm/vision_server.py", model);
         VisionProbe.check(endpoint);

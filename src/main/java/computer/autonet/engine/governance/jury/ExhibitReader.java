@@ -47,20 +47,20 @@ final class ExhibitReader {
     }
 
     /** TRIAL-15: if any image cannot be shown to the model, there is no brief. */
-    Preparation read() {
+    Briefing read() {
         Matter matter = trial.matter();
         for (int index = 0; index < trial.evidence().size(); index++) {
             Exhibit exhibit = trial.evidence().get(index);
             if (!matter.confidential()) {
                 add(exhibit, exhibit.party().brief() + ": " + exhibit.text());
             }
-            Optional<Preparation> obstacle = exhibit.blob().isPresent() ? addFile(index) : Optional.empty();
+            Optional<Briefing> obstacle = exhibit.blob().isPresent() ? addFile(index) : Optional.empty();
             if (obstacle.isPresent()) {
                 return obstacle.get();
             }
         }
         List<String> rulings = matter.rulings().stream().map(Ruling::text).toList();
-        return new Preparation.Ready(
+        return new Briefing.Ready(
                 new Judge.Brief(matter.question(), matter.text(), texts, rulings, authors),
                 images,
                 Collections.frequency(texts, UNREAD));
@@ -72,14 +72,14 @@ final class ExhibitReader {
     }
 
     /** Returns why the judge must abstain, if it must. A file that is neither declared nor seen to be an image never stops it. */
-    private Optional<Preparation> addFile(int index) {
+    private Optional<Briefing> addFile(int index) {
         Exhibit exhibit = trial.evidence().get(index);
         String name = "exhibit " + (index + 1);
         PrivateEvidence.Shown file = fetch(index).orElse(null);
         if (file == null) {
             add(exhibit, UNREAD);
             return exhibit.image()
-                    ? Optional.of(new Preparation.Abstention(
+                    ? Optional.of(new Briefing.Abstention(
                             "the image of " + name + " is missing, undisclosed or too large", true))
                     : Optional.empty();
         }
@@ -96,12 +96,12 @@ final class ExhibitReader {
                 .unlessEnacted(await(client.law()))
                 .or(() -> trial.matter().unlessRoomFor(imageCounts.merge(exhibit.party(), 1, Integer::sum)));
         if (refusal.isPresent()) {
-            return Optional.of(new Preparation.Abstention(refusal.get().detail(), false));
+            return Optional.of(new Briefing.Abstention(refusal.get().detail(), false));
         }
         try {
             images.add(EvidenceImage.decode(name, content));
         } catch (UnusableFileException e) {
-            return Optional.of(new Preparation.Abstention(e.found(), false));
+            return Optional.of(new Briefing.Abstention(e.found(), false));
         }
         add(exhibit, source + "(image " + images.size() + ")");
         return Optional.empty();

@@ -55,7 +55,7 @@ public final class MachineJudge {
     private long regenerated;
 
     /** Verified reviews that await the judge's model, which may fail many times. */
-    private final Map<ProcessId, Preparation> verified = new HashMap<>();
+    private final Map<ProcessId, Briefing> verified = new HashMap<>();
 
     private final NetworkClient client;
     private final SigningKey key;
@@ -88,7 +88,7 @@ public final class MachineJudge {
         this.key = key;
         this.court = court;
         this.judge = judge;
-        this.reviews = new ReviewVerifier(client, models);
+        this.reviews = new ReviewVerifier(client, models, told);
         this.work = work;
         this.told = told;
         this.renewal = new StakeRenewal(client, key, RenewalListener.printing(told), () -> {});
@@ -161,7 +161,7 @@ public final class MachineJudge {
                 return;
             }
             int pause = Math.min(MAX_PAUSE_TURNS, Math.max(1, 2 * last.turns()));
-            Preparation prepared = prepare(trial, state);
+            Briefing prepared = prepare(trial, state);
             boolean awaitsEvidence = isIncomplete(prepared) && isEarly(state);
             backoffs.put(trial, new Backoff(pause, turns + pause, awaitsEvidence));
             if (awaitsEvidence) {
@@ -184,11 +184,11 @@ public final class MachineJudge {
         return await(client.network()).nowMillis() < state.disclosedMillis();
     }
 
-    private Preparation prepare(ProcessId trial, TrialState.Opened state) {
+    private Briefing prepare(ProcessId trial, TrialState.Opened state) {
         if (!state.matter().recomputed()) {
             return new ExhibitReader(client, key, state).read();
         }
-        Preparation prepared = verified.get(trial);
+        Briefing prepared = verified.get(trial);
         if (prepared == null || isIncomplete(prepared)) {
             regenerated = turns;
             prepared = reviews.verify(state.matter());
@@ -197,20 +197,20 @@ public final class MachineJudge {
         return prepared;
     }
 
-    private static boolean isIncomplete(Preparation prepared) {
-        return prepared instanceof Preparation.Ready ready
+    private static boolean isIncomplete(Briefing prepared) {
+        return prepared instanceof Briefing.Ready ready
                 ? ready.unread() > 0
-                : prepared instanceof Preparation.Abstention abstention && abstention.provisional();
+                : prepared instanceof Briefing.Abstention abstention && abstention.provisional();
     }
 
-    private Judge.Judgement judge(ProcessId trial, Preparation prepared) {
-        if (prepared instanceof Preparation.Rejection rejection) {
+    private Judge.Judgement judge(ProcessId trial, Briefing prepared) {
+        if (prepared instanceof Briefing.Rejection rejection) {
             return noted(trial, ModelReview.REFUSED, "refuses the review: " + rejection.reason());
         }
-        if (prepared instanceof Preparation.Abstention abstention) {
+        if (prepared instanceof Briefing.Abstention abstention) {
             return noted(trial, 0, "abstains: " + abstention.reason());
         }
-        var ready = (Preparation.Ready) prepared;
+        var ready = (Briefing.Ready) prepared;
         try {
             Judge.Judgement judgement = judge.judge(ready.brief(), ready.images());
             if (ready.unread() > 0) {

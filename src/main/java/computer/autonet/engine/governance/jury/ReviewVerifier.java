@@ -13,62 +13,73 @@ import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.trial.Matter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /** Checks a model review against its project, and regenerates its answers, before a judge's model sees any of it (TRIAL-16). */
-record ReviewVerifier(NetworkClient client, MarketModel.Loader loader) {
+record ReviewVerifier(NetworkClient client, MarketModel.Loader loader, Consumer<String> log) {
     private static final String QUESTION = "Do the language model's answers show that it meets the description in the text?";
 
-    Preparation verify(Matter matter) {
+    Briefing verify(Matter matter) {
         if (!ModelReview.isAsked(matter)) {
-            return new Preparation.Abstention("this question cannot be recomputed", false);
+            return new Briefing.Abstention("this question cannot be recomputed", false);
         }
         try {
             return ModelReview.of(matter)
                     .map(review -> verify(review, matter))
-                    .orElseGet(() -> new Preparation.Rejection("the claim does not have the form of a model review"));
+                    .orElseGet(() -> new Briefing.Rejection("the claim does not have the form of a model review"));
         } catch (MarketModel.InvalidRequestException e) {
             return AnswerExaminer.REQUEST_FAULTS.contains(e.code())
-                    ? new Preparation.Rejection("a request has no answer (" + e.problem() + ")")
-                    : new Preparation.Abstention("this release cannot run the model (" + e.problem() + ")", false);
-        } catch (RuntimeException e) {
+                    ? new Briefing.Rejection("a request has no answer (" + e.problem() + ")")
+                    : new Briefing.Abstention("this release cannot run the model (" + e.problem() + ")", false);
+        } catch (RuntimeException | OutOfMemoryError e) {
             // Anybody can publish a model that fails to load, and a limit of this machine proves nothing.
-            return new Preparation.Abstention(
-                    "the answers cannot be regenerated (" + Causes.of(e).getMessage() + ")",
-                    e instanceof CompletionException);
+            log.accept("regenerating the answers of a review failed: " + Causes.of(e).getMessage());
+            return new Briefing.Abstention("it cannot regenerate the answers", e instanceof CompletionException);
         }
     }
 
-    private Preparation verify(ModelReview review, Matter matter) {
+    private Briefing verify(ModelReview review, Matter matter) {
         ProjectState.Founded project = client.timer()
                 .await(client.state(review.project(), ProjectState.Founded.class)
                         .toCompletableFuture())
                 .orElse(null);
         if (project == null || !review.isOfModelOf(project)) {
-            return new Preparation.Rejection("the project did not publish this model in round " + review.round());
+            return new Briefing.Rejection("the project did not publish this model in round " + review.round());
         }
         if (RoundPolicies.access(project).isConfidential()) {
-            return new Preparation.Rejection("the project is confidential");
+            return new Briefing.Rejection("the project is confidential");
         }
         String description = new ModelReviews(client).description(review, project, matter);
         if (!Hash.digest(description).equals(review.description())) {
-            return new Preparation.Rejection("the description is not the project's");
+            return new Briefing.Rejection("the description is not the project's");
         }
         // Half of the shorter phase, so that no vote in another trial is revealed too late.
         long end = client.timer().millis()
                 + Math.min(matter.terms().sealMillis(), matter.terms().openMillis()) / 2;
+        BooleanSupplier late = () -> client.timer().millis() > end;
         List<String> evidence = new ArrayList<>();
-        try (var generator = new ReviewGenerator(loader, client, project, review.round())) {
+        try (var generator = new ReviewGenerator(loaderUntil(late), client, project, review.round())) {
             for (ModelReview.Generation claimed : review.generations()) {
-                if (!generator
-                        .generate(claimed.request(), () -> client.timer().millis() > end)
-                        .equals(claimed)) {
-                    return new Preparation.Rejection("the model gives another answer to prompt " + (evidence.size() + 1));
+                if (!generator.generate(claimed.request(), late).equals(claimed)) {
+                    return new Briefing.Rejection("the model gives another answer to prompt " + (evidence.size() + 1));
                 }
                 evidence.add("Request: " + claimed.request() + " The model's answer: " + claimed.answer());
             }
         }
-        return new Preparation.Ready(
+        return new Briefing.Ready(
                 new Judge.Brief(QUESTION, description, evidence, ModelReview.VERDICTS), List.of(), 0);
+    }
+
+    /** The weights can have gigabytes, so their download counts against the time limit too. */
+    private MarketModel.Loader loaderUntil(BooleanSupplier late) {
+        return (definition, parameters, blobs) -> loader.load(definition, parameters, blob -> {
+            if (late.getAsBoolean()) {
+                throw new CancellationException("the download took too long");
+            }
+            return blobs.read(blob);
+        });
     }
 }

@@ -5,13 +5,13 @@ import computer.autonet.port.llm.Judge;
 import java.util.List;
 
 /** What a judge has made of a trial before it asks its model. */
-sealed interface Preparation {
+sealed interface Briefing {
     /** @param unread how many files the brief could not include */
-    record Ready(Judge.Brief brief, List<EvidenceImage> images, int unread) implements Preparation {}
+    record Ready(Judge.Brief brief, List<EvidenceImage> images, int unread) implements Briefing {}
 
     /** @param provisional whether what is missing may still arrive */
-    record Abstention(String reason, boolean provisional) implements Preparation {}
+    record Abstention(String reason, boolean provisional) implements Briefing {}
 
     /** The evidence of a model review is not genuine (TRIAL-16). */
-    record Rejection(String reason) implements Preparation {}
+    record Rejection(String reason) implements Briefing {}
 }
