@@ -126,12 +126,7 @@ class JoinProcessesTest {
                 worker.await("earned", 60);
 
                 JsonNode account = ok(bobsProfiles(), "account", "show", "bob");
-                Amount total = Amount.parseTokens(account.get("balance").asText());
-                for (String locked : account.get("locks").findValuesAsText("amount")) {
-                    total = total.plus(Amount.parseTokens(locked));
-                }
-                System.out.println(worker.text() + account);
-                assertThat(total).isGreaterThan(Amount.ofTokens(600));
+                assertThat(Amount.parseTokens(account.get("total").asText())).isGreaterThan(Amount.ofTokens(600));
                 assertThat(worker.text()).doesNotContain("NODE_UNRELIABLE", "unchecked");
             }
 
