@@ -22,13 +22,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** The network's side of joining: checks an invitation against the inviter's account, and claims its grant. Each step can be repeated. */
-record InvitationClaim(Session session, HostPort gateway, Invitation invitation, Duration timeout)
+record InvitationClaim(Session session, HostPort gateway, NetworkInvitation invitation, Duration timeout)
         implements AutoCloseable {
     private static final long POLL_MILLIS = 100;
     private static final String ASK_AGAIN = "ask the inviter for a new one";
 
     /** Connects to the first gateway that serves the invitation's network. If none does, the first failure that is not silence counts. */
-    static InvitationClaim connect(Invitation invitation, GatewayAddress place, Duration timeout) {
+    static InvitationClaim connect(NetworkInvitation invitation, GatewayAddress place, Duration timeout) {
         CliException failure = null;
         do {
             try {
@@ -41,7 +41,7 @@ record InvitationClaim(Session session, HostPort gateway, Invitation invitation,
         throw failure;
     }
 
-    private static Session verified(Invitation invitation, GatewayAddress place, Duration timeout) {
+    private static Session verified(NetworkInvitation invitation, GatewayAddress place, Duration timeout) {
         Session session = null;
         try {
             session = new GrpcConnector().connect(place, timeout);
@@ -60,7 +60,7 @@ record InvitationClaim(Session session, HostPort gateway, Invitation invitation,
     }
 
     /** The usual remedies name flags that {@code network join} takes from the invitation. */
-    private static CliException explained(CliException failure, Invitation invitation, GatewayAddress place) {
+    private static CliException explained(CliException failure, NetworkInvitation invitation, GatewayAddress place) {
         if (failure.isUnanswered()) {
             return CliException.unanswered(
                     failure.code(),
@@ -74,7 +74,7 @@ record InvitationClaim(Session session, HostPort gateway, Invitation invitation,
         return otherAuthority ? foreign(invitation, place.address() + " has a certificate from another CA") : failure;
     }
 
-    private static CliException foreign(Invitation invitation, String found) {
+    private static CliException foreign(NetworkInvitation invitation, String found) {
         return CliException.users(
                 "INVITATION_FOREIGN",
                 "the invitation is for network " + invitation.network().brief() + ", but " + found,

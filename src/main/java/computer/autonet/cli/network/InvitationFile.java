@@ -40,7 +40,7 @@ final class InvitationFile {
     private InvitationFile() {}
 
     /** Creates a file that only its owner can read, and never replaces one. */
-    static void write(Path file, Invitation invitation) throws IOException {
+    static void write(Path file, NetworkInvitation invitation) throws IOException {
         String text = encode(invitation.toJson().getBytes(UTF_8));
         if (text.length() > MAX_BYTES / 2) {
             throw CliException.users(
@@ -66,15 +66,15 @@ final class InvitationFile {
         return PREFACE + BEGIN + "\n" + LINES.encodeToString(checked.toArray()) + "\n" + END + "\n";
     }
 
-    static Invitation read(Path file) throws IOException {
+    static NetworkInvitation read(Path file) throws IOException {
         byte[] json = verified(file, body(file));
         try {
             JsonNode fields = JSON.readTree(json);
-            if (fields.path("version").asInt() > Invitation.VERSION) {
+            if (fields.path("version").asInt() > NetworkInvitation.VERSION) {
                 throw CliException.users(
                         "VERSION_UNKNOWN", file + " was written by a later release", "upgrade this program");
             }
-            return Invitation.fromJson(fields);
+            return NetworkInvitation.fromJson(fields);
         } catch (IOException | IllegalArgumentException e) {
             throw altered(file, "its fields are not valid");
         }

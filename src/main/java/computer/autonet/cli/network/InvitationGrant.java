@@ -58,7 +58,7 @@ record InvitationGrant(long number, Mandate mandate, Optional<Identity> claimant
 
     private static void apply(Draft entry, Map<Long, InvitationGrant> grants) {
         for (var event : entry.events()) {
-            if (event instanceof AccountEvent.MandateGranted granted && Invitation.isGrant(granted.mandate())) {
+            if (event instanceof AccountEvent.MandateGranted granted && NetworkInvitation.isGrant(granted.mandate())) {
                 grants.put(
                         granted.number(),
                         new InvitationGrant(granted.number(), granted.mandate(), Optional.empty(), false));
@@ -81,7 +81,7 @@ record InvitationGrant(long number, Mandate mandate, Optional<Identity> claimant
     }
 
     /** Empty if the network has no mandate for this invitation's key. */
-    static Optional<InvitationGrant> of(Session session, Invitation invitation) {
+    static Optional<InvitationGrant> of(Session session, NetworkInvitation invitation) {
         Mandate expected = invitation.mandate();
         return readAll(session, invitation.inviter(), invitation.fromSlot()).stream()
                 .filter(grant -> grant.mandate().equals(expected))

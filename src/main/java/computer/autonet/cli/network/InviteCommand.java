@@ -110,7 +110,7 @@ public final class InviteCommand implements Callable<Integer> {
             Observed<AccountState> account =
                     session.await(session.client().account(key.identity().address()));
             checkFunds(amount, account.state(), session.await(session.client().law()), now);
-            var invitation = new Invitation(
+            var invitation = new NetworkInvitation(
                     session.await(session.client().network()).id(),
                     gateways,
                     authority(),
@@ -155,7 +155,7 @@ public final class InviteCommand implements Callable<Integer> {
                     "lower --grant, or add funds");
         }
         Amount promised = account.mandates().values().stream()
-                .filter(other -> Invitation.isGrant(other.mandate()) && !isOver(other, now))
+                .filter(other -> NetworkInvitation.isGrant(other.mandate()) && !isOver(other, now))
                 .map(other -> other.mandate().cap())
                 .reduce(amount, Amount::plus);
         if (!account.balance().covers(promised)) {
@@ -195,7 +195,7 @@ public final class InviteCommand implements Callable<Integer> {
     /** An account holds few mandates (ACC-12), so each new invitation removes the oldest finished one. */
     private static void removeFinished(Session session, SigningKey key, AccountState account, long now) {
         Optional<Long> finished = account.mandates().entrySet().stream()
-                .filter(other -> Invitation.isGrant(other.getValue().mandate()) && isOver(other.getValue(), now))
+                .filter(other -> NetworkInvitation.isGrant(other.getValue().mandate()) && isOver(other.getValue(), now))
                 .map(Map.Entry::getKey)
                 .findFirst();
         try {
@@ -209,7 +209,7 @@ public final class InviteCommand implements Callable<Integer> {
     }
 
     /** Says what may keep the newcomer out. None is an error, because this machine may see the gateways differently. */
-    private void warnOfAccess(Invitation invitation) {
+    private void warnOfAccess(NetworkInvitation invitation) {
         if (invitation.gateways().stream()
                 .allMatch(each -> LOOPBACK.matcher(each.host()).matches())) {
             output.progress("warning: " + GatewayAddress.format(invitation.gateways())
@@ -242,7 +242,7 @@ public final class InviteCommand implements Callable<Integer> {
         }
     }
 
-    private void report(Invitation invitation, Optional<Long> mandate) {
+    private void report(NetworkInvitation invitation, Optional<Long> mandate) {
         output.print(new Report()
                 .with("file", out)
                 .with("network", invitation.network())

@@ -81,7 +81,7 @@ public final class JoinCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Invitation invitation = InvitationFile.read(file);
+        NetworkInvitation invitation = InvitationFile.read(file);
         ProfileStore store = ProfileStore.ofUser();
         var folder = new JoinFolder(
                 store,
@@ -130,7 +130,7 @@ public final class JoinCommand implements Callable<Integer> {
         return ProfileStore.isName(stem) ? stem : "default";
     }
 
-    private static InvitationClaim connect(Invitation invitation, List<HostPort> gateways, Optional<Path> certificate)
+    private static InvitationClaim connect(NetworkInvitation invitation, List<HostPort> gateways, Optional<Path> certificate)
             throws IOException {
         if (invitation.authority().isEmpty()) {
             return InvitationClaim.connect(
@@ -194,7 +194,7 @@ public final class JoinCommand implements Callable<Integer> {
         }
     }
 
-    private void report(Invitation invitation, Profile profile, Identity identity) {
+    private void report(NetworkInvitation invitation, Profile profile, Identity identity) {
         output.print(new Report()
                 .with("profile", profile.name())
                 .with("network", invitation.network())

@@ -25,9 +25,9 @@ import java.util.Optional;
  *
  * @param ownPassword the user's password file, if one is named
  */
-record JoinFolder(ProfileStore store, String name, Invitation invitation, Optional<Path> ownPassword) {
+record JoinFolder(ProfileStore store, String name, NetworkInvitation invitation, Optional<Path> ownPassword) {
     /** The profile that an interrupted join of this invitation began. */
-    static Optional<String> interrupted(ProfileStore store, Invitation invitation) throws IOException {
+    static Optional<String> interrupted(ProfileStore store, NetworkInvitation invitation) throws IOException {
         return store.folders().stream()
                 .filter(name -> new JoinFolder(store, name, invitation, Optional.empty()).isInterrupted())
                 .findFirst();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class InvitationFileTest {
-    private static final Invitation INVITATION = new Invitation(
+    private static final NetworkInvitation INVITATION = new NetworkInvitation(
             Hash.digest("network"),
             List.of(new HostPort("a.example", 9090), new HostPort("::1", 9100)),
             Optional.of("a certificate\n"),
@@ -37,7 +37,7 @@ class InvitationFileTest {
     @TempDir
     Path folder;
 
-    private Invitation read(byte[] content) throws IOException {
+    private NetworkInvitation read(byte[] content) throws IOException {
         return InvitationFile.read(Files.write(folder.resolve("bob.invite"), content));
     }
 

@@ -62,7 +62,7 @@ class InvitationTest {
     }
 
     private InvitationClaim connect() throws IOException {
-        Invitation invitation = InvitationFile.read(file);
+        NetworkInvitation invitation = InvitationFile.read(file);
         return InvitationClaim.connect(
                 invitation,
                 GatewayAddress.of(invitation.gateways(), Optional.empty(), Optional.empty()),

@@ -170,11 +170,11 @@ class JoinProcessesTest {
 
     /** An invitation to a network with another CA at the same address. */
     private Path withAuthority(Path certificate) throws IOException {
-        Invitation own = InvitationFile.read(invitation);
+        NetworkInvitation own = InvitationFile.read(invitation);
         Path file = folder.resolve("foreign.invite");
         InvitationFile.write(
                 file,
-                new Invitation(
+                new NetworkInvitation(
                         Hash.digest("another network"),
                         own.gateways(),
                         Optional.of(Files.readString(certificate)),

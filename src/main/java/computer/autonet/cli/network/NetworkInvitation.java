@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param fromSlot the mandate is in this entry of the inviter's log or a later one
  * @param secret random, so that nobody else can derive the key
  */
-record Invitation(
+record NetworkInvitation(
         Hash network,
         List<HostPort> gateways,
         Optional<String> authority,
@@ -40,7 +40,7 @@ record Invitation(
     /** The start time that tells an invitation's mandate from others. It has passed on every node's clock. */
     private static final long VALID_FROM_MILLIS = 1;
 
-    Invitation {
+    NetworkInvitation {
         gateways = List.copyOf(gateways);
     }
 
@@ -82,12 +82,12 @@ record Invitation(
     }
 
     /** @throws IllegalArgumentException if a field is missing or invalid */
-    static Invitation fromJson(JsonNode json) {
+    static NetworkInvitation fromJson(JsonNode json) {
         long fromSlot = json.required("fromSlot").asLong(-1);
         if (fromSlot < 0) {
             throw new IllegalArgumentException("fromSlot is not a slot");
         }
-        return new Invitation(
+        return new NetworkInvitation(
                 Hash.ofHex(json.required("network").asText()),
                 Stream.of(json.required("gateways").asText().split(",", -1))
                         .map(HostPort::parse)
