@@ -440,7 +440,9 @@ class Network(InFolder):
 
     def test_two_members_train_one_model_in_a_federation(self):
         frame = table(600)[["x", "colour", "y"]].astype({"y": str})
-        Path("study.conf").write_text(f"name=python\nmembers={os.environ['MEMBERS']}\nlabel=y\nclasses=[10, -2]\n")
+        Path("study.conf").write_text(
+            f"name=python\nmembers={os.environ['MEMBERS']}\nlabel=y\nclasses=[10, -2]\npartner-sees-update=true\n"
+        )
 
         def take_part(member):
             keys = self.keys("b", f"solver-{member + 1}")

@@ -13,6 +13,7 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
@@ -42,9 +43,18 @@ record PrivacyLedger(Path folder, String path, Hash content) {
             try (InputStream in = new DigestInputStream(Files.newInputStream(data), digest)) {
                 in.transferTo(OutputStream.nullOutputStream());
             }
-            return new PrivacyLedger(folder, data.toRealPath().toString(), Hash.of(digest.digest()));
+            return new PrivacyLedger(folder, realPath(data), Hash.of(digest.digest()));
         } catch (IOException e) {
             throw DataException.unreadable(data.toString(), e);
+        }
+    }
+
+    /** Empty for an open file that has no name, such as a frame from the Python SDK. */
+    private static String realPath(Path file) throws IOException {
+        try {
+            return file.toRealPath().toString();
+        } catch (NoSuchFileException unnamed) {
+            return "";
         }
     }
 
