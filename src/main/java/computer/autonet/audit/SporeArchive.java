@@ -6,6 +6,7 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.EntryCodec;
+import computer.autonet.protocol.program.Image;
 import computer.autonet.v1.ExportManifest;
 import computer.autonet.v1.SporeNote;
 import java.io.ByteArrayOutputStream;
@@ -17,7 +18,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.ZipEntry;
@@ -26,6 +32,8 @@ import java.util.zip.ZipFile;
 
 /** Reads a {@link Spore} without unpacking it. */
 public final class SporeArchive implements AutoCloseable {
+    private static final Pattern USER_FILE = Pattern.compile("(?:claims|stored)/([0-9a-f]{64})");
+
     private final Path file;
     private final ZipFile zip;
 
@@ -60,9 +68,36 @@ public final class SporeArchive implements AutoCloseable {
         }
     }
 
-    /** Whether it has this blob's bytes. */
-    public boolean has(BlobId id) {
-        return zip.getEntry("stored/" + id) != null || zip.getEntry("blobs/" + id) != null;
+    /** Its users' files that this export lacks. They may have been deleted, or lost. */
+    public Set<BlobId> filesMissingFrom(Path export) {
+        var later = new StoredBlobs(export);
+        return zip.stream()
+                .map(entry -> USER_FILE.matcher(entry.getName()))
+                .filter(Matcher::matches)
+                .map(name -> BlobId.ofHex(name.group(1)))
+                .filter(id -> !later.has(id))
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Its other blobs, such as models, that the logs of this export name and the export lacks. Snapshots of programs do not count,
+     * because nodes delete them (PROG-18).
+     */
+    public Set<BlobId> wholeBlobsMissingFrom(Path export) throws IOException {
+        Set<BlobId> missing = new HashSet<>();
+        for (String id : new ExportFolder(export).manifest().getAbsentBlobsList()) {
+            ZipEntry entry = zip.getEntry("blobs/" + id);
+            if (entry != null && zip.getEntry("claims/" + id) == null && !isSnapshot(entry)) {
+                missing.add(BlobId.ofHex(id));
+            }
+        }
+        return missing;
+    }
+
+    private boolean isSnapshot(ZipEntry blob) throws IOException {
+        try (InputStream in = zip.getInputStream(blob)) {
+            return Image.Head.read(in.readNBytes(Image.Head.size())).isPresent();
+        }
     }
 
     /** Whether each of its logs is the beginning of a log of this verified export. */

@@ -125,7 +125,8 @@ class ChartTest {
                 .doesNotContainIgnoringCase("spores");
         assertThat(named(rendered("nodes.sporeClaim=shared"), "StatefulSet", "autonet")
                         .toString())
-                .contains("AUTONET_SPORES_FOLDER", "\"mountPath\":\"/spores\"", "\"claimName\":\"shared\"");
+                .contains("AUTONET_SPORES_FOLDER", "\"mountPath\":\"/spores\"", "\"claimName\":\"shared\"")
+                .contains("{\"name\":\"AUTONET_SPORES_CONFINED_FILES\",\"value\":\"false\"}");
     }
 
     @Test

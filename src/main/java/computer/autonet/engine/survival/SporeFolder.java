@@ -19,11 +19,15 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
 
@@ -105,7 +109,10 @@ public final class SporeFolder {
                     series, taken, older.isEmpty() ? 1 : older.get(0).number() + 1);
             Files.move(draft, path(name));
             WholeFile.sync(folder);
-            return new Kept(path(name), taken, note, prune(name, older, export, leftOut.absent()));
+            Map<BlobId, Boolean> claimed = new HashMap<>();
+            leftOut.absent().forEach(id -> claimed.put(id, true));
+            Predicate<BlobId> wanted = id -> claimed.computeIfAbsent(id, source::isClaimed);
+            return new Kept(path(name), taken, note, prune(name, older, export, wanted));
         } finally {
             Folders.delete(work);
         }
@@ -121,44 +128,72 @@ public final class SporeFolder {
         }
     }
 
-    /** Returns warnings: the new spore counts even if old ones cannot be deleted. */
-    private List<String> prune(SporeName written, List<SporeName> older, Path export, Set<BlobId> absent) {
+    /**
+     * Returns warnings: the new spore counts even if old ones cannot be deleted.
+     *
+     * @param wanted whether a file that the new spore lacks still has an owner
+     */
+    private List<String> prune(SporeName written, List<SporeName> older, Path export, Predicate<BlobId> wanted) {
         List<String> warnings = new ArrayList<>();
         Map<SporeName, Condition> conditions = new HashMap<>(Map.of(written, Condition.GOOD));
-        older.forEach(name -> conditions.put(name, condition(path(name), export, absent, warnings)));
+        Map<SporeName, Set<BlobId>> lost = new HashMap<>();
+        for (SporeName name : older) {
+            Comparison found = compare(path(name), export, wanted);
+            conditions.put(name, found.condition());
+            lost.put(name, found.lost());
+            found.problem().ifPresent(problem -> warnings.add(path(name) + " " + problem));
+        }
         if (Thread.currentThread().isInterrupted()) {
             // An interrupted comparison looks like damage.
             return List.of();
         }
-        for (SporeName name : SporeRetention.expendable(conditions, keep)) {
-            try {
-                Files.deleteIfExists(path(name));
-            } catch (IOException e) {
-                warnings.add("an old spore cannot be deleted: " + IoFailure.of(e, path(name)));
+        List<SporeName> expendable = SporeRetention.expendable(conditions, lost, keep);
+        for (SporeName name : older) {
+            Set<BlobId> blobs = lost.getOrDefault(name, Set.of());
+            if (expendable.contains(name)) {
+                delete(name).ifPresent(warnings::add);
+            } else if (!blobs.isEmpty()) {
+                warnings.add(path(name) + " has models or files that the network cannot deliver now: " + blobs.size()
+                        + ", such as " + Collections.min(blobs) + "; copy it if their nodes do not return");
             }
         }
         return warnings;
     }
 
-    private static Condition condition(Path file, Path export, Set<BlobId> absent, List<String> warnings) {
+    /** Returns a warning if it fails. */
+    private Optional<String> delete(SporeName name) {
+        try {
+            Files.deleteIfExists(path(name));
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of("an old spore cannot be deleted: " + IoFailure.of(e, path(name)));
+        }
+    }
+
+    /** @param lost the blobs of an old spore that the new one should have too */
+    private record Comparison(Condition condition, Set<BlobId> lost, Optional<String> problem) {
+        static Comparison irreplaceable(String why) {
+            return new Comparison(Condition.IRREPLACEABLE, Set.of(), Optional.of("is kept, because " + why));
+        }
+    }
+
+    private static Comparison compare(Path file, Path export, Predicate<BlobId> wanted) {
+        Set<BlobId> lost = new HashSet<>();
         try (var archive = new SporeArchive(file)) {
             if (!archive.isContinuedBy(export)) {
-                warnings.add(file + " is kept, because it has history that this network lacks; restore it if data was"
-                        + " lost, or else delete it");
-                return Condition.IRREPLACEABLE;
+                return Comparison.irreplaceable(
+                        "it has history that this network lacks; restore it if data was lost, or else delete it");
             }
-            if (absent.stream().anyMatch(archive::has)) {
-                warnings.add(file + " is kept, because it has files that the network cannot deliver now");
-                return Condition.IRREPLACEABLE;
-            }
+            archive.filesMissingFrom(export).stream().filter(wanted).forEach(lost::add);
+            lost.addAll(archive.wholeBlobsMissingFrom(export));
             archive.checkAll();
-            return Condition.GOOD;
+            return new Comparison(Condition.GOOD, lost, Optional.empty());
         } catch (ZipException | EOFException damage) {
-            warnings.add(file + " is damaged; check its disk");
-            return Condition.DAMAGED;
+            return new Comparison(Condition.DAMAGED, lost, Optional.of("is damaged; check its disk"));
         } catch (IOException | ExportException e) {
-            warnings.add(file + " is kept, because it cannot be read: " + IoFailure.reason(e));
-            return Condition.IRREPLACEABLE;
+            return Comparison.irreplaceable("it cannot be read: " + IoFailure.reason(e));
+        } catch (CompletionException e) {
+            return Comparison.irreplaceable("the network did not say whether its files were deleted");
         }
     }
 

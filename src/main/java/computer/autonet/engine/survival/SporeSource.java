@@ -14,7 +14,7 @@ public interface SporeSource {
     /** Whether the network can be read now. */
     boolean isReady();
 
-    /** The writing node's zone; may be empty. */
+    /** The zone whose confined files a spore includes; empty for none. */
     String zone();
 
     /** The note of a spore, without its counts of files. */
@@ -24,6 +24,9 @@ public interface SporeSource {
 
     /** The erasure-coded blobs of an owner, with their signed claims. */
     List<SpreadBlob> storedBy(Hash owner);
+
+    /** Whether an owner still wants this file stored, under a claim that allows {@link #zone}. Its fragments may be lost. */
+    boolean isClaimed(BlobId id);
 
     /**
      * Opens a blob.

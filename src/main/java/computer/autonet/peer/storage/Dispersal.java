@@ -295,6 +295,15 @@ final class Dispersal implements Storage {
     }
 
     @Override
+    public CompletionStage<Boolean> isClaimed(BlobId id, String zone) {
+        return directory
+                .find(id)
+                .thenApply(spreads -> spreads.stream()
+                        .filter(spread -> spread.manifest().zones().allows(zone))
+                        .anyMatch(spread -> spread.item().isClaimed(clock.millis())));
+    }
+
+    @Override
     public CompletionStage<List<StoredBlob>> list(Identity owner) {
         return directory
                 .ownedBy(owner)

@@ -53,6 +53,9 @@ public interface Storage {
     /** What becomes of it; empty if nobody knows the blob. */
     CompletionStage<List<StoredBlob>> stat(BlobId id);
 
+    /** Whether a reachable node knows of a claim that allows this zone, even if no holder of a fragment answers. */
+    CompletionStage<Boolean> isClaimed(BlobId id, String zone);
+
     /** What an identity has kept, as far as those know whom this node knows. */
     CompletionStage<List<StoredBlob>> list(Identity owner);
 

@@ -197,7 +197,10 @@ public final class Node implements AutoCloseable {
                 client, storage.replicated(), awareness::fresh, config.getDuration("autonet.overlay.sweep-every"));
         this.redundancy = new NodeRedundancy(storage.replicated(), joined.shards(), overlay);
         this.spores = new NodeSpores(
-                config, genesis.networkId(), storage.key().identity(), new NodeSporeSource(config, this, storage));
+                config,
+                genesis.networkId(),
+                storage.key().identity(),
+                new NodeSporeSource(config, this, storage, joined.access().storage()));
     }
 
     /**

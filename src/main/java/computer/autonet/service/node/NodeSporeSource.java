@@ -8,6 +8,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.codec.Ids;
 import computer.autonet.engine.survival.SporeSource;
 import computer.autonet.port.Blobs;
+import computer.autonet.port.storage.Storage;
 import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.terminal.Program;
 import computer.autonet.v1.ListBlobsRequest;
@@ -29,7 +30,7 @@ import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
 
 /** Reads the network for a spore: logs and listings through the node's gateway, blobs as streams from its storage. */
-record NodeSporeSource(Config config, Node node, NodeStorage storage) implements SporeSource {
+record NodeSporeSource(Config config, Node node, NodeStorage storage, Storage files) implements SporeSource {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
 
     @Override
@@ -39,7 +40,7 @@ record NodeSporeSource(Config config, Node node, NodeStorage storage) implements
 
     @Override
     public String zone() {
-        return config.getString("autonet.overlay.zone");
+        return config.getBoolean("autonet.spores.confined-files") ? config.getString("autonet.overlay.zone") : "";
     }
 
     @Override
@@ -70,6 +71,11 @@ record NodeSporeSource(Config config, Node node, NodeStorage storage) implements
                 .setWithKeeps(true)
                 .build();
         return await(node.api().listBlobs(request)).getBlobsList();
+    }
+
+    @Override
+    public boolean isClaimed(BlobId id) {
+        return await(files.isClaimed(id, zone()));
     }
 
     @Override

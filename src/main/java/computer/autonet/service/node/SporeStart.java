@@ -148,6 +148,11 @@ public final class SporeStart {
                             + (unreachable ? "HOST" : host) + "', copy the folder NETWORK/" + name
                             + ".tls to this machine, and name it with --cluster-tls"));
         }
+        if (cluster.containsAuthorities(SharedSettings.GATEWAY_TLS)
+                && !cluster.containsAuthorities(SharedSettings.CLUSTER_TLS)
+                && config.getString("autonet.gateway.tls").isEmpty()) {
+            steps.add("the network's gateways use TLS: ask for a certificate, and name its folder with --gateway-tls");
+        }
         String user = config.getString("autonet.cassandra.username");
         if (!user.isEmpty()
                 && config.getString("autonet.cassandra.password-file").isEmpty()) {

@@ -2,6 +2,7 @@ package computer.autonet.engine.survival;
 
 import computer.autonet.audit.KernelNetwork;
 import computer.autonet.audit.LogSource;
+import computer.autonet.audit.StoredBlobs;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
@@ -9,6 +10,10 @@ import computer.autonet.codec.Ids;
 import computer.autonet.codec.StorageCodec;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.storage.Policy;
 import computer.autonet.protocol.storage.Zones;
 import computer.autonet.v1.SporeNote;
@@ -32,6 +37,7 @@ final class PlayedSporeSource implements SporeSource {
     final Map<BlobId, byte[]> deliverable = new HashMap<>();
     final Set<BlobId> requested = new HashSet<>();
     private final List<SpreadBlob> forms = new ArrayList<>();
+    private final Set<BlobId> unlisted = new HashSet<>();
 
     /** Runs before each blob is opened. */
     Runnable beforeOpen = () -> {};
@@ -63,6 +69,52 @@ final class PlayedSporeSource implements SporeSource {
         return id;
     }
 
+    /** Creates a project, and returns its initial model. */
+    BlobId found(byte[] model) {
+        BlobId id = BlobId.of(model);
+        var terms = new ProjectTerms(
+                "digits",
+                new Recipe("mlp", 8, 8, 10, 7, 10, 8, 3_000, 32),
+                id,
+                3,
+                Amount.ofTokens(100),
+                2,
+                3,
+                3,
+                List.of(),
+                3,
+                PhaseTimes.each(1_000),
+                false);
+        network.submit(
+                OWNER,
+                network.account(OWNER),
+                new AccountCommand.Create(new ProjectCommand.Found(OWNER.identity(), terms)));
+        network.settle();
+        deliverable.put(id, model);
+        return id;
+    }
+
+    /** Its owner deletes a file, or it expires. */
+    void delete(BlobId id) {
+        forms.removeIf(form -> idOf(form).equals(id));
+        deliverable.remove(id);
+    }
+
+    /** All holders of a file are gone, so listings omit it. Other nodes still know its claim. */
+    void loseHolders(BlobId id) {
+        unlisted.add(id);
+        deliverable.remove(id);
+    }
+
+    private static BlobId idOf(SpreadBlob form) {
+        return new BlobId(Ids.hash(form.getId()));
+    }
+
+    @Override
+    public boolean isClaimed(BlobId id) {
+        return StoredBlobs.allowedIn(zone(), forms).stream().anyMatch(form -> idOf(form).equals(id));
+    }
+
     @Override
     public boolean isReady() {
         return true;
@@ -85,7 +137,9 @@ final class PlayedSporeSource implements SporeSource {
 
     @Override
     public List<SpreadBlob> storedBy(Hash owner) {
-        return owner.equals(OWNER.identity().address()) ? forms : List.of();
+        return owner.equals(OWNER.identity().address())
+                ? forms.stream().filter(form -> !unlisted.contains(idOf(form))).toList()
+                : List.of();
     }
 
     @Override

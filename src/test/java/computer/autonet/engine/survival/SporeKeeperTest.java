@@ -7,7 +7,9 @@ import computer.autonet.audit.KernelNetwork;
 import computer.autonet.audit.Spore;
 import computer.autonet.audit.SporeArchive;
 import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
 import computer.autonet.engine.survival.SporeSchedule.Moment;
+import computer.autonet.protocol.program.Image;
 import computer.autonet.protocol.storage.Claim;
 import computer.autonet.protocol.storage.Zones;
 import computer.autonet.testkit.Local;
@@ -21,6 +23,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
@@ -160,6 +163,44 @@ class SporeKeeperTest {
         source.deliverable.put(file, content);
         pass(keeper, 1);
         assertThat(numbers()).containsExactly(4L);
+        assertThat(keeper.warnings()).isEmpty();
+    }
+
+    @Test
+    void audit16ALostModelKeepsOnlyTheNewestSporeThatHasIt() throws IOException {
+        BlobId model = source.found(new byte[] {1, 2, 3});
+        SporeKeeper keeper = keeper("own", 2, 0);
+        pass(keeper, 2);
+        source.deliverable.remove(model);
+        pass(keeper, 3);
+        assertThat(numbers()).containsExactly(2L, 4L, 5L);
+        assertThat(keeper.warnings()).singleElement().asString().contains("-2.spore has models", model.toString());
+    }
+
+    @Test
+    void audit16FilesWhoseHoldersAreAllGoneKeepABoundedNumberOfSpores() throws IOException {
+        SporeKeeper keeper = keeper("own", 2, 0);
+        for (int size = 1; size <= 5; size++) {
+            BlobId file = source.put(size);
+            pass(keeper, 1);
+            source.loseHolders(file);
+        }
+        pass(keeper, 3);
+        assertThat(numbers()).containsExactly(4L, 5L, 7L, 8L);
+        assertThat(keeper.warnings()).hasSize(2);
+    }
+
+    @Test
+    void audit16DeletedFilesAndSupersededSnapshotsKeepNoSpore() throws IOException {
+        BlobId file = source.put(1_000);
+        BlobId namedFile = source.put(2_000);
+        source.found(Objects.requireNonNull(source.deliverable.get(namedFile)));
+        BlobId snapshot = source.found(new Image.Head(Hash.digest("program"), 1).bytes().toArray());
+        SporeKeeper keeper = keeper("own", 1, 0);
+        pass(keeper, 1);
+        List.of(file, namedFile, snapshot).forEach(source::delete);
+        pass(keeper, 1);
+        assertThat(numbers()).containsExactly(2L);
         assertThat(keeper.warnings()).isEmpty();
     }
 

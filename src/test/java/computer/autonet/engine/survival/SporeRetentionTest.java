@@ -30,7 +30,7 @@ class SporeRetentionTest {
                     good.add(name);
                 }
             }
-            SporeRetention.expendable(spores, keep).forEach(name -> assertThat(spores.remove(name))
+            SporeRetention.expendable(spores, Map.of(), keep).forEach(name -> assertThat(spores.remove(name))
                     .isNotEqualTo(Condition.IRREPLACEABLE));
             assertThat(spores.keySet().stream().filter(name -> spores.get(name) == Condition.GOOD))
                     .as("seed %d", seed)

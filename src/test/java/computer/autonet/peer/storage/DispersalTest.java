@@ -223,6 +223,23 @@ class DispersalTest {
     }
 
     @Test
+    void audit16AFileWithoutHoldersStaysClaimedUntilItIsReleased() throws IOException {
+        try (var net = new Storers(folder, 4)) {
+            byte[] content = content(1_000);
+            BlobId id = BlobId.of(content);
+            net.put(0, claim(ADA, content, "1+1"), content)
+                    .keepers()
+                    .forEach(keeper -> net.kill(net.at(keeper.address())));
+            var storage = net.all.get(0).peer().storage();
+            assertThat(Storers.done(storage.list(ADA.identity()))).isEmpty();
+            assertThat(Storers.done(storage.isClaimed(id, ""))).isTrue();
+
+            Storers.done(storage.release(StorageCodec.signRelease(ADA, Storers.NETWORK, id, System.currentTimeMillis() + 1)));
+            assertThat(Storers.done(storage.isClaimed(id, ""))).isFalse();
+        }
+    }
+
+    @Test
     void stor10Stor11WhatItsOwnersReleaseIsDeletedAlsoWhereANodeWasAway() throws IOException {
         try (var net = new Storers(folder, 4)) {
             byte[] content = content(700_000);

@@ -121,6 +121,13 @@ class SporeStartTest {
     }
 
     @Test
+    void node23ItServesNoPlaintextGatewayInANetworkThatHasTlsOnlyOnGateways() {
+        cluster = cluster.toBuilder().removeAuthorities(SharedSettings.CLUSTER_TLS).build();
+        assertThatThrownBy(() -> start(Map.of("cassandra.password-file", "password")))
+                .hasMessageContainingAll("NOT_ADMITTED: ", "--gateway-tls");
+    }
+
+    @Test
     void node23ItIsNeverItsOwnSeedAndRefusesIfNoMemberAnswers() throws IOException {
         int own = Local.freePort();
         Map<String, Object> flags = admitted();
