@@ -3,7 +3,10 @@ package computer.autonet.terminal;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 
-/** Lets {@code --label=-height} name a column. By default picocli refuses a value that starts like a flag, even after {@code =}. */
+/**
+ * Lets {@code --label=-height} name a column (CLI-21). By default picocli refuses a value that starts like a flag, even
+ * after {@code =}.
+ */
 public final class AttachedValues {
     private AttachedValues() {}
 

@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 
 /** The flags that say how training data is read. */
 public final class ReadingFlags {
-    /** Separates columns, unless a backslash makes the comma part of a name. */
+    /** Separates columns, unless a backslash makes the comma part of a name (CLI-21). */
     private static final String COMMA = "(?<!\\\\),";
 
     @Option(names = "--label", paramLabel = "COLUMN", description = "The column of a table to predict.")
