@@ -46,8 +46,6 @@ spec:
             {{- end }}
             {{- if .Values.nodes.sporeClaim }}
             - {name: AUTONET_SPORES_FOLDER, value: /spores}
-            # All zones share the claim.
-            - {name: AUTONET_SPORES_CONFINED_FILES, value: "false"}
             {{- end }}
             {{- range $name, $value := .Values.nodes.environment }}
             - {name: {{ $name | toJson }}, value: {{ $value | toJson }}}

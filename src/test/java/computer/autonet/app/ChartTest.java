@@ -125,8 +125,7 @@ class ChartTest {
                 .doesNotContainIgnoringCase("spores");
         assertThat(named(rendered("nodes.sporeClaim=shared"), "StatefulSet", "autonet")
                         .toString())
-                .contains("AUTONET_SPORES_FOLDER", "\"mountPath\":\"/spores\"", "\"claimName\":\"shared\"")
-                .contains("{\"name\":\"AUTONET_SPORES_CONFINED_FILES\",\"value\":\"false\"}");
+                .contains("AUTONET_SPORES_FOLDER", "\"mountPath\":\"/spores\"", "\"claimName\":\"shared\"");
     }
 
     @Test

@@ -14,7 +14,7 @@ public interface SporeSource {
     /** Whether the network can be read now. */
     boolean isReady();
 
-    /** The zone whose confined files a spore includes; empty for none. */
+    /** The zone of the spore folder; empty if the operator names none. */
     String zone();
 
     /** The note of a spore, without its counts of files. */

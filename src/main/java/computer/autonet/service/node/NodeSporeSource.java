@@ -40,7 +40,7 @@ record NodeSporeSource(Config config, Node node, NodeStorage storage, Storage fi
 
     @Override
     public String zone() {
-        return config.getBoolean("autonet.spores.confined-files") ? config.getString("autonet.overlay.zone") : "";
+        return config.getString("autonet.spores.zone");
     }
 
     @Override
