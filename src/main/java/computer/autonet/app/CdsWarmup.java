@@ -75,12 +75,13 @@ final class CdsWarmup {
         String password = "--password-file=" + Files.writeString(folder.resolve("password"), "of the rehearsal");
         Server server = gateway();
         String gateway = "--gateway=127.0.0.1:" + server.getPort();
+        String profile = "--profile=none";
         try {
             return List.of(
                     Main.run("--help"),
-                    Main.run("key", "create", "a", keystore, password),
-                    Main.run("project", "list", "--json", gateway),
-                    Main.run("account", "transfer", "--as=a", "--to=a", "1", keystore, password, gateway));
+                    Main.run("key", "create", "a", keystore, password, profile),
+                    Main.run("project", "list", "--json", gateway, profile),
+                    Main.run("account", "transfer", "--as=a", "--to=a", "1", keystore, password, gateway, profile));
         } finally {
             server.shutdownNow();
         }

@@ -42,13 +42,17 @@ public final class KeystoreOptions {
     void fill(Profile saved, GivenFlags given) {
         if (!ProfileOption.isSet(given, "--keystore", "AUTONET_KEYSTORE")) {
             keystore = saved.keystore().orElse(keystore);
-        } else if (!saved.keystore().equals(Optional.of(keystore.toAbsolutePath().normalize()))) {
+        } else if (!isKeystoreOf(saved)) {
             return;
         }
         if (!ProfileOption.isSet(given, "--password-file", PASSWORD)) {
             passwordFile = saved.passwordFile().orElse(null);
         }
         savedIdentity = saved.identity();
+    }
+
+    boolean isKeystoreOf(Profile saved) {
+        return saved.keystore().equals(Optional.of(keystore.toAbsolutePath().normalize()));
     }
 
     /** The identity that {@code --as} names, or else the profile's. */

@@ -66,6 +66,7 @@ public final class ProfileOption {
             option.get().select(command, given).ifPresent(profile -> {
                 mixin(spec, GatewayAddress.class).ifPresent(gateway -> gateway.fill(profile, given));
                 mixin(spec, KeystoreOptions.class).ifPresent(keystore -> keystore.fill(profile, given));
+                option.get().noteOtherKeystore(command, given, profile);
             });
         } catch (IOException | CliException e) {
             // Only this wrapper reaches the handler of errors.
@@ -80,13 +81,12 @@ public final class ProfileOption {
     }
 
     private Optional<Profile> select(CommandLine command, GivenFlags given) throws IOException {
-        ProfileStore store = ProfileStore.ofUser();
-        Optional<String> named = Optional.ofNullable(name).or(() -> variable("AUTONET_PROFILE"));
-        String chosen = named.isPresent() ? named.get() : store.current().orElse(ProfileStore.NONE);
-        if (chosen.equals(ProfileStore.NONE)) {
-            return Optional.empty();
+        Optional<Profile> found = read(command, given);
+        if (found.isEmpty()) {
+            return found;
         }
-        Profile profile = store.read(chosen);
+        Profile profile = found.get();
+        String chosen = profile.name();
         boolean typed = given.has("--gateway");
         Optional<String> other = (typed
                         ? mixin(command.getCommandSpec(), GatewayAddress.class).map(place -> place.gateway)
@@ -97,15 +97,62 @@ public final class ProfileOption {
             return Optional.of(profile);
         }
         String override = (typed ? "--gateway " : GatewayAddress.VARIABLE + "=") + other.get();
-        command.getErr()
-                .println(TerminalText.escape(
-                        name != null
-                                ? "note: " + override + " replaces the gateways of profile '" + chosen + "'"
-                                : "note: profile '" + chosen + "' is not used, because " + override
-                                        + " is not one of its gateways; add " + FLAG + " " + chosen + " or " + FLAG
-                                        + " " + ProfileStore.NONE));
-        command.getErr().flush();
+        note(
+                command,
+                name != null
+                        ? override + " replaces the gateways of profile '" + chosen + "'"
+                        : "profile '" + chosen + "' is not used, because " + override + " is not one of its gateways; "
+                                + choices(chosen));
         return name != null ? Optional.of(profile) : Optional.empty();
+    }
+
+    private Optional<String> named() {
+        return Optional.ofNullable(name).or(() -> variable("AUTONET_PROFILE"));
+    }
+
+    /** INVITE-13: a damaged current profile does not stop a command that has a gateway or keystore of its own. */
+    private Optional<Profile> read(CommandLine command, GivenFlags given) throws IOException {
+        ProfileStore store = ProfileStore.ofUser();
+        try {
+            String chosen = named().isPresent() ? named().get() : store.current().orElse(ProfileStore.NONE);
+            return chosen.equals(ProfileStore.NONE) ? Optional.empty() : Optional.of(store.read(chosen));
+        } catch (IOException | CliException e) {
+            boolean independent =
+                    mixin(command.getCommandSpec(), GatewayAddress.class).isPresent()
+                            ? isSet(given, "--gateway", GatewayAddress.VARIABLE)
+                            : isSet(given, "--keystore", "AUTONET_KEYSTORE");
+            if (named().isPresent() || !independent) {
+                throw e;
+            }
+            note(command, "the current profile is not used, because it cannot be read; see network profile list");
+            return Optional.empty();
+        }
+    }
+
+    /** INVITE-11: keys from elsewhere may be meant for the default gateway, and not for the current profile's. */
+    private void noteOtherKeystore(CommandLine command, GivenFlags given, Profile profile) {
+        CommandSpec spec = command.getCommandSpec();
+        if (named().isEmpty()
+                && mixin(spec, GatewayAddress.class).isPresent()
+                && !isSet(given, "--gateway", GatewayAddress.VARIABLE)
+                && profile.keystore().isPresent()
+                && mixin(spec, KeystoreOptions.class)
+                        .filter(keystore -> !keystore.isKeystoreOf(profile))
+                        .isPresent()) {
+            note(
+                    command,
+                    "using " + GatewayAddress.format(profile.gateways()) + " of profile '" + profile.name()
+                            + "' with another keystore; " + choices(profile.name()));
+        }
+    }
+
+    private static String choices(String profile) {
+        return "add " + FLAG + " " + profile + " or " + FLAG + " " + ProfileStore.NONE;
+    }
+
+    private static void note(CommandLine command, String text) {
+        command.getErr().println(TerminalText.escape("note: " + text));
+        command.getErr().flush();
     }
 
     /** An environment variable that is set and not empty. */

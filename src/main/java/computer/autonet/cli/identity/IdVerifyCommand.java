@@ -17,6 +17,7 @@ import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.IdLookup;
+import computer.autonet.terminal.LocalByDefault;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
@@ -38,7 +39,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = "Check a certificate chain, and say whose it is and for whom it acts.",
         footer = "Example: autonet id verify buyer/tls.crt")
-final class IdVerifyCommand implements Callable<Integer> {
+final class IdVerifyCommand implements Callable<Integer>, LocalByDefault {
     private final CliContext context;
 
     @Mixin
@@ -56,6 +57,11 @@ final class IdVerifyCommand implements Callable<Integer> {
 
     IdVerifyCommand(CliContext context) {
         this.context = context;
+    }
+
+    @Override
+    public boolean usesNetwork() {
+        return export == null;
     }
 
     @Override

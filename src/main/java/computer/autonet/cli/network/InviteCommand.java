@@ -104,6 +104,12 @@ public final class InviteCommand implements Callable<Integer> {
         }
         List<HostPort> gateways =
                 address == null ? gateway.gateway.addresses() : GatewayAddress.parse(address, "--address: ");
+        if (!NetworkInvitation.canList(GatewayAddress.format(gateways))) {
+            throw CliException.users(
+                    "GATEWAY_INVALID",
+                    "the gateways are too many or too long for an invitation",
+                    "name up to " + NetworkInvitation.MAX_GATEWAYS + " with --address");
+        }
         SigningKey key = signer.key(new Pkcs12KeyFiles());
         try (Session session = gateway.open(new GrpcConnector())) {
             long now = session.nowMillis();

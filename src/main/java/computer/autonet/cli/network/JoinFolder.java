@@ -14,6 +14,7 @@ import computer.autonet.terminal.Profile;
 import computer.autonet.terminal.ProfileOption;
 import computer.autonet.terminal.ProfileStore;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,6 +27,8 @@ import java.util.Optional;
  * @param ownPassword the user's password file, if one is named
  */
 record JoinFolder(ProfileStore store, String name, NetworkInvitation invitation, Optional<Path> ownPassword) {
+    private static final String MARKER = "joining-";
+
     /** The profile that an interrupted join of this invitation began. */
     static Optional<String> interrupted(ProfileStore store, NetworkInvitation invitation) throws IOException {
         return store.folders().stream()
@@ -38,7 +41,7 @@ record JoinFolder(ProfileStore store, String name, NetworkInvitation invitation,
     }
 
     private Path marker() {
-        return path().resolve("joining-" + invitation.key().identity().address().toHex());
+        return path().resolve(MARKER + invitation.key().identity().address().toHex());
     }
 
     private Path keystore() {
@@ -76,9 +79,9 @@ record JoinFolder(ProfileStore store, String name, NetworkInvitation invitation,
     /** Without a password from the user, one is generated and stored beside the keystore, so that a worker starts unattended. */
     SigningKey createKey() throws IOException {
         boolean exists = Files.exists(keystore());
-        if (!exists
-                && passwordFile().isEmpty()
-                && ProfileOption.variable(KeystoreOptions.PASSWORD).isEmpty()) {
+        if (!exists && hasOwnPassword()) {
+            Files.deleteIfExists(generatedPassword());
+        } else if (!exists) {
             WholeFile.replacePrivate(
                     generatedPassword(), UTF_8.encode(Secrets.random().toHex() + "\n"));
         }
@@ -89,8 +92,14 @@ record JoinFolder(ProfileStore store, String name, NetworkInvitation invitation,
         return key;
     }
 
+    private boolean hasOwnPassword() {
+        return ownPassword.isPresent()
+                || ProfileOption.variable(KeystoreOptions.PASSWORD).isPresent();
+    }
+
+    /** The user's password comes first, because {@code key password} outdates a generated one. */
     private Optional<Path> passwordFile() {
-        return Files.exists(generatedPassword()) ? Optional.of(generatedPassword()) : ownPassword;
+        return hasOwnPassword() || !Files.exists(generatedPassword()) ? ownPassword : Optional.of(generatedPassword());
     }
 
     private char[] password() {
@@ -118,10 +127,23 @@ record JoinFolder(ProfileStore store, String name, NetworkInvitation invitation,
                 Optional.of(name),
                 invitation.checkpoint(),
                 Optional.of(path().resolve("worker-" + invitation.network().brief())));
+        removeOtherMarkers();
         store.write(profile);
         store.use(name);
         end();
         return profile;
+    }
+
+    /** INVITE-07: with its marker, an abandoned join of another invitation could resume here and replace the profile. */
+    private void removeOtherMarkers() throws IOException {
+        Path own = marker();
+        try (DirectoryStream<Path> markers = Files.newDirectoryStream(path(), MARKER + "*")) {
+            for (Path each : markers) {
+                if (!each.equals(own)) {
+                    Files.delete(each);
+                }
+            }
+        }
     }
 
     /** Removes the marker. */

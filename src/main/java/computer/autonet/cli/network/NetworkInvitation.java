@@ -37,6 +37,12 @@ record NetworkInvitation(
         Hash secret) {
     static final int VERSION = 1;
 
+    /** A newcomer may wait for each gateway in turn. */
+    static final int MAX_GATEWAYS = 32;
+
+    /** The longest name in the DNS, and a port. */
+    private static final int MAX_ADDRESS_LENGTH = 260;
+
     /** The start time that tells an invitation's mandate from others. It has passed on every node's clock. */
     private static final long VALID_FROM_MILLIS = 1;
 
@@ -89,9 +95,7 @@ record NetworkInvitation(
         }
         return new NetworkInvitation(
                 Hash.ofHex(json.required("network").asText()),
-                Stream.of(json.required("gateways").asText().split(",", -1))
-                        .map(HostPort::parse)
-                        .toList(),
+                gateways(json.required("gateways").asText()),
                 optional(json, "ca"),
                 optional(json, "checkpoint").map(Hash::ofHex),
                 Identity.ofHex(json.required("inviter").asText()),
@@ -99,6 +103,20 @@ record NetworkInvitation(
                 Amount.parseTokens(json.required("grant").asText()),
                 json.required("expiresMillis").asLong(),
                 Hash.ofHex(json.required("secret").asText()));
+    }
+
+    /** INVITE-03: whether an invitation can hold these comma-separated gateways. */
+    static boolean canList(String gateways) {
+        String[] addresses = gateways.split(",", MAX_GATEWAYS + 1);
+        return addresses.length <= MAX_GATEWAYS
+                && Stream.of(addresses).allMatch(address -> address.length() <= MAX_ADDRESS_LENGTH);
+    }
+
+    private static List<HostPort> gateways(String list) {
+        if (!canList(list)) {
+            throw new IllegalArgumentException("the gateways are too many or too long");
+        }
+        return Stream.of(list.split(",", -1)).map(HostPort::parse).toList();
     }
 
     private static Optional<String> optional(JsonNode json, String field) {

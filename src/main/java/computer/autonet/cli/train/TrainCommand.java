@@ -262,7 +262,9 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
     }
 
     private boolean hasGateway() {
-        return isGiven("--gateway") || ProfileOption.isNamed(spec) || System.getenv("AUTONET_GATEWAY") != null;
+        return isGiven("--gateway")
+                || ProfileOption.isNamed(spec)
+                || ProfileOption.variable("AUTONET_GATEWAY").isPresent();
     }
 
     private void check() {

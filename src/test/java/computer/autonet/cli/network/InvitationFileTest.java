@@ -86,6 +86,19 @@ class InvitationFileTest {
     }
 
     @Test
+    void invite03TheGatewaysAreBounded() throws IOException {
+        String json = INVITATION.toJson();
+        String most = json.replace("a.example:9090,", "a.example:9090,".repeat(31));
+        assertThat(read(InvitationFile.encode(most.getBytes(UTF_8)).getBytes(UTF_8))
+                        .gateways())
+                .hasSize(32);
+        for (String address : List.of("a.example:9090,".repeat(32), "[" + ":".repeat(500_000) + "!]:1,")) {
+            String altered = json.replace("a.example:9090,", address);
+            assertRefused(InvitationFile.encode(altered.getBytes(UTF_8)), "INVITATION_ALTERED: ");
+        }
+    }
+
+    @Test
     void anOversizedFileIsRefusedUnread() throws IOException {
         Path file = folder.resolve("huge.invite");
         try (var sparse = new RandomAccessFile(file.toFile(), "rw")) {

@@ -12,6 +12,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.terminal.GatewayAddress;
+import computer.autonet.terminal.ProfileStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -217,6 +218,10 @@ class InvitationTest {
                 .startsWith("FILE_EXISTS: ");
         assertThat(refused(home, "network", "invite", "--out", folder.resolve("no/such"), network.as("alice")))
                 .startsWith("FILE_UNUSABLE: ");
+        Path link = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("target"));
+        assertThat(refused(home, "network", "invite", "--out", link, network.as("alice")))
+                .startsWith("FILE_EXISTS: ");
+        assertThat(folder.resolve("target")).doesNotExist();
         assertThat(file).hasContent("mine");
         assertThat(invitations()).isEmpty();
     }
@@ -233,6 +238,33 @@ class InvitationTest {
 
         assertThat(join()).isEqualTo(first);
         assertThat(network.account(first).balance()).isEqualTo(GRANT.plus(GRANT));
+    }
+
+    @Test
+    void invite07AnAbandonedJoinNeverReplacesALaterProfile() throws IOException {
+        Path abandoned = folder.resolve("abandoned");
+        network.invite(abandoned);
+        new JoinFolder(new ProfileStore(home), "carol-1", InvitationFile.read(abandoned), Optional.empty()).begin();
+        network.invite(file);
+        Identity carol = join();
+
+        assertThat(ok(home, "network", "join", abandoned).get("profile").asText())
+                .isEqualTo("abandoned");
+        assertThat(network.account(carol).balance()).isEqualTo(GRANT);
+    }
+
+    @Test
+    void theUsersPasswordOpensAKeyWhoseGeneratedPasswordWasChanged() throws IOException {
+        network.invite(file);
+        Identity carol = join();
+        Path password = Files.writeString(folder.resolve("new-password"), "of my own");
+        ok(home, "key", "password", "--new-password-file", password);
+        ok(home, "network", "profile", "delete", "carol-1");
+        Files.delete(file);
+        network.invite(file);
+
+        assertThat(join("--password-file", password)).isEqualTo(carol);
+        ok(home, "key", "show", "carol-1");
     }
 
     @Test

@@ -235,8 +235,10 @@ class JoinProcessesTest {
             assertThat(finished(0, elsewhere, show, "--gateway", network.gateway))
                     .contains("9400 ATN")
                     .doesNotContain("note:");
-            assertThat(finished(2, List.of("AUTONET_PROFILE=other"), "train", "rows.csv", "--budget=5"))
-                    .contains("--budget needs a network");
+            for (String variable : List.of("AUTONET_PROFILE=other", "AUTONET_GATEWAY=")) {
+                assertThat(finished(2, List.of(variable), "train", "rows.csv", "--budget=5", "--publish-data"))
+                        .contains("--budget needs a network");
+            }
         }
     }
 }

@@ -84,7 +84,11 @@ class ProfileTest {
     void invite11AnotherKeystoreGetsNeitherTheProfilesPasswordNorItsIdentity() throws IOException {
         Path copy = Files.copy(folder.resolve("network/keys.p12"), folder.resolve("copy.p12"));
 
-        assertThat(refused(home, "mandate", "revoke", "1", "--keystore", copy)).contains("'--as=NAME'");
+        assertThat(refused(home, "mandate", "revoke", "1", "--keystore", copy))
+                .contains("'--as=NAME'", network.gateway + " of profile 'a' with another keystore");
+        assertThat(refused(home, "mandate", "revoke", "1", "--keystore", copy, "--profile=a"))
+                .doesNotContain("note:");
+        assertThat(refused(home, "mandate", "revoke", "1")).doesNotContain("note:");
         assertThat(ok(home, "network", "profile", "save", "a", "--keystore", copy)
                         .fieldNames())
                 .toIterable()
@@ -111,7 +115,25 @@ class ProfileTest {
                         .exit())
                 .isZero();
         assertThat(refused(home, "serve", folder.resolve("network"))).doesNotContain("PROFILE");
+        assertThat(refused(home, "id", "verify", folder.resolve("chain"), "--export", folder))
+                .doesNotContain("PROFILE");
         assertThat(network.shell.network.entries()).isZero();
+    }
+
+    @Test
+    void invite13ADamagedCurrentProfileStopsNoCommandWithFlagsOfItsOwn() throws IOException {
+        Files.writeString(home.resolve("a/profile.json"), "{");
+        assertThat(transferToAlice(network.as("bob"))).isEqualTo(Amount.ofTokens(1));
+        assertThat(refused(home, "status", "--gateway", network.gateway, "--profile=a"))
+                .startsWith("PROFILE_DAMAGED: ");
+
+        Files.delete(home.resolve("a/profile.json"));
+        Path keys = folder.resolve("network/keys.p12");
+        Shell.Ran listed =
+                run(home, "key", "list", "--keystore", keys, "--password-file", keys.resolveSibling("password"));
+        assertThat(listed.exit()).isZero();
+        assertThat(listed.err()).contains("the current profile is not used");
+        assertThat(refused(home, "key", "list")).startsWith("PROFILE_UNKNOWN: ");
     }
 
     @Test
