@@ -8,10 +8,13 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.KindCodec;
 import computer.autonet.codec.MessageCodec;
+import computer.autonet.codec.SealedEntry;
 import computer.autonet.port.Evaluators;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.earnings.PayOrder;
+import computer.autonet.protocol.earnings.Reason;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.message.DataItem;
@@ -19,6 +22,7 @@ import computer.autonet.protocol.message.Tag;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Outcome;
+import computer.autonet.protocol.process.Payload;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.program.Answer;
 import computer.autonet.protocol.program.BondTerms;
@@ -251,6 +255,22 @@ class AttestedProgramsTest {
         network.settle();
     }
 
+    /** HTTP-20. */
+    private List<Reason> penalties(ProcessId program) {
+        List<Reason> reasons = new ArrayList<>();
+        for (SealedEntry entry : network.log(program)) {
+            for (int at = 0; at < entry.draft().outbox().size(); at++) {
+                if (entry.draft().outbox().get(at).payload() instanceof Payload.Ask ask
+                        && ask.command() instanceof AccountCommand.Pay) {
+                    new PayOrder(network.genesis, program, entry.draft(), at)
+                            .penalty()
+                            .ifPresent(cause -> reasons.add(cause.reason()));
+                }
+            }
+        }
+        return reasons;
+    }
+
     private int worth(SigningKey key) {
         AccountState account = network.state(network.account(key), AccountState.class);
         assertThat(account.locks()).isEmpty();
@@ -300,6 +320,8 @@ class AttestedProgramsTest {
         attest(CAROL, program, truth);
         assertThat(worth(EVE) - 100_000).isEqualTo(eve);
         assertThat(worth(FRED) - 100_000).isEqualTo(fred);
+        assertThat(penalties(program))
+                .isEqualTo(eve + fred < 0 ? List.of(Reason.LOST_BOND) : List.of());
         assertThat(eve + fred).as("what a group of both has gained").isLessThan(vouched ? 0 : 1);
         assertThat(state(program).answered()).isEqualTo(lie ? 0 : 1);
         if (lie) {

@@ -1,6 +1,7 @@
 package computer.autonet.protocol.earnings;
 
 import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Payment;
@@ -9,6 +10,7 @@ import computer.autonet.protocol.agreement.AgreementRules;
 import computer.autonet.protocol.committee.CommitteeEvent;
 import computer.autonet.protocol.court.CourtEvent;
 import computer.autonet.protocol.deployment.DeploymentRules;
+import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.market.MarketEvent;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.problem.ProblemRules;
@@ -17,8 +19,6 @@ import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Payload;
 import computer.autonet.protocol.program.ProgramEvent;
 import computer.autonet.protocol.program.ProgramRules;
-import computer.autonet.base.Kind;
-import computer.autonet.protocol.genesis.Genesis;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -38,7 +38,7 @@ public record PayOrder(Genesis genesis, ProcessId holder, Draft entry, int index
         if (kind == Kind.PROJECT) {
             return new ProjectCauses(this).penalty();
         } else if (kind == Kind.COMMITTEE) {
-            return when(true, has(CommitteeEvent.Agreed.class) ? Reason.FALSE_OBJECTION : Reason.MISSED_BEACON);
+            return Optional.of(new Cause(isObjection() ? Reason.FALSE_OBJECTION : Reason.MISSED_BEACON));
         } else if (kind == MarketRules.KIND) {
             return conviction().map(trial -> new Cause(Reason.CONVICTED, 0, Optional.of(trial)))
                     .or(() -> when(isMissedRequest(), Reason.MISSED_REQUEST));
@@ -102,6 +102,15 @@ public record PayOrder(Genesis genesis, ProcessId holder, Draft entry, int index
         return events(MarketEvent.Adjudged.class)
                 .map(adjudged -> adjudged.verdict().trial())
                 .findFirst();
+    }
+
+    /** CERT-07, COMM-08: one entry can charge silent validators, then agree on a checkpoint, then charge its objectors. */
+    private boolean isObjection() {
+        long silent = entry.events().stream()
+                .takeWhile(event -> !(event instanceof CommitteeEvent.Agreed))
+                .filter(CommitteeEvent.Charged.class::isInstance)
+                .count();
+        return orders().filter(order -> order.index < index).count() >= silent;
     }
 
     private boolean isMissedRequest() {

@@ -11,20 +11,27 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.committee.Beacon;
 import computer.autonet.protocol.committee.CommitteeCommand;
 import computer.autonet.protocol.committee.Seeded;
+import computer.autonet.protocol.earnings.Cause;
+import computer.autonet.protocol.earnings.PayOrder;
+import computer.autonet.protocol.earnings.Reason;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
+import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Event;
+import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Origin;
 import computer.autonet.protocol.process.Outgoing;
+import computer.autonet.protocol.process.Parcel;
 import computer.autonet.protocol.process.Payload;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.Rules;
@@ -43,6 +50,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** One process under its rules alone: asks, keeps what is accepted, and shows what goes out. */
 final class Bench<S, C extends Command, E extends Event> {
@@ -64,6 +72,7 @@ final class Bench<S, C extends Command, E extends Event> {
     long nowMillis = 1_000;
     Law law = GENESIS.law();
     List<Outgoing> sent = List.of();
+    private List<Event> recorded = List.of();
 
     /** To whom it has sent something; Alice and Bob know each other. */
     final Set<ProcessId> told = new HashSet<>(Set.of(account(ALICE), account(BOB)));
@@ -191,6 +200,7 @@ final class Bench<S, C extends Command, E extends Event> {
             for (E event : accepted.events()) {
                 state = rules.evolve(state, event);
             }
+            recorded = List.copyOf(accepted.events());
             sent = accepted.outbox();
             sent.forEach(out -> told.add(out.receiver()));
             slot++;
@@ -206,6 +216,31 @@ final class Bench<S, C extends Command, E extends Event> {
 
     <T> List<T> sent(Class<T> type) {
         return sent().stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    /** HTTP-20: the reasons that this member is shown for the penalties of the last decision. */
+    List<Reason> penalties(Identity member) {
+        List<Parcel> outbox = sent.stream()
+                .map(out -> new Parcel(out.receiver(), 1, out.payload()))
+                .toList();
+        var entry = new Draft(
+                slot,
+                1,
+                nowMillis,
+                Optional.of(law),
+                new Input.Tick(nowMillis),
+                recorded,
+                Optional.empty(),
+                0,
+                outbox,
+                Optional.empty());
+        return IntStream.range(0, outbox.size())
+                .filter(at -> outbox.get(at).receiver().equals(account(member))
+                        && sent().get(at) instanceof AccountCommand.Pay)
+                .mapToObj(at -> new PayOrder(GENESIS, id, entry, at).penalty())
+                .flatMap(Optional::stream)
+                .map(Cause::reason)
+                .toList();
     }
 
     static void accepted(Decision<?> decision) {

@@ -27,6 +27,7 @@ import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.committee.SignedCertificate;
 import computer.autonet.protocol.crypto.Secp256k1Key;
 import computer.autonet.protocol.crypto.VrfKey;
+import computer.autonet.protocol.earnings.Reason;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
@@ -321,6 +322,7 @@ class CertificateRulesTest {
                 .containsExactly(Amount.ofTokens(5), Amount.ofTokens(5));
         assertThat(committee.state.members().get(identity("a")).stake()).isEqualTo(Amount.ofTokens(495));
         assertThat(committee.state.members().get(identity("c")).stake()).isEqualTo(Amount.ofTokens(495));
+        assertThat(committee.penalties(identity("c"))).containsExactly(Reason.FALSE_OBJECTION);
     }
 
     @Test

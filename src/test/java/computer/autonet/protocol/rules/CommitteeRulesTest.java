@@ -17,12 +17,14 @@ import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.committee.Beacon;
+import computer.autonet.protocol.committee.Certificate;
 import computer.autonet.protocol.committee.CommitteeCommand;
 import computer.autonet.protocol.committee.CommitteeEvent;
 import computer.autonet.protocol.committee.CommitteeRules;
 import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.committee.Seeded;
 import computer.autonet.protocol.crypto.VrfKey;
+import computer.autonet.protocol.earnings.Reason;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Decision;
@@ -269,6 +271,30 @@ class CommitteeRulesTest {
         assertThat(committee.rules.deadlineMillis(committee.state))
                 .as("nobody waits")
                 .isEmpty();
+    }
+
+    @Test
+    void http20AValidatorWhoseSilenceEndsTheWaitForACheckpointIsNotCalledAnObjector() {
+        enrolAll("a", "b", "c", "d");
+        accepted(ask(ASKER));
+        List.of("a", "b", "c").forEach(name -> accepted(handIn(name)));
+        committee.nowMillis += 1_000;
+        var certificate = new Certificate(
+                committee.state.certification().number(),
+                committee.state.certification().parent(),
+                Hash.digest("logs"),
+                Hash.digest("states"),
+                Certificate.NO_WITHDRAWALS,
+                12,
+                Bench.blob("batch"));
+        accepted(committee.ask(identity("a"), new CommitteeCommand.Propose(certificate, committee.nowMillis)));
+        for (String name : List.of("b", "c")) {
+            accepted(committee.ask(identity(name), new CommitteeCommand.Approve(certificate.id(), 0)));
+        }
+        committee.deadline();
+        assertThat(committee.state.certification().open().orElseThrow().agreed())
+                .isTrue();
+        assertThat(committee.penalties(identity("d"))).containsExactly(Reason.MISSED_BEACON);
     }
 
     @Test

@@ -15,6 +15,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Payment;
+import computer.autonet.protocol.earnings.Reason;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
@@ -69,6 +70,7 @@ class ProjectChargeRulesTest extends ProjectFixture {
                         .map(p -> p.amount().toString()))
                 .as("the shares of the aggregator that did not deliver and of the only one with a dividend return")
                 .containsExactlyInAnyOrder("60", "10", "10", "100");
+        assertThat(project.penalties(wrong.identity())).containsExactly(Reason.FALSE_RESULT);
     }
 
     /** Publishes a round in which this coordinator signed something false; what its account is asked to pay. */
@@ -154,6 +156,7 @@ class ProjectChargeRulesTest extends ProjectFixture {
         accepted(project.ask(aggregation, new ProjectCommand.Unpublished(reference(), List.of())));
         assertThat(now().roster().get(new MemberKey(Role.SOLVER, SOLVER)).charged())
                 .isEqualTo(Amount.ofTokens(19));
+        assertThat(project.penalties(SOLVER)).containsExactly(Reason.FAILED_APPEAL, Reason.FORGED_TRAINING);
     }
 
     @Test
@@ -199,6 +202,7 @@ class ProjectChargeRulesTest extends ProjectFixture {
                 new ProjectCommand.Voided(reference(), VoidReason.NO_SOLUTION, List.of(), List.of(), List.of(odd))));
         assertThat(charged()).containsExactly("300");
         assertThat(now().summaries().get(0).wrong()).containsExactly(odd);
+        assertThat(project.penalties(odd.identity())).containsExactly(Reason.OUTLIER_SET);
     }
 
     @Test

@@ -44,6 +44,7 @@ import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.VoidReason;
 import computer.autonet.testkit.Collusion;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -190,7 +191,7 @@ class ChallengesTest {
     }
 
     @Test
-    void chal04AForgerThatHidesItsRunCannotFrameHonestSeats() {
+    void chal04AForgerThatHidesItsRunCannotFrameHonestSeats(@TempDir Path folder) throws IOException {
         ContestedWork forged = unsampledForgery();
         TaskState.Evidence evidence = court.evidence(1);
         workshop.blobs.remove(
@@ -203,6 +204,7 @@ class ChallengesTest {
         assertThat(court.verdicts()).containsExactly(ChallengeOutcome.UNAVAILABLE);
         assertThat(workshop.state().isWithdrawn(1)).isTrue();
         workshop.assertChargedOnly(1);
+        assertThat(ServedWorld.penalties(workshop.world, folder, identity(1))).containsExactly("WITHHELD_EVIDENCE");
     }
 
     @ParameterizedTest

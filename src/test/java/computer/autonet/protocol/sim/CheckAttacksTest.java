@@ -13,12 +13,15 @@ import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.UpdateCheck;
 import computer.autonet.protocol.sim.ScriptedMember.Conduct;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -119,7 +122,7 @@ class CheckAttacksTest {
     }
 
     @Test
-    void check06PassingACheckToAnotherAccompliceDoesNotAvoidTheRecheck() {
+    void check06PassingACheckToAnotherAccompliceDoesNotAvoidTheRecheck(@TempDir Path folder) throws IOException {
         var project = new ScriptedProject(5, terms(1, 1), 5, 3).start();
         ScriptedMember forger = forgeIn(project, 1);
         ScriptedMember first = checker(project);
@@ -129,6 +132,8 @@ class CheckAttacksTest {
         second.conduct = Conduct.TAKES_BRIBES;
         project.finish();
         assertThat(project.slashed()).containsExactlyInAnyOrder(forger.key, second.key);
+        assertThat(ServedWorld.penalties(project.world, folder, second.key.identity()))
+                .containsExactly("APPROVED_FORGERY");
     }
 
     @Test

@@ -2,6 +2,7 @@ package computer.autonet.protocol.sim;
 
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.blob.DiskBlobs;
+import computer.autonet.app.bench.sim.SimulatedProcess.Stored;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
@@ -9,17 +10,18 @@ import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.MessageCodec;
 import computer.autonet.gateway.GatewayEndpoint;
+import computer.autonet.gateway.Problem;
 import computer.autonet.gateway.ProcessAccess;
 import computer.autonet.gateway.http.HttpBinding;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.process.host.ProcessView;
 import computer.autonet.process.host.Question;
+import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Receipt;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.LoneStorage;
-import computer.autonet.app.bench.sim.SimulatedProcess.Stored;
 import computer.autonet.v1.AccountPosting;
 import computer.autonet.v1.ListEarningsRequest;
 import computer.autonet.v1.ListEarningsResponse;
@@ -35,8 +37,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -45,6 +49,12 @@ import org.apache.pekko.stream.javadsl.Source;
 /** A real, read-only gateway over a simulated network. The simulation must stand still while the gateway is asked. */
 final class ServedWorld implements AutoCloseable {
     final GatewayEndpoint endpoint;
+
+    /** The processes whose state the gateway has asked for. */
+    final Set<ProcessId> queried = ConcurrentHashMap.newKeySet();
+
+    /** Processes that do not answer. */
+    final Set<ProcessId> unreachable = ConcurrentHashMap.newKeySet();
 
     private final World world;
     private final ActorSystem<Void> system;
@@ -93,6 +103,16 @@ final class ServedWorld implements AutoCloseable {
         }
     }
 
+    /** The reasons of an account's penalties, oldest first. */
+    static List<String> penalties(World world, Path folder, Identity who) throws IOException {
+        try (var served = new ServedWorld(world, folder)) {
+            return served.postings(who).stream()
+                    .filter(AccountPosting::getPenalty)
+                    .map(AccountPosting::getReason)
+                    .toList();
+        }
+    }
+
     ListStakesResponse stakes(Identity who) {
         var request = ListStakesRequest.newBuilder().setOwner(Ids.bytes(who.address()));
         return Local.await(endpoint.console().listStakes(request.build()), 60);
@@ -132,6 +152,10 @@ final class ServedWorld implements AutoCloseable {
 
         @Override
         public synchronized CompletionStage<ProcessView> query(ProcessId process, Question question) {
+            queried.add(process);
+            if (unreachable.contains(process)) {
+                return CompletableFuture.failedFuture(Problem.of(Code.FULL, "it is busy", "repeat the request"));
+            }
             return CompletableFuture.completedFuture(
                     ProcessView.of(world.host(process).state(), question));
         }
