@@ -39,7 +39,7 @@ await heading(`Identity ${expected.liar.slice(0, 8)}`);
 assert.equal(await net(), BigInt(expected.liarNet), 'a grant is no earning');
 assert.match(await rows('Penalties').innerText(), /A court upheld a challenge/);
 assert.match((await rows('By kind of work').allInnerTexts()).join(), /Solver.*Answers/s);
-assert.match((await rows('Stakes').allInnerTexts()).join(), /stripes.*Solver.*at the latest \d{4}-.*Inference provider/s);
+assert.match((await rows('Stakes').allInnerTexts()).join(), /stripes.*Solver.*at the latest \d{4}-.*Inference provider.*away/s);
 await look('worker', [PHONE, DARK, DESKTOP]);
 
 await visit(page, `#/identity/${expected.forger}`, 'A replay of the training gave a different result');
@@ -49,6 +49,7 @@ await look('slashed', [DESKTOP]);
 
 await visit(page, `#/identity/${expected.seller}`, 'Pending pay');
 assert.equal(await card('pending'), 100_000_000_000_000n, 'ten units at 0.0000125 ATN, less a royalty of a fifth');
+assert.match(await rows('Stakes').filter({ hasText: 'Birds' }).innerText(), new RegExp(`On leaving, from ${expected.release}`));
 await look('pending');
 
 const unused = Array.from({ length: 13 }, (_, at) => at.toString(16).padStart(64, '0'));

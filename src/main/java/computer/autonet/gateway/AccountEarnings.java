@@ -97,7 +97,7 @@ final class AccountEarnings {
     }
 
     private CompletionStage<Draft> origin(Input.FromProcess message) {
-        return log.entries(message.source(), message.slot())
+        return log.entry(message.source(), message.slot())
                 .runWith(Sink.headOption(), materializer)
                 .thenApply(stored -> EntryCodec.read(stored.orElseThrow(() -> Problem.unavailable(
                                 "entry " + message.slot() + " of " + message.source().brief() + " is not readable yet",

@@ -84,6 +84,11 @@ public final class ClusterProcesses implements ProcessAccess {
     }
 
     @Override
+    public Source<Bytes, NotUsed> entry(ProcessId process, long slot) {
+        return read(() -> processes.entry(process, slot));
+    }
+
+    @Override
     public Source<ProcessId, NotUsed> processIds() {
         return read(processes::processIds);
     }

@@ -52,6 +52,11 @@ public interface ProcessAccess {
     /** The entries from a slot on that stand now, as they are stored. */
     Source<Bytes, NotUsed> entries(ProcessId process, long fromSlot);
 
+    /** The entry of one slot, as it is stored; empty if there is none yet. */
+    default Source<Bytes, NotUsed> entry(ProcessId process, long slot) {
+        return entries(process, slot).take(1);
+    }
+
     /** Every process that has an entry. */
     Source<ProcessId, NotUsed> processIds();
 

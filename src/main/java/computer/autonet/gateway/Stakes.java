@@ -1,5 +1,6 @@
 package computer.autonet.gateway;
 
+import computer.autonet.base.Causes;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -8,10 +9,12 @@ import computer.autonet.codec.KindCodec;
 import computer.autonet.codec.StateCodec;
 import computer.autonet.process.host.ProcessView;
 import computer.autonet.process.host.Question;
+import computer.autonet.protocol.committee.CommitteeCommand;
 import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.earnings.HeldPay;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketState;
+import computer.autonet.protocol.market.ProviderStatus;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.role.Role;
@@ -20,10 +23,11 @@ import computer.autonet.v1.AccountState;
 import computer.autonet.v1.ListStakesRequest;
 import computer.autonet.v1.ListStakesResponse;
 import computer.autonet.v1.PendingPay;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
@@ -40,6 +44,14 @@ final class Stakes {
     /** Of a market's unsettled answers; later ones are not counted. */
     private static final int MAX_ROWS = 20 * PAGE_ROWS;
 
+    /** An account can name a thousand processes in its locks, and each read wakes one and copies its state. */
+    private static final int MAX_HOLDERS = 64;
+
+    /** Stakes that are still held come first, the newest first. */
+    private static final Comparator<AccountStake.Builder> READING_ORDER = Comparator.comparing(
+                    (AccountStake.Builder stake) -> stake.getLock().getReleased())
+            .thenComparingLong(stake -> -stake.getNumber());
+
     private final ProcessAccess log;
     private final Queries queries;
     private final Materializer materializer;
@@ -53,47 +65,63 @@ final class Stakes {
     CompletionStage<ListStakesResponse> list(ListStakesRequest request) {
         var who = new Identity(Ids.hash(request.getOwner()));
         return queries.state(queries.owned(Kind.ACCOUNT, who.address()), AccountState.class)
-                .thenCompose(account -> {
-                    Map<ProcessId, List<AccountStake.Builder>> byHolder = account.domain().getLocksList().stream()
-                            .map(row -> AccountStake.newBuilder()
-                                    .setNumber(row.getKey())
-                                    .setLock(row.getValue()))
-                            .collect(Collectors.groupingBy(
-                                    stake -> Ids.fromProto(stake.getLock().getHolder()),
-                                    TreeMap::new,
-                                    Collectors.toList()));
-                    return Source.from(byHolder.entrySet())
-                            .mapAsync(PARALLEL_READS, held -> describe(held.getKey(), held.getValue(), who))
-                            .runFold(ListStakesResponse.newBuilder(), (all, one) -> all.mergeFrom(one), materializer);
-                })
-                .thenApply(ListStakesResponse.Builder::build);
+                .thenCompose(account -> describe(account.domain(), who));
     }
 
-    private CompletionStage<ListStakesResponse> describe(
+    private CompletionStage<ListStakesResponse> describe(AccountState account, Identity who) {
+        List<AccountStake.Builder> locks = account.getLocksList().stream()
+                .map(row -> AccountStake.newBuilder().setNumber(row.getKey()).setLock(row.getValue()))
+                .toList();
+        Map<ProcessId, List<AccountStake.Builder>> byHolder = locks.stream()
+                .filter(Stakes::hasStanding)
+                .sorted(READING_ORDER)
+                .collect(Collectors.groupingBy(Stakes::holder, LinkedHashMap::new, Collectors.toList()));
+        var response = ListStakesResponse.newBuilder().setPartial(byHolder.size() > MAX_HOLDERS);
+        return Source.from(byHolder.entrySet())
+                .take(MAX_HOLDERS)
+                .mapAsync(PARALLEL_READS, held -> pending(held.getKey(), held.getValue(), who))
+                .runFold(response, (all, one) -> all.mergeFrom(one), materializer)
+                .thenApply(all -> {
+                    locks.forEach(all::addStakes);
+                    return all.build();
+                });
+    }
+
+    private static ProcessId holder(AccountStake.Builder stake) {
+        return Ids.fromProto(stake.getLock().getHolder());
+    }
+
+    /** Whether the holder's state can say more about this lock than the account does. */
+    private static boolean hasStanding(AccountStake.Builder stake) {
+        Kind kind = holder(stake).kind();
+        String purpose = stake.getLock().getPurpose();
+        return (kind == Kind.PROJECT && Role.labelled(purpose).isPresent())
+                || (kind == Kind.COMMITTEE && purpose.equals(CommitteeCommand.Enrol.PURPOSE))
+                || kind == MarketRules.KIND;
+    }
+
+    /** Also adds the standing to the stakes. One holder that does not answer must not hide the others. */
+    private CompletionStage<ListStakesResponse> pending(
             ProcessId holder, List<AccountStake.Builder> stakes, Identity who) {
-        CompletionStage<List<HeldPay>> held;
-        if (holder.kind() == MarketRules.KIND) {
-            held = inMarket(holder, who, 0);
-        } else if (holder.kind() == Kind.PROJECT || holder.kind() == Kind.COMMITTEE) {
-            held = log.query(holder, Question.STATE).thenApply(view -> {
-                Object state = decode(holder, view);
-                if (state instanceof ProjectState.Founded project) {
-                    stakes.forEach(stake -> addStanding(stake, project, who));
-                    return HeldPay.of(project, who);
-                } else if (state instanceof CommitteeState committee) {
-                    stakes.forEach(stake -> addStanding(stake, committee, who));
-                }
-                return List.of();
-            });
-        } else {
-            held = CompletableFuture.completedFuture(List.of());
-        }
-        return held.thenApply(rows -> {
-            var response = ListStakesResponse.newBuilder();
-            stakes.forEach(response::addStakes);
-            rows.forEach(row -> response.addPending(toProto(holder, row)));
-            return response.build();
-        });
+        CompletionStage<List<HeldPay>> held = holder.kind() == MarketRules.KIND
+                ? inMarket(holder, stakes, who, 0)
+                : log.query(holder, Question.STATE).thenApply(view -> {
+                    Object state = decode(holder, view);
+                    if (state instanceof ProjectState.Founded project) {
+                        stakes.forEach(stake -> addStanding(stake, project, who));
+                        return HeldPay.of(project, who);
+                    } else if (state instanceof CommitteeState committee) {
+                        stakes.forEach(stake -> addStanding(stake, committee, who));
+                    }
+                    return List.of();
+                });
+        return held.thenApply(rows -> ListStakesResponse.newBuilder()
+                        .addAllPending(rows.stream().map(row -> toProto(holder, row)).toList())
+                        .build())
+                .exceptionallyCompose(failure -> Causes.of(failure) instanceof Problem
+                        ? CompletableFuture.completedFuture(
+                                ListStakesResponse.newBuilder().setPartial(true).build())
+                        : CompletableFuture.failedFuture(failure));
     }
 
     private static Object decode(ProcessId id, ProcessView view) {
@@ -115,16 +143,25 @@ final class Stakes {
                 .ifPresent(member -> stake.setEarliestMillis(member.freeMillis()).setLeaving(member.leaving()));
     }
 
+    private static void addStanding(AccountStake.Builder stake, MarketState market, Identity who) {
+        Optional.ofNullable(market.providers().get(who.address()))
+                .filter(provider -> provider.lock() == stake.getNumber())
+                .ifPresent(provider -> stake.setLeaving(provider.status() == ProviderStatus.LEAVING)
+                        .setAway(provider.status() == ProviderStatus.AWAY));
+    }
+
     /** The sum over the pages of the state from this row on. */
-    private CompletionStage<List<HeldPay>> inMarket(ProcessId market, Identity who, int fromRow) {
+    private CompletionStage<List<HeldPay>> inMarket(
+            ProcessId market, List<AccountStake.Builder> stakes, Identity who, int fromRow) {
         return log.query(market, Question.rows(fromRow, PAGE_ROWS)).thenCompose(view -> {
             var state = (MarketState) decode(market, view);
+            stakes.forEach(stake -> addStanding(stake, state, who));
             List<HeldPay> page = HeldPay.of(state, who.address());
-            boolean isBuyerOnly = fromRow == 0 && !state.providers().containsKey(who.address());
+            boolean isStranger = fromRow == 0 && !state.providers().containsKey(who.address());
             int next = fromRow + PAGE_ROWS;
-            return isBuyerOnly || next >= Math.min(view.rows(), MAX_ROWS)
+            return isStranger || next >= Math.min(view.rows(), MAX_ROWS)
                     ? CompletableFuture.completedFuture(page)
-                    : inMarket(market, who, next).thenApply(later -> sum(page, later));
+                    : inMarket(market, stakes, who, next).thenApply(later -> sum(page, later));
         });
     }
 

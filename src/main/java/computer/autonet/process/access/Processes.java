@@ -178,6 +178,12 @@ public final class Processes {
         return LogFollower.recorded(id, log, fromSlot);
     }
 
+    /** The stored entry of one slot; empty if the journal lacks it. */
+    public Source<Bytes, NotUsed> entry(ProcessId id, long slot) {
+        return Source.lazyCompletionStage(() -> log.entry(id, slot))
+                .mapConcat(found -> found.map(ReadLog.Found::stored).stream().toList());
+    }
+
     /**
      * The next entry of a process, as soon as it is recorded: the process itself tells it, so that nobody reads the journal for it
      * (HOST-25).

@@ -40,6 +40,9 @@ final class ReadLog {
         }
     }
 
+    /** Records read at a time in a search for one entry. */
+    private static final int PROBE = 2;
+
     final Sequences sequences = new Sequences();
 
     private final ActorSystem<?> system;
@@ -82,6 +85,34 @@ final class ReadLog {
             }
             return found;
         });
+    }
+
+    /** One entry, without the page of later records that a stream would read ahead. */
+    CompletionStage<Optional<Found>> entry(ProcessId id, long slot) {
+        return search(id, slot, slot + 1);
+    }
+
+    /** Each missing slot takes at least one sequence number, so a jump by their count never passes the entry. */
+    private CompletionStage<Optional<Found>> search(ProcessId id, long slot, long sequence) {
+        return events.currentEventsByPersistenceId(persistenceId(id), sequence, sequence + PROBE - 1)
+                .mapError(Exception.class, Unanswered::new)
+                .runWith(Sink.seq(), system)
+                .thenCompose(records -> {
+                    long next = sequence + PROBE;
+                    for (var record : records) {
+                        if (record.event() instanceof JournalRecord.Entry entry) {
+                            var found = new Found(record.sequenceNr(), entry.stored());
+                            if (found.slot() >= slot) {
+                                return CompletableFuture.completedFuture(
+                                        Optional.of(found).filter(first -> first.slot() == slot));
+                            }
+                            next = Math.max(next, found.sequence() + slot - found.slot());
+                        }
+                    }
+                    return records.isEmpty()
+                            ? CompletableFuture.completedFuture(Optional.<Found>empty())
+                            : search(id, slot, next);
+                });
     }
 
     /** A known place is wrong if it was that of a write which a later host has replaced. */

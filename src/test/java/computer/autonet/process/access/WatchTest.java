@@ -93,6 +93,17 @@ class WatchTest {
     }
 
     @Test
+    void http20EachEntryIsFoundByItsSlotAmongTheRecordsBesideTheChain() {
+        try (var node = new TestNode(directory, CLOCK, "autonet.process.marks-batch = 1")) {
+            List<ReadLog.Found> all = withMarks(node, new ReadLog(node.system));
+            for (int slot = all.size() + 2; slot >= 0; slot--) {
+                assertThat(await(node.processes.entry(account(ALICE), slot).runWith(Sink.seq(), node.system)))
+                        .isEqualTo(slot < all.size() ? List.of(all.get(slot).stored()) : List.of());
+            }
+        }
+    }
+
+    @Test
     void host12APlaceThatIsWrongLosesNoEntry() {
         try (var node = new TestNode(directory, CLOCK, "autonet.process.marks-batch = 1")) {
             var log = new ReadLog(node.system);

@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.Asset;
+import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.Ids;
 import computer.autonet.engine.adversary.Behaviour;
@@ -27,6 +30,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -140,6 +144,42 @@ class EarningsTest {
                             && Ids.fromProto(posting.getEvidence()).equals(trial));
             assertThat(reasons(served, ChallengeCourt.CHALLENGER)).containsExactly("BOUNTY");
             assertThat(reasons(served, 8)).containsExactly("JUROR_PAY");
+        }
+    }
+
+    @Test
+    void http21ACallReadsALimitedNumberOfHoldersAndSaysWhenItLeftOneOut() throws IOException {
+        var project = new ScriptedProject(1, ScriptedProject.terms(1, 1), 2, 3).start();
+        Party solver = project.solvers.get(0).party;
+        World world = project.world;
+        try (var served = new ServedWorld(world, folder)) {
+            lockWithMadeUpProjects(world, solver, "deposit");
+            assertThat(served.stakes(solver.identity).getPartial()).isFalse();
+            assertThat(served.queried).containsExactlyInAnyOrder(world.account(solver.identity), project.id);
+
+            served.unreachable.add(project.id);
+            assertThat(served.stakes(solver.identity))
+                    .matches(all -> all.getPartial() && all.getStakesCount() == 101);
+
+            served.queried.clear();
+            lockWithMadeUpProjects(world, solver, "solver");
+            assertThat(served.stakes(solver.identity))
+                    .matches(all -> all.getPartial() && all.getStakesCount() == 201);
+            assertThat(served.queried).as("the account and 64 holders").hasSize(65);
+        }
+    }
+
+    private static void lockWithMadeUpProjects(World world, Party owner, String purpose) {
+        for (int i = 0; i < 100; i++) {
+            owner.act(
+                    world.account(owner.identity),
+                    new AccountCommand.Lock(
+                            new ProcessId(Kind.PROJECT, Hash.digest(purpose + i)),
+                            purpose,
+                            Asset.ATN,
+                            Amount.ofTokens(1),
+                            world.nowMillis() + 3_600_000,
+                            Optional.empty()));
         }
     }
 

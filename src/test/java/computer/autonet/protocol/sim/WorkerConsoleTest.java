@@ -10,17 +10,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
+import computer.autonet.base.ProcessId;
 import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.gateway.http.Browser;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.project.Member;
+import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.role.Role;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,10 +59,17 @@ class WorkerConsoleTest {
             court.submit(0, new AccountCommand.Transfer(identity(DEAR).address(), Amount.ofTokens(1)));
         }
         workshop.until(workshop.world::isQuiet);
-        ProjectTerms open = offer("Birds <b>at night</b>");
+        ProjectTerms open = terms("Birds <b>at night</b>");
+        ProcessId offered = court.submit(
+                        0,
+                        new AccountCommand.Create(
+                                new ProjectCommand.Found(identity(0), open), Amount.ofTokens(500), Asset.ATN))
+                .created()
+                .get(0);
         sim.serve(6, "0.0000125", SimulatedMarket.HONEST);
         sim.buyer("2").ask(QUESTION, 10);
         workshop.pass(1_000);
+        Instant release = join(offered, 6);
 
         Map<String, String> expected = Map.of(
                 "liar", identity(CHEAP).toString(),
@@ -64,6 +80,7 @@ class WorkerConsoleTest {
                 "forger", identity(3).toString(),
                 "forgerNet", profit(3).toString(),
                 "seller", identity(6).toString(),
+                "release", release.truncatedTo(ChronoUnit.SECONDS).toString().replace('T', ' '),
                 "updatePay", open.updatePay(workshop.world.genesis.law()).units().toString());
         try (var served = new ServedWorld(workshop.world, folder)) {
             assertThat(Browser.run(
@@ -88,17 +105,22 @@ class WorkerConsoleTest {
         workshop.until(() -> sim.state().answered().isEmpty());
     }
 
-    /** Creates a funded project that nobody has joined. */
-    private ProjectTerms offer(String name) {
+    private ProjectTerms terms(String name) {
         ProjectTerms like = workshop.state().terms();
-        ProjectTerms terms = ProjectTerms.withOwnerData(
+        return ProjectTerms.withOwnerData(
                         name, like.recipe(), like.initialModel(), 5, like.reward(), 3, 3, 2, like.phases(), 0, workshop.data())
                 .with(workshop.safeguards);
-        court.submit(
-                0,
-                new AccountCommand.Create(
-                        new ProjectCommand.Found(identity(0), terms), Amount.ofTokens(500), Asset.ATN));
-        return terms;
+    }
+
+    /** Stakes as a coordinator, and returns the stake's earliest release, which is still ahead. */
+    private Instant join(ProcessId project, int person) {
+        World world = workshop.world;
+        var key = new MemberKey(Role.COORDINATOR, identity(person));
+        court.submit(person, ProjectCommand.Join.stake(project, key.role(), Amount.ofTokens(1_000), world.nowMillis()));
+        Supplier<Optional<Member>> member = () -> world.read(project, ProjectState.Founded.class)
+                .map(state -> state.roster().get(key));
+        workshop.until(() -> member.get().isPresent());
+        return Instant.ofEpochMilli(member.get().orElseThrow().freeMillis());
     }
 
     private BigInteger profit(int person) {

@@ -43,6 +43,7 @@ async function readAccount(address) {
     balance: /** @type {string} */ (account.balance),
     stakes: /** @type {Stake[]} */ (held.stakes.map(own)),
     pending: /** @type {Pending[]} */ (held.pending.map(own)),
+    partial: Boolean(held.partial),
     blobs: /** @type {{ id: string, size: string, survives?: number }[]} */ (stored.blobs ?? []),
   };
 }
@@ -163,6 +164,8 @@ export async function worker(text = '') {
         ['staked', inAtn(total(stakes.filter(isStake).map(({ lock }) => lock)))],
         ['free balance', inAtn(sum(accounts.map(({ balance }) => balance)))]]),
       coverage(read),
+      accounts.some(({ partial }) => partial)
+        ? el('p', { role: 'status' }, 'The node did not read every holder of a stake, so some pending pay and release dates may be missing.') : undefined,
       section('Earnings', read.postings.length
         ? [el('div', { class: 'charts' }, chart(read.postings, now), earnings.length ? byRole(earnings) : undefined),
           earnings.length ? part('Latest payments', () => postingTable('Payments', 'for', earnings, names, whose).filter(Boolean)) : undefined]
