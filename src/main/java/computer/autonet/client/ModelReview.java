@@ -11,6 +11,7 @@ import computer.autonet.protocol.trial.Matter;
 import computer.autonet.protocol.trial.Ruling;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -41,6 +42,9 @@ public record ModelReview(ProcessId project, int round, BlobId model, Hash descr
 
     /** The ruling that the evidence is not genuine. It says nothing about the model. */
     public static final int REFUSED = 3;
+
+    /** The model families that generate text. */
+    public static final Set<String> FAMILIES = Set.of("llama", "llama-grpo");
 
     private static final List<Ruling> RULINGS = Stream.concat(VERDICTS.stream(), Stream.of("review refused"))
             .map(text -> new Ruling(text, Optional.empty()))

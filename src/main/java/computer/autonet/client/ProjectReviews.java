@@ -41,11 +41,11 @@ public record ProjectReviews(NetworkClient client, ProcessId court) {
     }
 
     /** Each description that the owner has submitted to this court, by the time of its claim. */
-    SortedMap<Long, String> descriptions(ProcessId id, ProjectState.Founded project) {
+    SortedMap<Long, String> descriptions(ProcessId id, ProjectState.Founded project, ReadDeadline deadline) {
         String form = claim(id, project, "").text();
         SortedMap<Long, String> descriptions = new TreeMap<>();
-        for (Docket docket : dockets()) {
-            review(docket, id, project, form)
+        for (Docket docket : dockets(deadline)) {
+            review(docket, id, project, form, deadline)
                     .ifPresent(trial -> descriptions.put(
                             docket.raisedMillis(), trial.matter().text().substring(form.length())));
         }
@@ -53,12 +53,13 @@ public record ProjectReviews(NetworkClient client, ProcessId court) {
     }
 
     /** The docket's trial, if it is the owner's review of the description. A review of a model never is. */
-    private Optional<TrialState.Opened> review(Docket docket, ProcessId id, ProjectState.Founded project, String form) {
+    private Optional<TrialState.Opened> review(
+            Docket docket, ProcessId id, ProjectState.Founded project, String form, ReadDeadline deadline) {
         if (!docket.question().equals(question(id))
                 || !docket.parties().get(0).equals(project.owner().address())) {
             return Optional.empty();
         }
-        return await(client.state(docket.trial(), TrialState.Opened.class))
+        return deadline.await(client.state(docket.trial(), TrialState.Opened.class))
                 .filter(trial -> !trial.matter().recomputed()
                         && trial.matter().rulings().equals(RULINGS)
                         && trial.matter().text().startsWith(form));
@@ -67,8 +68,9 @@ public record ProjectReviews(NetworkClient client, ProcessId court) {
     /** Why the project does not count as approved. One rejection is final, so asking again cannot outweigh it. */
     public Optional<String> objection(ProcessId id, ProjectState.Founded project) {
         String form = claim(id, project, "").text();
-        List<TrialState.Opened> reviews = dockets().stream()
-                .flatMap(docket -> review(docket, id, project, form).stream())
+        var unlimited = new ReadDeadline(client.timer(), ReadDeadline.NEVER);
+        List<TrialState.Opened> reviews = dockets(unlimited).stream()
+                .flatMap(docket -> review(docket, id, project, form, unlimited).stream())
                 .toList();
         if (reviews.isEmpty()) {
             return Optional.of("its owner has not asked " + court.brief() + " for a review");
@@ -98,10 +100,10 @@ public record ProjectReviews(NetworkClient client, ProcessId court) {
         return parties.stream().skip(1).anyMatch(party -> !root.equals(Optional.of(Bytes.of(party.toArray()))));
     }
 
-    List<Docket> dockets() {
+    List<Docket> dockets(ReadDeadline deadline) {
         List<Docket> all = new ArrayList<>();
         while (KindCodec.of(Kind.COURT)
-                        .stateFromProto(await(client.process(court, all.size(), PAGE_ROWS))
+                        .stateFromProto(deadline.await(client.process(court, all.size(), PAGE_ROWS))
                                 .state())
                 instanceof CourtState.Founded page) {
             all.addAll(page.trials().values());

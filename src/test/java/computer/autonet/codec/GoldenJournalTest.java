@@ -164,6 +164,7 @@ class GoldenJournalTest {
             "CourtEvent.Settled.abstainers", List.of(),
             "TrialCommand.Open.images", List.of(),
             "TrialCommand.Submit.image", false,
+            "CourtTerms.images", false,
             "Exhibit.image", false,
             "Matter.recomputed", false);
 

@@ -27,6 +27,8 @@ public final class VisionEndpoint implements AutoCloseable {
         REFUSES,
         /** It refuses only those of a trial. */
         SEES_ONLY_PROBES,
+        /** It refuses more than two in a request. */
+        SEES_TWO,
         DOWN
     }
 
@@ -39,7 +41,9 @@ public final class VisionEndpoint implements AutoCloseable {
             JsonNode request = JSON.readTree(exchange.getRequestBody());
             requests.add(request);
             boolean refuses = !images(request).isEmpty()
-                    && (sight == Sight.REFUSES || (sight == Sight.SEES_ONLY_PROBES && isTrial(request)));
+                    && (sight == Sight.REFUSES
+                            || (sight == Sight.SEES_ONLY_PROBES && isTrial(request))
+                            || (sight == Sight.SEES_TWO && images(request).size() > 2));
             int status = sight == Sight.DOWN ? 404 : refuses ? 400 : 200;
             String answer = status == 200 ? answer(request, sight) : "{\"error\": \"no\"}";
             byte[] body = answer.getBytes(StandardCharsets.UTF_8);

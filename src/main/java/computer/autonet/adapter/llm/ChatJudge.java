@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * A judge backed by one or more chat endpoints. The first that answers gives the whole judgement, because two servers
@@ -60,8 +61,7 @@ public final class ChatJudge implements Judge {
     /** TRIAL-15: an endpoint gets images only after it has passed the probe, and is never asked without them instead. */
     @Override
     public Judgement judge(Brief brief, List<EvidenceImage> images) {
-        List<JudgeException> failures = new ArrayList<>();
-        for (ChatEndpoint endpoint : endpoints) {
+        return firstAnswer(endpoint -> {
             try {
                 if (!images.isEmpty()) {
                     VisionProbe.check(endpoint);
@@ -69,7 +69,26 @@ public final class ChatJudge implements Judge {
                 return fitted(endpoint, brief, images);
             } catch (JudgeException e) {
                 boolean tooLarge = !images.isEmpty() && e.reason() == Reason.CONTEXT_EXCEEDED;
-                failures.add(tooLarge ? EndpointError.cannotSee("the images do not fit: " + e.problem()) : e);
+                throw tooLarge ? EndpointError.cannotSee("the images do not fit: " + e.problem()) : e;
+            }
+        });
+    }
+
+    @Override
+    public void requireSight() {
+        firstAnswer(endpoint -> {
+            VisionProbe.check(endpoint);
+            return endpoint;
+        });
+    }
+
+    private <T> T firstAnswer(Function<ChatEndpoint, T> question) {
+        List<JudgeException> failures = new ArrayList<>();
+        for (ChatEndpoint endpoint : endpoints) {
+            try {
+                return question.apply(endpoint);
+            } catch (JudgeException e) {
+                failures.add(e);
             }
         }
         // An endpoint that is only down may still see later.
@@ -79,15 +98,14 @@ public final class ChatJudge implements Judge {
         throw first;
     }
 
-    /** Tells the operator of each endpoint whose model does not pass the probe for images. */
+    /**
+     * Asks the trial question with an image of the largest size from each of two parties (TRIAL-11).
+     *
+     * @throws JudgeException if no endpoint sees them and gives a usable answer
+     */
     public void checkVision() {
-        for (ChatEndpoint endpoint : endpoints) {
-            try {
-                VisionProbe.check(endpoint);
-            } catch (JudgeException e) {
-                notices.accept("no images can be judged: " + e.problem());
-            }
-        }
+        EvidenceImage largest = VisionProbe.picture(0xFFFFFF, EvidenceImage.MAX_SIDE);
+        judge(TRIAL_QUESTION, List.of(largest, largest));
     }
 
     /** TRIAL-09: halves the parties' texts until the endpoint reads the whole prompt. */

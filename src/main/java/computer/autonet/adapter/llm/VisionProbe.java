@@ -49,7 +49,7 @@ final class VisionProbe {
     }
 
     private static String ask(ChatEndpoint endpoint, int rgb) {
-        List<EvidenceImage> picture = List.of(new EvidenceImage("image/png", Bytes.of(png(rgb))));
+        List<EvidenceImage> picture = List.of(picture(rgb, SIDE));
         try {
             return endpoint.askForText(endpoint.request("You describe images.", "", picture, QUESTION, TOKENS), false)
                     .content();
@@ -60,26 +60,26 @@ final class VisionProbe {
     }
 
     /** A square of one colour in 8-bit RGB. */
-    private static byte[] png(int rgb) {
-        ByteBuffer row = ByteBuffer.allocate(1 + 3 * SIDE).put((byte) 0);
+    static EvidenceImage picture(int rgb, int side) {
+        ByteBuffer row = ByteBuffer.allocate(1 + 3 * side).put((byte) 0);
         while (row.hasRemaining()) {
             row.put((byte) (rgb >> 16)).putShort((short) rgb);
         }
         var pixels = new ByteArrayOutputStream();
         try (var deflater = new DeflaterOutputStream(pixels)) {
-            for (int y = 0; y < SIDE; y++) {
+            for (int y = 0; y < side; y++) {
                 deflater.write(row.array());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        ByteBuffer header = ByteBuffer.allocate(13).putInt(SIDE).putInt(SIDE);
+        ByteBuffer header = ByteBuffer.allocate(13).putInt(side).putInt(side);
         var file = new ByteArrayOutputStream();
         file.writeBytes(Bytes.ofHex("89504e470d0a1a0a").toArray());
         file.writeBytes(chunk("IHDR", header.put((byte) 8).put((byte) 2).array()));
         file.writeBytes(chunk("IDAT", pixels.toByteArray()));
         file.writeBytes(chunk("IEND", new byte[0]));
-        return file.toByteArray();
+        return new EvidenceImage("image/png", Bytes.of(file.toByteArray()));
     }
 
     private static byte[] chunk(String type, byte[] data) {

@@ -108,7 +108,9 @@ public final class CourtCommands implements Runnable {
                             paramLabel = "N",
                             description =
                                     "Number of distinct language models required for a ruling, at least 2; 0 for human jurors.")
-                    int models) {
+                    int models,
+            @Option(names = "--images", description = "Judges must have vision, and parties may bring images.")
+                    boolean images) {
         var terms = new CourtTerms(
                 seats,
                 Parse.amount(fee),
@@ -117,7 +119,8 @@ public final class CourtCommands implements Runnable {
                 millis("--vote", vote),
                 millis("--vote", vote),
                 millis("--appeal", appeal),
-                models);
+                models,
+                images);
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             Receipt receipt = session.submit(
@@ -147,7 +150,9 @@ public final class CourtCommands implements Runnable {
     }
 
     static String judges(CourtTerms terms) {
-        return terms.models() == 0 ? "people" : terms.models() + " language models or more";
+        return terms.models() == 0
+                ? "people"
+                : terms.models() + " language models or more" + (terms.images() ? ", with vision" : "");
     }
 
     static CourtState.Founded founded(Session session, ProcessId court) {

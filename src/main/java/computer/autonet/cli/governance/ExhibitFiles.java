@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the files of exhibits, and refuses images that a court's judges would not take (TRIAL-14). */
@@ -28,17 +29,19 @@ final class ExhibitFiles {
 
     private ExhibitFiles() {}
 
-    /** People open files with their own programs, so only a court of judges limits images. */
-    static Attachment read(Session session, CourtTerms terms, Path file) throws IOException {
-        boolean judges = terms.models() > 0;
-        byte[] content = judges && EvidenceImage.isImage(FileFormat.of(file))
+    /** Only a court that admits images limits them. Any other takes every file, which people open with their own programs. */
+    static Attachment read(Matter matter, Path file, Consumer<String> warnings) throws IOException {
+        byte[] content = matter.admitsImages() && EvidenceImage.isImage(FileFormat.of(file))
                 ? readImage(file)
                 : BoundedInput.read(file, MAX_BYTES, "an exhibit");
-        boolean image = judges && EvidenceImage.isImage(FileFormat.of(content));
-        if (image) {
-            check(session, file, content);
+        boolean image = EvidenceImage.isImage(FileFormat.of(content));
+        if (image && matter.admitsImages()) {
+            EvidenceImage.decode(file.toString(), content);
+        } else if (image && matter.terms().models() > 0) {
+            warnings.accept("warning: this court admits no images, so its judges rule without " + file
+                    + "; describe it in a text");
         }
-        return new Attachment(content, image);
+        return new Attachment(content, image && matter.admitsImages());
     }
 
     /** Checks all images of a claim, and only then stores them. */
@@ -46,9 +49,12 @@ final class ExhibitFiles {
         if (files == null) {
             return List.of();
         }
-        if (terms.models() == 0) {
+        session.require(RulesFeature.JUDGED_IMAGES);
+        if (!terms.images()) {
             throw CliException.users(
-                    "COURT_UNFIT", "--image is for courts of language models", "give people files with jury evidence");
+                    "COURT_UNFIT",
+                    "this court admits no images for judges",
+                    terms.models() == 0 ? "give people files with jury evidence" : "use a court created with --images");
         }
         if (files.size() > Matter.MAX_IMAGES) {
             throw CliException.users(
@@ -60,7 +66,7 @@ final class ExhibitFiles {
         try {
             for (Path file : files) {
                 byte[] content = readImage(file);
-                check(session, file, content);
+                EvidenceImage.decode(file.toString(), content);
                 images.add(content);
             }
         } catch (IOException e) {
@@ -73,10 +79,5 @@ final class ExhibitFiles {
 
     private static byte[] readImage(Path file) throws IOException {
         return BoundedInput.read(file, EvidenceImage.MAX_FILE_BYTES, "an image");
-    }
-
-    private static void check(Session session, Path file, byte[] image) throws IOException {
-        session.require(RulesFeature.JUDGED_IMAGES);
-        EvidenceImage.decode(file.toString(), image);
     }
 }

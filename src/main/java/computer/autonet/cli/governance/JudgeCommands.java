@@ -103,7 +103,7 @@ public final class JudgeCommands implements Runnable {
             @Option(
                             names = "--image",
                             paramLabel = "FILE",
-                            description = "A PNG or JPEG image for language-model judges; at most four.")
+                            description = "A PNG or JPEG image, for a court with --images; at most four.")
                     @Nullable
                     List<Path> images,
             @Parameters(arity = "0..1", paramLabel = "QUESTION", description = "The question, at most 100 characters.")

@@ -113,7 +113,7 @@ public final class JuryCommands implements Runnable {
             @Option(
                             names = "--image",
                             paramLabel = "FILE",
-                            description = "A PNG or JPEG image for language-model judges; at most four.")
+                            description = "A PNG or JPEG image, for a court with --images; at most four.")
                     @Nullable
                     List<Path> images,
             @Parameters(paramLabel = "ID", description = "The court.") String court) {
@@ -216,6 +216,7 @@ public final class JuryCommands implements Runnable {
                     .with("stage", stage(state))
                     .with("ruling", ruling(state, state.ruling()))
                     .with("evidence for", state.matter().confidential() ? "parties and jurors" : "everybody")
+                    .with("judges", CourtCommands.judges(state.matter().terms()))
                     .with("evidence", evidence)
                     .with("votes", votes));
         }
@@ -267,7 +268,7 @@ public final class JuryCommands implements Runnable {
             mixinStandardHelpOptions = true,
             description = {
                 "As a party, submit evidence.",
-                "Language-model judges take text, and up to four PNG or JPEG images from each party.",
+                "Judges take text, and at a court with --images up to four PNG or JPEG images a party.",
                 "In a private trial it is encrypted to the parties; show it to jurors with disclose."
             },
             footer = "Example: autonet jury evidence trial:1234abcd \"The draft that I got\" --file logo.png --as"
@@ -282,7 +283,7 @@ public final class JuryCommands implements Runnable {
         return act(output, gateway, signer, trial, (session, key, id, state) -> {
             Optional<ExhibitFiles.Attachment> attached = file == null
                     ? Optional.empty()
-                    : Optional.of(ExhibitFiles.read(session, state.matter().terms(), file));
+                    : Optional.of(ExhibitFiles.read(state.matter(), file, output::progress));
             boolean image = attached.filter(ExhibitFiles.Attachment::image).isPresent();
             if (image) {
                 state.unlessRoomForImage(key.identity().address()).ifPresent(full -> {

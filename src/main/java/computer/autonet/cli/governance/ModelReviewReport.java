@@ -17,15 +17,28 @@ import java.util.stream.Stream;
 
 /** Formats courts' reviews of models. Anybody can found a court, so a verdict always stands beside its court and asker (TRIAL-17). */
 public final class ModelReviewReport {
+    /** The most that a search of all courts adds to a command. */
+    private static final long SEARCH_MILLIS = 2_000;
+
     private ModelReviewReport() {}
 
-    /** Adds the reviews of the chosen rounds' models, if there are any. */
+    /** Adds the reviews of the chosen rounds' models, if there are any. It never fails, and says if some may be missing. */
     public static Report add(Report report, Session session, ProcessId project, IntPredicate rounds) {
-        List<Report> rows = session
-                .await(session.client().state(project, ProjectState.Founded.class))
-                .map(state -> new ModelReviews(session.client()).of(project, state))
-                .orElse(List.of())
-                .stream()
+        long end = session.client().timer().millis() + SEARCH_MILLIS;
+        ModelReviews.Search search = new ModelReviews(session.client(), end).search(project);
+        Report shown = add(report, search.reviews(), rounds);
+        return search.complete()
+                ? shown
+                : shown.with("unread reviews", "not all courts were read; model list --court ID reads one in full");
+    }
+
+    /** Adds all reviews of one court. */
+    public static Report addFrom(Report report, Session session, ProcessId project, ProcessId court) {
+        return add(report, new ModelReviews(session.client()).at(project, court), round -> true);
+    }
+
+    private static Report add(Report report, List<ModelReviews.Tried> reviews, IntPredicate rounds) {
+        List<Report> rows = reviews.stream()
                 .filter(tried -> rounds.test(tried.review().round()))
                 .map(tried -> verdict(new Report(), tried).with("trial", tried.id()))
                 .toList();

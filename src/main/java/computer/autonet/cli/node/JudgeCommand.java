@@ -254,7 +254,10 @@ public final class JudgeCommand implements Callable<Integer> {
         }
         output.progress("asking " + model + " a trial question before locking a stake");
         judge.check();
-        judge.checkVision();
+        if (founded.terms().images()) {
+            output.progress("the court admits images, so " + model + " must show that it sees them");
+            judge.checkVision();
+        }
         lockStake(client, key, id, founded);
     }
 

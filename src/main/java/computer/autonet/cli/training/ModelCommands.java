@@ -69,6 +69,9 @@ public final class ModelCommands implements Runnable {
     int list(
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
+            @Option(names = "--court", paramLabel = "ID", description = "Show the reviews of this court only.")
+                    @Nullable
+                    String court,
             @Parameters(paramLabel = "PROJECT", description = "The project.") String project) {
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(Kind.PROJECT, project);
@@ -87,7 +90,10 @@ public final class ModelCommands implements Runnable {
                     .toList();
             Report report =
                     new Report().with("project", id).with("result round", result).with("models", rows);
-            output.print(ModelReviewReport.add(report, session, id, round -> true));
+            output.print(
+                    court == null
+                            ? ModelReviewReport.add(report, session, id, round -> true)
+                            : ModelReviewReport.addFrom(report, session, id, session.process(Kind.COURT, court)));
         }
         return 0;
     }

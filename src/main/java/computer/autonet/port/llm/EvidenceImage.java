@@ -16,6 +16,9 @@ public record EvidenceImage(String mediaType, Bytes content) {
     /** The largest file that judges take as an image (TRIAL-14). */
     public static final int MAX_FILE_BYTES = 16 << 20;
 
+    /** The most pixels on a side of what a model gets. */
+    public static final int MAX_SIDE = 1_536;
+
     private static final Set<FileFormat> IMAGES = Set.of(
             FileFormat.PNG,
             FileFormat.JPEG,

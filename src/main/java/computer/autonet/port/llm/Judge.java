@@ -57,9 +57,18 @@ public interface Judge {
      */
     default Judgement judge(Brief brief, List<EvidenceImage> images) {
         if (!images.isEmpty()) {
-            throw new JudgeException(
-                    JudgeException.Reason.CANNOT_SEE, "the model takes only text", "use a model with vision");
+            requireSight();
         }
         return judge(brief);
+    }
+
+    /**
+     * Tests the model without a trial's images. A judge that overrides this must also override {@link #judge(Brief, List)}.
+     *
+     * @throws JudgeException with CANNOT_SEE if the model does not see
+     */
+    default void requireSight() {
+        throw new JudgeException(
+                JudgeException.Reason.CANNOT_SEE, "the model takes only text", "use a model with vision");
     }
 }

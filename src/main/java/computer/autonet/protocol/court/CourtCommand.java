@@ -62,7 +62,7 @@ public sealed interface CourtCommand extends Command {
         /** COURT-01. */
         @Override
         public Optional<Refusal> unfit(Backing value, Context context) {
-            return CourtRules.unfit(this);
+            return CourtRules.unfit(this, context);
         }
 
         @Override

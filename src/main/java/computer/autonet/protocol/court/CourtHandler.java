@@ -137,13 +137,14 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
         if (unfit.isPresent()) {
             return new Decision.Refused<>(unfit.get());
         }
-        if (terms().models() == 0 && (command.recomputed() || !command.images().isEmpty())) {
+        if (terms().models() == 0 && command.recomputed()) {
             return invalid("people judge at this court", "use a court of language models");
         }
         Filing filing = Dispute.filing(command, command.backing().orElseThrow(), state, context);
-        Optional<Refusal> full = filing.matter().unlessRoomFor(command.images().size());
-        if (full.isPresent()) {
-            return new Decision.Refused<>(full.get());
+        Optional<Refusal> excess =
+                filing.matter().unlessAdmitted(command.images().size());
+        if (excess.isPresent()) {
+            return new Decision.Refused<>(excess.get());
         }
         var sitting = new CourtTransition(state, context);
         sitting.open(filing, command.images());

@@ -18,6 +18,7 @@ import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.Rules;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.proposal.ProposalEvent;
 import computer.autonet.protocol.trial.TrialCommand;
 import java.util.List;
@@ -48,10 +49,14 @@ public final class CourtRules implements Rules<CourtState, CourtCommand, CourtEv
         return state instanceof Founded;
     }
 
-    static Optional<Refusal> unfit(CourtCommand.Found founding) {
-        return founding.name().isBlank() || founding.name().length() > MAX_NAME
-                ? refuse("a name of " + founding.name().length() + " characters", "name it with 1 to " + MAX_NAME)
-                : founding.terms().unfit();
+    static Optional<Refusal> unfit(CourtCommand.Found founding, Context context) {
+        if (founding.name().isBlank() || founding.name().length() > MAX_NAME) {
+            return refuse("a name of " + founding.name().length() + " characters", "name it with 1 to " + MAX_NAME);
+        }
+        Optional<Refusal> unfit = founding.terms().unfit();
+        return founding.terms().images()
+                ? unfit.or(() -> RulesFeature.JUDGED_IMAGES.unlessEnacted(context.law()))
+                : unfit;
     }
 
     static Optional<Refusal> refuse(String found, String remedy) {
@@ -72,7 +77,7 @@ public final class CourtRules implements Rules<CourtState, CourtCommand, CourtEv
                     context.origin() + " is not the account of " + found.owner().brief(),
                     "found it from its founder's own account");
         }
-        Optional<Refusal> unfit = unfit(found);
+        Optional<Refusal> unfit = unfit(found, context);
         if (unfit.isPresent()) {
             return new Decision.Refused<>(unfit.get());
         }

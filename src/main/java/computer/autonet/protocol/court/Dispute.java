@@ -54,12 +54,13 @@ final class Dispute {
             boolean bare = claim.sum().isZero()
                     && claim.parties().isEmpty()
                     && claim.images().isEmpty()
+                    && !claim.confidential()
                     && claim.rulings().stream()
                             .allMatch(ruling -> ruling.payee().isEmpty());
             return bare
                     ? RulesFeature.MODEL_REVIEWS.unlessEnacted(law)
                     : CourtRules.refuse(
-                            "a claim to recompute has a sum, images or other parties", "leave them out");
+                            "a claim to recompute is private, or has a sum, images or other parties", "leave them out");
         }
         if (claim.images().isEmpty()) {
             return Optional.empty();

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param appealMillis how long a ruling can be appealed
  * @param models 0: jurors are people. Otherwise they are judges with language models, and a ruling needs the votes of so many
  *     different ones, at least two
+ * @param images whether the judges must see, and parties may bring images (TRIAL-12)
  */
 public record CourtTerms(
         int seats,
@@ -26,7 +27,8 @@ public record CourtTerms(
         long sealMillis,
         long openMillis,
         long appealMillis,
-        int models) {
+        int models,
+        boolean images) {
     public static final int MAX_APPEALS = 3;
 
     private static final int LEAST_SEATS = 3;
@@ -38,6 +40,19 @@ public record CourtTerms(
 
     /** One sentence among the evidence can turn a model, so none decides alone. */
     private static final int LEAST_MODELS = 2;
+
+    /** Of a court that admits no images for judges. */
+    public CourtTerms(
+            int seats,
+            Amount fee,
+            Amount bond,
+            long evidenceMillis,
+            long sealMillis,
+            long openMillis,
+            long appealMillis,
+            int models) {
+        this(seats, fee, bond, evidenceMillis, sealMillis, openMillis, appealMillis, models, false);
+    }
 
     /** How many seats a round has; the first is 0. */
     public int seats(int round) {
@@ -64,6 +79,9 @@ public record CourtTerms(
             return refuse(
                     "a ruling by " + models + " language model" + (models == 1 ? "" : "s"),
                     "have " + LEAST_MODELS + " to " + seats + " different ones agree, or 0 for people");
+        }
+        if (images && models == 0) {
+            return refuse("images for judges at a court of people", "leave that out: people take any file");
         }
         for (long millis : new long[] {evidenceMillis, sealMillis, openMillis, appealMillis}) {
             if (millis < 1 || millis > MOST_MILLIS) {

@@ -60,9 +60,28 @@ public record Matter(
         this(court, number, parties, question, text, rulings, terms, false);
     }
 
-    /** TRIAL-12: refuses more images of one party than its share, which keeps a judge's prompt small. */
-    public Optional<Refusal> unlessRoomFor(long images) {
-        int share = parties.size() <= MAX_IMAGES ? MAX_IMAGES : 1;
+    /** TRIAL-12: whether parties may bring images. The court's terms decide it, so no evidence can change who is able to vote. */
+    public boolean admitsImages() {
+        return terms.images() && !parties.isEmpty() && !recomputed;
+    }
+
+    /** TRIAL-12: the most images of one party, which keeps a judge's prompt small. */
+    public int imageShare() {
+        if (!admitsImages()) {
+            return 0;
+        }
+        return parties.size() <= MAX_IMAGES ? MAX_IMAGES : 1;
+    }
+
+    /** Refuses more images of one party than its share. */
+    public Optional<Refusal> unlessAdmitted(long images) {
+        int share = imageShare();
+        if (share == 0 && images > 0) {
+            return Optional.of(new Refusal(
+                    Code.INVALID_ARGUMENT,
+                    "this court admits no images for judges",
+                    "use a court created with --images"));
+        }
         return images <= share
                 ? Optional.empty()
                 : Optional.of(new Refusal(

@@ -2,7 +2,6 @@ package computer.autonet.protocol.trial;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
-import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.committee.CommitteeCommand;
@@ -16,7 +15,6 @@ import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.Rules;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.trial.TrialState.Opened;
 import computer.autonet.protocol.trial.TrialState.Stage;
 import java.util.List;
@@ -181,11 +179,10 @@ public final class TrialRules implements Rules<TrialState, TrialCommand, TrialEv
 
         void end() {
             record(new TrialEvent.Ended(state.ruling()));
-            List<Identity> abstainers =
-                    RulesFeature.JUDGED_IMAGES.isEnacted(context.law()) ? state.abstainers() : List.of();
             acts.send(
                     state.matter().court(),
-                    new CourtCommand.Settle(state.matter().number(), state.ruling(), state.panels(), abstainers));
+                    new CourtCommand.Settle(
+                            state.matter().number(), state.ruling(), state.panels(), state.abstainers()));
         }
     }
 
@@ -250,13 +247,9 @@ public final class TrialRules implements Rules<TrialState, TrialCommand, TrialEv
 
         /** TRIAL-12. */
         private Optional<Refusal> unfitImage(TrialCommand.Submit command, Hash party) {
-            if (command.blob().isEmpty() || state.matter().terms().models() == 0) {
-                return Optional.of(new Refusal(
-                        Code.INVALID_ARGUMENT,
-                        command.blob().isEmpty() ? "an image without a blob" : "people judge here",
-                        "declare only a blob as an image, and only to language models"));
-            }
-            return RulesFeature.JUDGED_IMAGES.unlessEnacted(context.law()).or(() -> state.unlessRoomForImage(party));
+            return command.blob().isEmpty()
+                    ? Optional.of(new Refusal(Code.INVALID_ARGUMENT, "an image without a blob", "name the image's blob"))
+                    : state.unlessRoomForImage(party);
         }
 
         private static Optional<Decision<TrialEvent>> unlessTold(TrialCommand.Submit command) {

@@ -73,16 +73,12 @@ public sealed interface TrialState {
             long own = evidence.stream()
                     .filter(exhibit -> exhibit.image() && exhibit.party().equals(party))
                     .count();
-            return matter.unlessRoomFor(own + 1);
+            return matter.unlessAdmitted(own + 1);
         }
 
-        /**
-         * TRIAL-13: the judges who neither earn nor lose. Any file may be an image that some honest judges cannot see, and a text may
-         * be one that they cannot recompute.
-         */
+        /** TRIAL-13: the judges who neither earn nor lose, because an honest one may be unable to see or to recompute. */
         List<Identity> abstainers() {
-            boolean files = evidence.stream().anyMatch(exhibit -> exhibit.blob().isPresent());
-            if (matter.terms().models() == 0 || !(files || matter.recomputed())) {
+            if (!matter.admitsImages() && !matter.recomputed()) {
                 return List.of();
             }
             return panels.stream()

@@ -30,7 +30,11 @@ class ImageEvidenceCommandsTest extends AtAShell {
     }
 
     private String court(int models) {
-        return ok("court", "create", "--as", "alice", "--name=fair", "--models=" + models, "--json")
+        return court(models, false);
+    }
+
+    private String court(int models, boolean images) {
+        return ok("court", "create", "--as", "alice", "--name=fair", "--models=" + models, "--images=" + images, "--json")
                 .json()
                 .get("court")
                 .asText();
@@ -78,7 +82,7 @@ class ImageEvidenceCommandsTest extends AtAShell {
                 "a GIF image", Pictures.plain("gif", Pictures.RED),
                 "a WebP image", "RIFF....WEBPVP8 ".getBytes(StandardCharsets.US_ASCII),
                 "a HEIC", "\0\0\0\30ftypheic".getBytes(StandardCharsets.US_ASCII));
-        String court = court(2);
+        String court = court(2, true);
         String good = "--image=" + file(PNG);
         ok("jury", "open", court, "--as", "alice", "--question=Red?", "--ruling=yes=", "--private");
         String trial = trial(court, 0);
@@ -94,7 +98,7 @@ class ImageEvidenceCommandsTest extends AtAShell {
 
     @Test
     void trial12ImagesAreDeclaredByTheirContent() throws IOException {
-        String court = court(2);
+        String court = court(2, true);
         String png = file(PNG);
         ok("jury", "open", court, "--as", "alice", "--work-by=bob", "--image", png);
         ok("jury", "evidence", trial(court, 0), "Mine", "--file", png, "--as", "bob");
@@ -120,5 +124,24 @@ class ImageEvidenceCommandsTest extends AtAShell {
         shell.close();
         shell = new Shell(temp);
         refused("rules-version=2", "judge", "ask", "Red?", "--court", court(2), "--image", file(PNG), "--as", "bob");
+        assertThat(shell.run("court", "create", "--as", "alice", "--name=fair", "--models=2", "--images")
+                        .err())
+                .contains("rules-version=2");
+        assertImageIsTakenWithAWarning(court(2));
+    }
+
+    @Test
+    void trial12ATextCourtRefusesTheOptionAndWarnsOfAFile() throws IOException {
+        String court = court(2);
+        refused("created with --images", "judge", "ask", "Red?", "--court", court, "--image", file(PNG), "--as", "bob");
+        assertImageIsTakenWithAWarning(court);
+    }
+
+    private void assertImageIsTakenWithAWarning(String court) throws IOException {
+        ok("jury", "open", court, "--as", "alice", "--work-by=bob");
+        assertThat(ok("jury", "evidence", trial(court, 0), "Mine", "--file", file(PNG), "--as", "bob")
+                        .err())
+                .contains("warning: this court admits no images");
+        assertThat(exhibits(trial(court, 0))).map(Exhibit::image).containsExactly(false);
     }
 }

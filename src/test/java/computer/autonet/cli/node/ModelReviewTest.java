@@ -18,14 +18,18 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.cli.ClientCommands;
 import computer.autonet.cli.Shell;
 import computer.autonet.cli.train.InitialModel;
+import computer.autonet.client.GatewayApi;
 import computer.autonet.client.ModelReview;
 import computer.autonet.client.ModelReviews;
 import computer.autonet.client.ProjectReviews;
+import computer.autonet.codec.Ids;
 import computer.autonet.engine.governance.jury.MachineJudge;
 import computer.autonet.engine.governance.jury.ReviewGenerator;
 import computer.autonet.gateway.http.Browser;
 import computer.autonet.ml.data.NamedImages;
 import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.ml.model.llama.LlamaFamily;
+import computer.autonet.ml.model.llama.grpo.GrpoFamily;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.protocol.account.AccountCommand;
@@ -50,9 +54,11 @@ import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.TestMarket;
 import computer.autonet.testkit.TinyLlama;
+import computer.autonet.v1.GetProcessRequest;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,9 +67,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -83,6 +92,9 @@ class ModelReviewTest {
 
     private static TestMarket market;
     private static CliContext context;
+
+    /** Replaces the answers to commands' reads of some courts. */
+    private static final Map<ProcessId, CompletionStage<?>> UNREADABLE = new ConcurrentHashMap<>();
 
     private final List<Judge.Brief> asked = new ArrayList<>();
     private final List<MachineJudge> judges = new ArrayList<>();
@@ -123,7 +135,22 @@ class ModelReviewTest {
                 InitialModel::design,
                 (endpoint, name, key, patience) -> (instruction, material) -> "",
                 new Zstandard(),
-                (place, timeout) -> new Session(market.node().api(), Shell.NOWHERE, timeout, () -> {}));
+                (place, timeout) -> new Session(gateway(), Shell.NOWHERE, timeout, () -> {}));
+    }
+
+    private static GatewayApi gateway() {
+        return (GatewayApi) Proxy.newProxyInstance(
+                GatewayApi.class.getClassLoader(), new Class<?>[] {GatewayApi.class}, (proxy, method, arguments) -> {
+                    Object replaced = arguments != null && arguments[0] instanceof GetProcessRequest read
+                            ? UNREADABLE.get(Ids.fromProto(read.getProcess()))
+                            : null;
+                    return replaced != null ? replaced : method.invoke(market.node().api(), arguments);
+                });
+    }
+
+    @AfterEach
+    void mendCourts() {
+        UNREADABLE.clear();
     }
 
     @AfterAll
@@ -296,6 +323,26 @@ class ModelReviewTest {
         String expected = "Reviews by judges|does not meet the description|" + court.brief();
         assertThat(Browser.views("review", console, "#/process/" + market.project(), expected))
                 .isEqualTo("passed: 3\n");
+    }
+
+    @Test
+    void trial17AStrangersCourtNeitherFailsNorBlocksCommands() {
+        lock(ASKER, CourtCommand.Claim.PURPOSE, genuine().claim());
+        finish(1);
+        ProcessId strangers =
+                ProcessId.parse(ok("court create --name=spam --as asker").get("court").asText());
+        Patience.await("the court exists", 60, () -> await(market.client().processes())
+                .contains(strangers));
+
+        UNREADABLE.put(strangers, CompletableFuture.failedFuture(new IllegalStateException("unreadable")));
+        for (String command : List.of("model list", "project show", "model get --out " + folder.resolve("n.bin"))) {
+            assertThat(ok(command + " " + market.project()).has("unreadReviews")).isTrue();
+        }
+
+        UNREADABLE.put(strangers, new CompletableFuture<>());
+        assertThat(ok("model list " + market.project()).has("unreadReviews")).isTrue();
+        assertThat(reviews("model list --court " + court)).hasSize(1);
+        assertThat(ModelReview.FAMILIES).containsExactlyInAnyOrder(LlamaFamily.NAME, GrpoFamily.NAME);
     }
 
     @Test

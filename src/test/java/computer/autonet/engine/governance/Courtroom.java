@@ -73,6 +73,8 @@ abstract class Courtroom {
     final NetworkClient client = new NetworkClient(new NodeGateway(network, Materializer.createMaterializer(system)));
     ProcessId court = new ProcessId(Kind.ACCOUNT, genesis.networkId());
 
+    boolean admitsImages;
+
     Law law() {
         return Law.FIRST;
     }
@@ -130,7 +132,7 @@ abstract class Courtroom {
     }
 
     ProcessId create(int founder, int models, long evidenceMillis) {
-        var terms = new CourtTerms(3, FEE, BOND, evidenceMillis, 60_000, 60_000, 60_000, models);
+        var terms = new CourtTerms(3, FEE, BOND, evidenceMillis, 60_000, 60_000, 60_000, models, admitsImages);
         return act(
                         founder,
                         account(founder),

@@ -1,6 +1,7 @@
 package computer.autonet.engine.governance;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.adapter.llm.ChatJudge;
 import computer.autonet.base.Amount;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -47,6 +49,11 @@ class ImageEvidenceTest extends Courtroom {
     @Override
     Law law() {
         return KnownVersions.latest();
+    }
+
+    @BeforeEach
+    void admitImages() {
+        admitsImages = true;
     }
 
     @AfterEach
@@ -89,15 +96,17 @@ class ImageEvidenceTest extends Courtroom {
         run(trial, judges, Stage.OVER);
     }
 
-    private void assertAllAbstained(ProcessId trial, String why) {
-        assertThat(trial(trial).ruling()).isZero();
-        assertThat(endpoints).allMatch(endpoint -> endpoint.requests.isEmpty());
-        for (int person = 2; person < 5; person++) {
-            assertThat(seat(trial, person).choice()).isZero();
-            assertThat(transcript(trial, person)).contains("abstains", why);
-            assertThat(total(person)).isEqualTo(START);
-        }
-        assertThat(total(0)).as("the asker's fees return").isEqualTo(START);
+    /** A claim in which the contractor's red logo wins, unless the claimant can prevent a ruling. */
+    private ProcessId losingClaim() {
+        ProcessId trial = claim();
+        show(1, trial, RED, true);
+        return trial;
+    }
+
+    private void assertContractorIsPaid(ProcessId trial, String note) {
+        assertThat(trial(trial).ruling()).isEqualTo(1);
+        assertThat(total(1)).isEqualTo(Amount.ofTokens(1_050));
+        assertThat(transcript(trial, 2)).contains("(image 1)", note);
     }
 
     @ParameterizedTest
@@ -132,36 +141,84 @@ class ImageEvidenceTest extends Courtroom {
     }
 
     @Test
-    void trial13WithoutAFileAnOutvotedAbstentionStillCostsTheBond() {
-        assertThat(judged(new Fixed("a", 1), new Fixed("b", 1), new Fixed("c", 0))).isEqualTo(1);
+    void trial12AtATextCourtAnImageNeitherPreventsARulingNorExcusesAJudge() {
+        admitsImages = false;
+        Runnable judges = judges(new Fixed("a", 1), new Fixed("b", 1), new Fixed("c", 0));
+        ProcessId trial = claim();
+        Optional<BlobId> image = Optional.of(show(0, trial, RED, false));
+        refused(Code.INVALID_ARGUMENT, 0, trial, new TrialCommand.Submit("The logo", image, true));
+        run(trial, judges, Stage.OVER);
+        assertThat(total(1)).isEqualTo(Amount.ofTokens(1_050));
         assertThat(total(4)).isEqualTo(START.minus(BOND));
     }
 
     @Test
-    void trial13AnOutvotedJudgeStillLosesItsBondBesideAFile() {
-        Runnable judges = judges(new Fixed("a", 1), new Fixed("b", 1), new Fixed("c", 2));
-        ProcessId trial = claim();
-        show(1, trial, "a receipt".getBytes(StandardCharsets.UTF_8), false);
-        run(trial, judges, Stage.OVER);
+    void trial13AJudgeThatSeesAndIsOutvotedStillLosesItsBond() {
+        record Sighted(String model, int choice) implements Judge {
+            @Override
+            public Judgement judge(Brief brief) {
+                return new Fixed(model, choice).judge(brief);
+            }
+
+            @Override
+            public void requireSight() {}
+        }
+        assertThat(judged(new Sighted("a", 1), new Sighted("b", 1), new Sighted("c", 2)))
+                .isEqualTo(1);
         assertThat(total(4)).isEqualTo(START.minus(BOND));
     }
 
     @Test
-    void trial14JudgesTakeNoDamagedImage() throws IOException {
+    void trial15ADamagedImageCannotPreventARuling() throws IOException {
         Runnable judges = bench(Sight.SEES, Sight.SEES, Sight.SEES);
-        ProcessId trial = claim();
-        show(1, trial, Arrays.copyOf(RED, RED.length - 20), false);
+        ProcessId trial = losingClaim();
+        show(0, trial, Arrays.copyOf(RED, RED.length - 20), true);
         run(trial, judges, Stage.OVER);
-        assertAllAbstained(trial, "exhibit 1 is a damaged");
+        assertContractorIsPaid(trial, "an image that is damaged");
     }
 
     @Test
-    void trial15NobodyVotesWithoutAnImageThatCannotBeFetched() throws IOException {
+    void trial15AWithheldImageCannotPreventARuling() throws IOException {
         Runnable judges = bench(Sight.SEES, Sight.SEES, Sight.SEES);
-        ProcessId trial = claim();
-        network.forget(show(1, trial, RED, true).hash());
+        ProcessId trial = losingClaim();
+        network.forget(show(0, trial, Pictures.plain("png", Pictures.BLUE), true).hash());
+        run(trial, () -> {}, Stage.SEALING);
+        judges.run();
+        long sent = network.sent();
+        IntStream.range(0, 10).forEach(turn -> judges.run());
+        assertThat(network.sent()).as("waiting fetches no image again").isEqualTo(sent);
         finishWithoutWaiting(trial, judges);
-        assertAllAbstained(trial, "is missing");
+        assertContractorIsPaid(trial, "a file that cannot be read");
+    }
+
+    @Test
+    void trial15MoreImagesThanAnEndpointTakesCannotPreventARuling() throws IOException {
+        Runnable judges = bench(Sight.SEES_TWO, Sight.SEES_TWO, Sight.SEES_TWO);
+        ProcessId trial = losingClaim();
+        IntStream.range(0, Matter.MAX_IMAGES).forEach(image -> show(0, trial, RED, true));
+        run(trial, judges, Stage.OVER);
+        assertContractorIsPaid(trial, "an image that is not shown");
+    }
+
+    /** So a party that adds an image takes no vote away. */
+    @Test
+    void trial15ABlindJudgeAbstainsAlsoWithoutAnImage() throws IOException {
+        Runnable judges = bench(Sight.DROPS, Sight.REFUSES, Sight.DROPS);
+        ProcessId trial = claim();
+        run(trial, judges, Stage.OVER);
+        assertThat(trial(trial).panel().seats()).hasSize(3).allMatch(seat -> seat.choice() == 0);
+        assertThat(endpoints).allMatch(endpoint -> endpoint.requests.stream().noneMatch(VisionEndpoint::isTrial));
+        assertThat(List.of(total(0), total(2), total(3), total(4))).containsOnly(START);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DROPS", "REFUSES", "SEES_ONLY_PROBES"})
+    void trial11ABlindModelFailsTheTestBeforeEnlisting(Sight sight) throws IOException {
+        try (var blind = new VisionEndpoint(sight);
+                var sighted = new VisionEndpoint(Sight.SEES_TWO)) {
+            assertThatThrownBy(new ChatJudge(blind.as("a"))::checkVision).hasMessageStartingWith("CANNOT_SEE");
+            new ChatJudge(sighted.as("a")).checkVision();
+        }
     }
 
     @Test
@@ -177,7 +234,8 @@ class ImageEvidenceTest extends Courtroom {
         show(0, trial, RED, true);
         show(1, trial, RED, false);
         run(trial, judges, Stage.OVER);
-        assertAllAbstained(trial, "too many images");
+        assertContractorIsPaid(trial, "an image that is not shown");
+        assertThat(transcript(trial, 2)).contains("(image 5)").doesNotContain("(image 6)");
     }
 
     @Test

@@ -48,22 +48,21 @@ class LanguageModelsInCourtTest extends Courtroom {
         }
     }
 
-    /** One approves whatever it is told, one is down, one does not answer in time. */
-    /** Under the released rules a ruling on an image would cost blind judges their bonds. */
     @Test
-    void trial15BeforeVersion3NobodyVotesOnAnImage() {
+    void trial15UnderReleasedRulesAnImageCannotPreventARuling() {
         Runnable judges = judges(new Fixed("a", 1), new Fixed("b", 1), new Fixed("c", 1));
         ProcessId trial = claim();
-        Optional<BlobId> image = Optional.of(client.putBlob(key(1), Pictures.plain("png", Pictures.RED))
+        Optional<BlobId> image = Optional.of(client.putBlob(key(0), Pictures.plain("png", Pictures.RED))
                 .toCompletableFuture()
                 .join());
-        refused(Code.WRONG_PHASE, 1, trial, new TrialCommand.Submit("The logo", image, true));
-        act(1, trial, new TrialCommand.Submit("The logo", image));
+        refused(Code.INVALID_ARGUMENT, 0, trial, new TrialCommand.Submit("The logo", image, true));
+        act(0, trial, new TrialCommand.Submit("The logo", image));
         run(trial, judges, Stage.OVER);
-        assertThat(trial(trial).panel().seats()).allMatch(seat -> seat.choice() == 0);
-        assertThat(total(2)).isEqualTo(Amount.ofTokens(1_001));
+        assertThat(trial(trial).ruling()).isEqualTo(1);
+        assertThat(total(1)).isEqualTo(Amount.ofTokens(1_050));
     }
 
+    /** One approves whatever it is told, one is down, one does not answer in time. */
     @Test
     void trial05NothingPassesWithoutAMajorityOfAllJudges() {
         assertThat(judged(new Fixed("a", 1), new Fixed("b", -1), new Late(this, "c")))

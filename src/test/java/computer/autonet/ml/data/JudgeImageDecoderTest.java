@@ -57,6 +57,14 @@ class JudgeImageDecoderTest {
     }
 
     @Test
+    void aSliverIsPaddedWithWhite() throws IOException {
+        byte[] sent = sent(Pictures.of("png", 1_000, 1, (x, y) -> Pictures.RED));
+        assertThat(Pictures.read(sent).getHeight()).isEqualTo(32);
+        assertThat(List.of(Pictures.colour(sent, 999, 0), Pictures.colour(sent, 999, 1)))
+                .containsExactly("red", "white");
+    }
+
+    @Test
     void scansAreLimitedButAVideoBehindAPhotoIsIgnored() throws IOException {
         byte[] photo = fixture("progressive.jpg");
         Bytes scans = Bytes.ofHex("ffda0008010100013f00".repeat(40));

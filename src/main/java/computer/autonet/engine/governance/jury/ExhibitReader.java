@@ -9,28 +9,31 @@ import computer.autonet.port.file.UnusableFileException;
 import computer.autonet.port.llm.EvidenceImage;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.protocol.process.Refusal;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.trial.Exhibit;
 import computer.autonet.protocol.trial.Matter;
 import computer.autonet.protocol.trial.Ruling;
 import computer.autonet.protocol.trial.TrialState;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
-/** Fetches the exhibits of one trial, one at a time, and turns them into texts and images for a judge's model. */
+/**
+ * Fetches the exhibits of one trial, one at a time, and turns them into texts and images for a judge's model. A file that cannot be
+ * shown becomes a note, so that no party can silence the judges with it (TRIAL-15).
+ */
 final class ExhibitReader {
     /** Of a text among the evidence that a model is given. */
     private static final int MOST_BYTES = 20_000;
 
     private static final String UNREAD = "(a file that cannot be read, or has more than " + MOST_BYTES + " bytes)";
+    private static final String DAMAGED = "(an image that is damaged, too large or of another format)";
+    private static final String NOT_ADMITTED = "(an image that is not shown: the court admits none, or no more of this party)";
 
     private final NetworkClient client;
     private final SigningKey key;
@@ -39,6 +42,7 @@ final class ExhibitReader {
     private final List<Integer> authors = new ArrayList<>();
     private final List<EvidenceImage> images = new ArrayList<>();
     private final Map<Hash, Integer> imageCounts = new HashMap<>();
+    private int unread;
 
     ExhibitReader(NetworkClient client, SigningKey key, TrialState.Opened trial) {
         this.client = client;
@@ -46,24 +50,31 @@ final class ExhibitReader {
         this.trial = trial;
     }
 
-    /** TRIAL-15: if any image cannot be shown to the model, there is no brief. */
-    Briefing read() {
+    /** @param share the most images of one party that the model gets */
+    Briefing.Ready read(int share) {
         Matter matter = trial.matter();
+        OptionalInt missing = OptionalInt.empty();
         for (int index = 0; index < trial.evidence().size(); index++) {
             Exhibit exhibit = trial.evidence().get(index);
             if (!matter.confidential()) {
                 add(exhibit, exhibit.party().brief() + ": " + exhibit.text());
             }
-            Optional<Briefing> obstacle = exhibit.blob().isPresent() ? addFile(index) : Optional.empty();
-            if (obstacle.isPresent()) {
-                return obstacle.get();
+            if (exhibit.blob().isPresent()) {
+                Optional<PrivateEvidence.Shown> file = fetch(index);
+                add(exhibit, file.map(shown -> text(exhibit, shown, share)).orElseGet(() -> leftOut(UNREAD)));
+                if (file.isEmpty() && missing.isEmpty()) {
+                    missing = OptionalInt.of(index);
+                }
             }
         }
         List<String> rulings = matter.rulings().stream().map(Ruling::text).toList();
         return new Briefing.Ready(
-                new Judge.Brief(matter.question(), matter.text(), texts, rulings, authors),
-                images,
-                Collections.frequency(texts, UNREAD));
+                new Judge.Brief(matter.question(), matter.text(), texts, rulings, authors), images, unread, missing);
+    }
+
+    /** Whether an exhibit's file cannot be fetched now. */
+    boolean lacks(int index) {
+        return fetch(index).isEmpty();
     }
 
     private void add(Exhibit exhibit, String text) {
@@ -71,52 +82,41 @@ final class ExhibitReader {
         authors.add(trial.matter().parties().indexOf(exhibit.party()));
     }
 
-    /** Returns why the judge must abstain, if it must. A file that is neither declared nor seen to be an image never stops it. */
-    private Optional<Briefing> addFile(int index) {
-        Exhibit exhibit = trial.evidence().get(index);
-        String name = "exhibit " + (index + 1);
-        PrivateEvidence.Shown file = fetch(index).orElse(null);
-        if (file == null) {
-            add(exhibit, UNREAD);
-            return exhibit.image()
-                    ? Optional.of(new Briefing.Abstention(
-                            "the image of " + name + " is missing, undisclosed or too large", true))
-                    : Optional.empty();
-        }
+    /** What stands for a file in the brief. */
+    private String text(Exhibit exhibit, PrivateEvidence.Shown file, int share) {
         String source = trial.matter().confidential()
                 ? exhibit.party().brief() + (file.toAll() ? ": " : ", what another party cannot read: ")
                 : "";
         byte[] content = file.content();
         if (!exhibit.image() && !EvidenceImage.isImage(FileFormat.of(content))) {
-            add(exhibit, content.length > MOST_BYTES ? UNREAD : source + new String(content, StandardCharsets.UTF_8));
-            return Optional.empty();
+            return content.length > MOST_BYTES ? leftOut(UNREAD) : source + new String(content, StandardCharsets.UTF_8);
         }
-        // Before TRIAL-13 a ruling on images would cost blind judges their bonds, so nobody votes.
-        Optional<Refusal> refusal = RulesFeature.JUDGED_IMAGES
-                .unlessEnacted(await(client.law()))
-                .or(() -> trial.matter().unlessRoomFor(imageCounts.merge(exhibit.party(), 1, Integer::sum)));
-        if (refusal.isPresent()) {
-            return Optional.of(new Briefing.Abstention(refusal.get().detail(), false));
+        if (imageCounts.merge(exhibit.party(), 1, Integer::sum) > share) {
+            return source + leftOut(NOT_ADMITTED);
         }
         try {
-            images.add(EvidenceImage.decode(name, content));
+            images.add(EvidenceImage.decode("an exhibit", content));
+            return source + "(image " + images.size() + ")";
         } catch (UnusableFileException e) {
-            return Optional.of(new Briefing.Abstention(e.found(), false));
+            return source + leftOut(DAMAGED);
         }
-        add(exhibit, source + "(image " + images.size() + ")");
-        return Optional.empty();
+    }
+
+    private String leftOut(String note) {
+        unread++;
+        return note;
     }
 
     private Optional<PrivateEvidence.Shown> fetch(int index) {
+        int most = trial.matter().admitsImages() ? EvidenceImage.MAX_FILE_BYTES : MOST_BYTES;
         if (trial.matter().confidential()) {
-            return await(PrivateEvidence.read(client, key, trial, EvidenceImage.MAX_FILE_BYTES, each -> each == index))
+            return await(PrivateEvidence.read(client, key, trial, most, each -> each == index))
                     .exhibits()
                     .get(index);
         }
         BlobId blob = trial.evidence().get(index).blob().orElseThrow();
         try {
-            return Optional.of(
-                    new PrivateEvidence.Shown(await(client.getBlob(blob, EvidenceImage.MAX_FILE_BYTES)), true));
+            return Optional.of(new PrivateEvidence.Shown(await(client.getBlob(blob, most)), true));
         } catch (CompletionException e) {
             return Optional.empty();
         }

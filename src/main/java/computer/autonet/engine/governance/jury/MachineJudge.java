@@ -33,6 +33,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -40,13 +41,13 @@ import java.util.stream.Stream;
 
 /**
  * A juror that commits and reveals its language model's vote, with the prompt and the answer. It abstains if the model
- * gives no usable answer, or cannot see the images in evidence.
+ * gives no usable answer, or cannot see in a trial that admits images.
  */
 public final class MachineJudge {
     private static final int MAX_PAUSE_TURNS = 30;
 
     /** After a failure of the model, which an endpoint may bill, or of a download, a trial waits for twice as many turns as before. */
-    private record Backoff(int turns, long until, boolean awaitsEvidence) {}
+    private record Backoff(int turns, long until, boolean awaitsEvidence, OptionalInt missing) {}
 
     private final Map<ProcessId, Backoff> backoffs = new HashMap<>();
     private long turns;
@@ -153,7 +154,7 @@ public final class MachineJudge {
     private void seal(ProcessId trial, TrialState.Opened state) {
         Judge.Judgement judgement = load(trial, state).orElse(null);
         if (judgement == null) {
-            Backoff last = backoffs.getOrDefault(trial, new Backoff(0, 0, false));
+            Backoff last = backoffs.getOrDefault(trial, new Backoff(0, 0, false, OptionalInt.empty()));
             if (turns < last.until() && (!last.awaitsEvidence() || isEarly(state))) {
                 return;
             }
@@ -161,13 +162,21 @@ public final class MachineJudge {
                 return;
             }
             int pause = Math.min(MAX_PAUSE_TURNS, Math.max(1, 2 * last.turns()));
+            // Asking for the one file spares fetching and decoding all others again.
+            if (last.missing().isPresent()
+                    && isEarly(state)
+                    && new ExhibitReader(client, key, state).lacks(last.missing().getAsInt())) {
+                backoffs.put(trial, new Backoff(pause, turns + pause, true, last.missing()));
+                return;
+            }
             Briefing prepared = prepare(trial, state);
             boolean awaitsEvidence = isIncomplete(prepared) && isEarly(state);
-            backoffs.put(trial, new Backoff(pause, turns + pause, awaitsEvidence));
+            OptionalInt missing = prepared instanceof Briefing.Ready ready ? ready.missing() : OptionalInt.empty();
+            backoffs.put(trial, new Backoff(pause, turns + pause, awaitsEvidence, missing));
             if (awaitsEvidence) {
                 return;
             }
-            judgement = judge(trial, prepared);
+            judgement = judge(trial, state, prepared);
             save(trial, state, judgement);
             backoffs.remove(trial);
         }
@@ -186,7 +195,7 @@ public final class MachineJudge {
 
     private Briefing prepare(ProcessId trial, TrialState.Opened state) {
         if (!state.matter().recomputed()) {
-            return new ExhibitReader(client, key, state).read();
+            return new ExhibitReader(client, key, state).read(state.matter().imageShare());
         }
         Briefing prepared = verified.get(trial);
         if (prepared == null || isIncomplete(prepared)) {
@@ -199,33 +208,56 @@ public final class MachineJudge {
 
     private static boolean isIncomplete(Briefing prepared) {
         return prepared instanceof Briefing.Ready ready
-                ? ready.unread() > 0
+                ? ready.missing().isPresent()
                 : prepared instanceof Briefing.Abstention abstention && abstention.provisional();
     }
 
-    private Judge.Judgement judge(ProcessId trial, Briefing prepared) {
+    private Judge.Judgement judge(ProcessId trial, TrialState.Opened state, Briefing prepared) {
         if (prepared instanceof Briefing.Rejection rejection) {
             return noted(trial, ModelReview.REFUSED, "refuses the review: " + rejection.reason());
         }
         if (prepared instanceof Briefing.Abstention abstention) {
             return noted(trial, 0, "abstains: " + abstention.reason());
         }
-        var ready = (Briefing.Ready) prepared;
         try {
-            Judge.Judgement judgement = judge.judge(ready.brief(), ready.images());
-            if (ready.unread() > 0) {
-                told.accept("trial " + trial.brief() + ": warning: the model could not read " + ready.unread()
-                        + " of the files in evidence");
-            }
-            return judgement;
+            return askWithinLimits(trial, state, (Briefing.Ready) prepared);
         } catch (JudgeException e) {
             if (e.reason() != JudgeException.Reason.CANNOT_SEE) {
                 throw e;
             }
             // The cause names the endpoint, which is for the operator alone.
             told.accept("trial " + trial.brief() + ": " + e.getMessage());
-            return noted(trial, 0, "abstains: its model cannot see the images in evidence");
+            return noted(trial, 0, "abstains: its model cannot see the images that this court admits");
         }
+    }
+
+    /** TRIAL-15: a party that brings more images than the endpoint takes must not make the judge abstain. */
+    private Judge.Judgement askWithinLimits(ProcessId trial, TrialState.Opened state, Briefing.Ready all) {
+        try {
+            return ask(trial, state, all);
+        } catch (JudgeException e) {
+            if (e.reason() != JudgeException.Reason.CANNOT_SEE || all.images().size() < 2) {
+                throw e;
+            }
+            Briefing.Ready first = new ExhibitReader(client, key, state).read(1);
+            if (first.images().size() >= all.images().size()) {
+                throw e;
+            }
+            return ask(trial, state, first);
+        }
+    }
+
+    private Judge.Judgement ask(ProcessId trial, TrialState.Opened state, Briefing.Ready ready) {
+        // Who can vote must not depend on what the parties bring.
+        if (state.matter().admitsImages() && ready.images().isEmpty()) {
+            judge.requireSight();
+        }
+        Judge.Judgement judgement = judge.judge(ready.brief(), ready.images());
+        if (ready.unread() > 0) {
+            told.accept("trial " + trial.brief() + ": warning: the model could not read " + ready.unread()
+                    + " of the files in evidence");
+        }
+        return judgement;
     }
 
     private Judge.Judgement noted(ProcessId trial, int choice, String note) {

@@ -13,6 +13,7 @@ import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.trial.Matter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.function.BooleanSupplier;
@@ -52,13 +53,13 @@ record ReviewVerifier(NetworkClient client, MarketModel.Loader loader, Consumer<
         if (RoundPolicies.access(project).isConfidential()) {
             return new Briefing.Rejection("the project is confidential");
         }
-        String description = new ModelReviews(client).description(review, project, matter);
-        if (!Hash.digest(description).equals(review.description())) {
-            return new Briefing.Rejection("the description is not the project's");
-        }
         // Half of the shorter phase, so that no vote in another trial is revealed too late.
         long end = client.timer().millis()
                 + Math.min(matter.terms().sealMillis(), matter.terms().openMillis()) / 2;
+        String description = new ModelReviews(client, end).description(review, project, matter);
+        if (!Hash.digest(description).equals(review.description())) {
+            return new Briefing.Rejection("the description is not the project's");
+        }
         BooleanSupplier late = () -> client.timer().millis() > end;
         List<String> evidence = new ArrayList<>();
         try (var generator = new ReviewGenerator(loaderUntil(late), client, project, review.round())) {
@@ -70,7 +71,7 @@ record ReviewVerifier(NetworkClient client, MarketModel.Loader loader, Consumer<
             }
         }
         return new Briefing.Ready(
-                new Judge.Brief(QUESTION, description, evidence, ModelReview.VERDICTS), List.of(), 0);
+                new Judge.Brief(QUESTION, description, evidence, ModelReview.VERDICTS), List.of(), 0, OptionalInt.empty());
     }
 
     /** The weights can have gigabytes, so their download counts against the time limit too. */

@@ -10,6 +10,7 @@ import computer.autonet.port.llm.EvidenceImageDecoder;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.Optional;
 import javax.imageio.IIOImage;
 import javax.imageio.ImageIO;
@@ -28,7 +29,9 @@ public final class JudgeImageDecoder implements EvidenceImageDecoder {
     /** The JDK renders the whole image after each scan. Cameras and editors write 1 to 18. */
     private static final int MAX_SCANS = 32;
 
-    private static final int MAX_SENT_SIDE = 1_536;
+    /** A server may refuse a sliver, and a party could then make its judges abstain. */
+    private static final int MIN_SENT_SIDE = 32;
+
     private static final int MAX_SENT_PNG_BYTES = 1 << 20;
     private static final float JPEG_QUALITY = 0.9f;
     private static final int START_OF_SCAN = 0xDA;
@@ -56,7 +59,7 @@ public final class JudgeImageDecoder implements EvidenceImageDecoder {
                 SizeBudget.of(name, MAX_PIXELS, "pixels", "scale it down")
                         .spend((long) source.reader().getWidth(0)
                                 * source.reader().getHeight(0));
-                return encode(upright(source), png);
+                return encode(padded(upright(source)), png);
             });
         } catch (DataException e) {
             var unusable = new UnusableFileException(e.problem(), e.remedy());
@@ -85,9 +88,9 @@ public final class JudgeImageDecoder implements EvidenceImageDecoder {
     /** The image in RGB on white, rotated as its EXIF data says, and shrunk by averaging. */
     private static BufferedImage upright(ImageFile source) throws IOException {
         BufferedImage stored = source.decode();
-        int longer = Math.max(MAX_SENT_SIDE, Math.max(stored.getWidth(), stored.getHeight()));
-        int width = Math.max(1, stored.getWidth() * MAX_SENT_SIDE / longer);
-        int height = Math.max(1, stored.getHeight() * MAX_SENT_SIDE / longer);
+        int longer = Math.max(EvidenceImage.MAX_SIDE, Math.max(stored.getWidth(), stored.getHeight()));
+        int width = Math.max(1, stored.getWidth() * EvidenceImage.MAX_SIDE / longer);
+        int height = Math.max(1, stored.getHeight() * EvidenceImage.MAX_SIDE / longer);
         int orientation = source.orientation();
         boolean turned = orientation > 4;
         var image = new BufferedImage(turned ? height : width, turned ? width : height, BufferedImage.TYPE_INT_RGB);
@@ -104,6 +107,21 @@ public final class JudgeImageDecoder implements EvidenceImageDecoder {
             }
         }
         return image;
+    }
+
+    /** Adds white at the right and the bottom of an image that is too narrow or too low. */
+    private static BufferedImage padded(BufferedImage image) {
+        int width = Math.max(MIN_SENT_SIDE, image.getWidth());
+        int height = Math.max(MIN_SENT_SIDE, image.getHeight());
+        if (width == image.getWidth() && height == image.getHeight()) {
+            return image;
+        }
+        var padded = new BufferedImage(width, height, BufferedImage.TYPE_INT_RGB);
+        int[] white = new int[width * height];
+        Arrays.fill(white, 0xFFFFFF);
+        padded.setRGB(0, 0, width, height, white, 0, width);
+        padded.getRaster().setRect(image.getRaster());
+        return padded;
     }
 
     /** The source rows from {@code from} up to {@code to} as one row of {@code width} pixels. */

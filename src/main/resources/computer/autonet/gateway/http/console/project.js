@@ -22,7 +22,7 @@ import { cards, duration, phaseBadge, progress } from './widgets.js';
 /**
  * The parts of ProjectState.Founded that are read here.
  * @typedef {object} State
- * @property {{ recipe: { manifest?: object }, ownerData?: { scaling?: { bestRound?: object } } }} terms
+ * @property {{ recipe: { model: string, manifest?: object }, ownerData?: { scaling?: { bestRound?: object } } }} terms
  * @property {Attempt[]} summaries
  * @property {string[]} models
  * @property {{ withdrawn: { round: number }[], pending: { round: number, earnings: { amount: string }[] }[] }} [finality]
@@ -181,7 +181,7 @@ export async function projectOverview(id, state, entries, logged) {
       waiting(status),
       builtIn && !state.terms.ownerData ? measured(id, state) : curves(attempts, state, resultRound),
       await modelSection(id, state.models[resultRound - 1], builtIn, describeResult(status, state, attempts)),
-      builtIn ? undefined : await modelReviews(id, state.models),
+      await modelReviews(id, state.terms.recipe.model, state.models),
     ],
   };
 }

@@ -14,18 +14,27 @@ const PAGE_ROWS = 1000;
 /** The search reads every court, and the page is redrawn more often than that is worth. */
 const FRESH_MILLIS = 30_000;
 
-/** @type {{ project: string, until: number, reviews: Review[] } | undefined} */
+/** Anybody can found courts and fill them with trials, so the page waits no longer for the search. */
+const SEARCH_MILLIS = 2_000;
+
+/** The model families that generate text. */
+const FAMILIES = ['llama', 'llama-grpo'];
+
+/** @typedef {{ project: string, until: number, reviews: Review[], complete: boolean, stopped: boolean }} Search */
+
+/** @type {Search | undefined} */
 let last;
 
 /**
  * The trials of a court that ask this question.
  * @param {string} court
  * @param {string} question
+ * @param {Search} run
  * @returns {Promise<string[]>}
  */
-async function trials(court, question) {
+async function trials(court, question, run) {
   const found = [];
-  for (let from = 0, more = true; more; from += PAGE_ROWS) {
+  for (let from = 0, more = true; more && !run.stopped; from += PAGE_ROWS) {
     const page = await get('GetProcess', { process: court, from_row: from, max_rows: PAGE_ROWS });
     /** @type {{ value: { question: string, trial: object } }[]} */
     const rows = page.decoded?.founded?.trials ?? [];
@@ -36,41 +45,48 @@ async function trials(court, question) {
 }
 
 /**
- * @param {string} project
- * @returns {Promise<Review[]>}
+ * Adds reviews to the search until all courts are read or it is stopped.
+ * @param {Search} run
  */
-async function search(project) {
-  const hash = project.split(':')[1];
-  const reviews = [];
+async function search(run) {
+  const hash = run.project.split(':')[1];
   for (const court of /** @type {string[]} */ (await processes()).filter(id => id.startsWith('court:'))) {
-    for (const trial of await trials(court, `Does ${hash} meet its description?`)) {
+    for (const trial of await trials(court, `Does ${hash} meet its description?`, run)) {
+      if (run.stopped) return;
       const { matter, stage, ruling } = (await process(trial)).state;
       const [, named, round, model] = HEADER.exec(matter?.text ?? '') ?? [];
       /** @type {{ text: string }[]} */
       const rulings = matter?.rulings ?? [];
       if (named === hash && matter.recomputed && rulings.length === 3 && rulings.map(each => each.text).join() === RULINGS) {
         const verdict = stage === 'STAGE_OVER' ? VERDICTS[ruling ?? 0] : 'pending';
-        reviews.push({ trial, court, asker: matter.parties[0], round: Number(round), model, verdict });
+        run.reviews.push({ trial, court, asker: matter.parties[0], round: Number(round), model, verdict });
       }
     }
   }
-  return reviews;
+  run.complete = !run.stopped;
 }
 
 /**
  * The section on reviews, if there are any.
  * @param {string} project
+ * @param {string} family
  * @param {string[]} models the ids of the published models by round, in base64
  */
-export async function modelReviews(project, models) {
-  if (!models.length) return undefined;
-  if (last?.project !== project || last.until < Date.now()) {
-    last = { project, until: Date.now() + FRESH_MILLIS, reviews: await search(project) };
+export async function modelReviews(project, family, models) {
+  if (!models.length || !FAMILIES.includes(family)) return undefined;
+  let run = last;
+  if (run?.project !== project || run.until < Date.now()) {
+    run = { project, until: Date.now() + FRESH_MILLIS, reviews: [], complete: false, stopped: false };
+    // A failed read only leaves the search incomplete.
+    await Promise.race([search(run).catch(() => {}), new Promise(resolve => { setTimeout(resolve, SEARCH_MILLIS); })]);
+    run.stopped = true;
+    last = run;
   }
-  const rows = last.reviews.filter(({ round, model }) => hex(models[round - 1]) === model).map(review =>
+  const rows = run.reviews.filter(({ round, model }) => hex(models[round - 1]) === model).map(review =>
     [String(review.round), review.verdict, link(review.court), person(review.asker), link(review.trial)]);
-  if (!rows.length) return undefined;
+  if (!rows.length && run.complete) return undefined;
   return section('Reviews by judges',
     el('p', {}, 'Anybody can found a court and choose the prompts, so a verdict is worth as much as your trust in both.'),
-    table('Verdicts on the model', ['#round', 'verdict', 'court', 'asked by', 'trial'], rows));
+    ...(run.complete ? [] : [el('p', {}, 'Not all courts were read. autonet model list --court ID reads one in full.')]),
+    ...(rows.length ? [table('Verdicts on the model', ['#round', 'verdict', 'court', 'asked by', 'trial'], rows)] : []));
 }
