@@ -169,7 +169,10 @@ final class ShardLocations {
         }
     }
 
-    /** STOR-13: those first that most owners of nodes vouch for; what nobody has a shard of is hearsay. */
+    /**
+     * STOR-13: those first that most owners of nodes vouch for; what nobody has a shard of is hearsay. Released manifests come last,
+     * or a reader would cache a confined blob from the remains of its unconfined copy.
+     */
     synchronized List<Spread> spreads() {
         return items.entrySet().stream()
                 .map(item -> {
@@ -177,7 +180,8 @@ final class ShardLocations {
                     Tables.at(keepers, item.getKey()).forEach((shard, cards) -> copy.put(shard, List.copyOf(cards)));
                     return new Spread(item.getValue(), copy);
                 })
-                .sorted(Comparator.comparing(Spread::owners).reversed())
+                .sorted(Comparator.comparing((Spread spread) -> spread.item().claims().isEmpty())
+                        .thenComparing(Spread::owners, Comparator.reverseOrder()))
                 .toList();
     }
 

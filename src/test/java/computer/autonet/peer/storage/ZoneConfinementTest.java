@@ -327,6 +327,26 @@ class ZoneConfinementTest {
     }
 
     @Test
+    void stor22FragmentsOfAReleasedCopyDoNotMakeAConfinedBlobCacheable() throws Exception {
+        try (var net = network("cccab")) {
+            net.put(0, claim(ADA, FILE, "1+4", Zones.ANY), FILE);
+            List.copyOf(net.all.subList(0, 3)).forEach(net::kill);
+            net.awaitAllKnown();
+            release(net, ADA);
+            net.put(0, claim(ADA, FILE, "1+1", AB), FILE);
+            for (int node = 0; node < 3; node++) {
+                assertThat(net.start(node, "c").shards()).as("it missed the release").hasSize(1);
+            }
+            net.awaitAllKnown();
+
+            var cache = ReadBlobs.open(folder.resolve("cache"), 1 << 24);
+            var blobs = new AllBlobs(new HeldBlobs(), storage(net, 2), cache, ForkJoinPool.commonPool());
+            assertThat(done(blobs.bytes(ID, FILE.length))).isEqualTo(FILE);
+            assertThat(cache.has(ID)).isFalse();
+        }
+    }
+
+    @Test
     void stor24ANodeThatRestartsInAnotherZoneDeletesItsFragmentOnceTheZonesHaveIt() throws Exception {
         try (var net = network("cab")) {
             net.put(0, claim(ADA, FILE, "1+1", AB), FILE);
