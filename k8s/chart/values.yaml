@@ -103,6 +103,8 @@ backup:
   schedule: ""
   # A PersistentVolumeClaim that takes the backups, each in a folder of its own. Nothing removes old ones.
   claim: ""
+  # The zone of that volume. Backups include the files that are confined to it; empty for no confined file.
+  zone: ""
   # A backup that has not ended after so long fails, so that the next one can begin.
   deadlineSeconds: 21600
   resources:

@@ -40,7 +40,7 @@ spec:
               image: {{ include "autonet.image" $ | quote }}
               imagePullPolicy: {{ $.Values.image.pullPolicy }}
               # A folder for each, called like its pod.
-              args: {{ concat (list "backup" "--out" "/backups/$(POD_NAME)") (fromJsonArray (include "autonet.gatewayArguments" $)) | toJson }}
+              args: {{ concat (list "backup" "--out" "/backups/$(POD_NAME)") (ternary (list) (list "--zone" .zone) (empty .zone)) (fromJsonArray (include "autonet.gatewayArguments" $)) | toJson }}
               env:
                 - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
               securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}

@@ -120,6 +120,16 @@ class ChartTest {
     }
 
     @Test
+    void backupsIncludeConfinedFilesOnlyWithAZone() throws Exception {
+        String scheduled = "backup.schedule=@daily,backup.claim=backups";
+        assertThat(named(rendered(scheduled), "CronJob", "autonet-backup").toString())
+                .doesNotContain("--zone");
+        assertThat(named(rendered(scheduled + ",backup.zone=paris"), "CronJob", "autonet-backup")
+                        .toString())
+                .contains("\"--zone\",\"paris\"");
+    }
+
+    @Test
     void nodesWriteSporesOnlyWithAClaimForThem() throws Exception {
         assertThat(named(rendered("nodes.replicas=3"), "StatefulSet", "autonet").toString())
                 .doesNotContainIgnoringCase("spores");

@@ -17,6 +17,7 @@ import computer.autonet.terminal.Session;
 import computer.autonet.v1.GetOverlayRequest;
 import computer.autonet.v1.GetOverlayResponse;
 import computer.autonet.v1.OverlayNode;
+import computer.autonet.v1.SporeNote;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -106,10 +107,14 @@ public final class SporeCommands implements Runnable {
             known.addAll(gateways(session));
             var stored = new StoredBlobs(export);
             int absent = exported.absent();
+            var note = SporeNote.newBuilder().setProgram(Program.hash());
+            known.forEach(seed -> note.addSeeds(seed.toString()));
             if (whole && program == null) {
-                absent += UserFiles.addTo(export, zone, gateway, equipment, output).absent();
+                UserFiles files = UserFiles.addTo(export, zone, gateway, equipment, output);
+                absent += files.absent();
+                note.setConfinedFiles(files.confined());
             }
-            Spore.write(export, out, List.copyOf(known), Program.hash(), whole);
+            Spore.write(export, out, note.build(), whole, bytes -> {});
             if (whole && absent > 0) {
                 output.progress("the file lacks " + absent + " blobs that the network could not deliver");
             }
@@ -119,6 +124,7 @@ public final class SporeCommands implements Runnable {
                     .with("processes", exported.processes())
                     .with("entries", exported.entries())
                     .with("blobs", exported.blobs() + stored.ids().size())
+                    .with("files of other zones", note.getConfinedFiles())
                     .with(
                             "seeds",
                             String.join(

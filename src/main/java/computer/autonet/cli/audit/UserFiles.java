@@ -38,10 +38,13 @@ record UserFiles(int included, int absent, int confined) {
             for (Map.Entry<BlobId, List<SpreadBlob>> blob : listed.entrySet()) {
                 BlobId id = blob.getKey();
                 List<SpreadBlob> forms = StoredBlobs.allowedIn(zone.name, blob.getValue());
-                if (forms.isEmpty()) {
+                var zones = new Zones(blob.getValue().get(0).getZonesList());
+                if (forms.isEmpty() && stored.has(id)) {
+                    output.progress("warning: blob " + id + " is confined to " + zones
+                            + ", but a process names it, so this copy has its bytes");
+                } else if (forms.isEmpty()) {
                     confined++;
-                    output.progress("blob " + id + " is left out: it is confined to "
-                            + new Zones(blob.getValue().get(0).getZonesList())
+                    output.progress("blob " + id + " is left out: it is confined to " + zones
                             + "; run this command on a machine there, with --zone");
                 } else if (!stored.has(id) && !download(transfer, id, stored.file(id), output)) {
                     absent++;

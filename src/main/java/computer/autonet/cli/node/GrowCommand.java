@@ -1,6 +1,7 @@
 package computer.autonet.cli.node;
 
 import com.typesafe.config.ConfigUtil;
+import computer.autonet.audit.Backup;
 import computer.autonet.audit.ExportException;
 import computer.autonet.audit.Spore;
 import computer.autonet.audit.SporeArchive;
@@ -8,6 +9,7 @@ import computer.autonet.base.HostPort;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.RemoteGateway;
 import computer.autonet.client.UnreachableException;
+import computer.autonet.protocol.storage.Zones;
 import computer.autonet.service.node.Listeners;
 import computer.autonet.service.settings.Settings;
 import computer.autonet.service.settings.UserError;
@@ -122,8 +124,27 @@ public final class GrowCommand implements Callable<Integer> {
         }
         output.progress("replaying " + folder);
         Path node = write(folder);
-        output.print(EmptyJournal.restore(output, folder, spore.backup(), node).with("settings", node));
+        Backup backup = spore.backup();
+        output.print(EmptyJournal.restore(output, folder, backup, node).with("settings", node));
+        requireAllFilesRestored(backup, node);
         return onlyWrite ? 0 : NodeCommand.run(Settings.parseFile(node), Map::of, output);
+    }
+
+    /** STOR-25: once the node has started, the skipped files can no longer be added. */
+    private static void requireAllFilesRestored(Backup backup, Path node) {
+        String zone = Settings.load(Settings.parseFile(node), Map.of(), System.getenv())
+                .getString("autonet.overlay.zone");
+        Optional<Zones> skipped = backup.claimedFiles().stream()
+                .map(file -> file.claims().get(0).zones())
+                .filter(zones -> !zones.allows(zone))
+                .findFirst();
+        if (skipped.isPresent()) {
+            throw new UserError(
+                    "FILES_OUTSIDE_ZONE",
+                    "files that are confined to " + skipped.get() + " were not restored, because this node is not there",
+                    "run this command again with a --config that sets autonet.overlay.zone, or start without them: "
+                            + Program.called() + " node --config " + Program.word(node.toString()));
+        }
     }
 
     /** AUDIT-17. A spore of {@code spore make} only gets a warning: it may need those nodes for its data. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.app.Main;
+import computer.autonet.audit.SporeArchive;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.HostPort;
@@ -70,6 +71,10 @@ class ConfinedBlobsTest extends AtAShell {
     }
 
     private void start(String name) {
+        start(name, Map.of());
+    }
+
+    private void start(String name, Map<String, String> more) {
         var settings = ConfigFactory.parseMap(Map.of(
                 "autonet.overlay.zone", name.substring(0, 1),
                 // Nothing is handed over, as in a crash.
@@ -78,7 +83,8 @@ class ConfinedBlobsTest extends AtAShell {
         nodes.put(
                 name,
                 Node.start(
-                        settings.withFallback(NodeConfig.embedded(temp.resolve(name), 0)),
+                        settings.withFallback(ConfigFactory.parseMap(more))
+                                .withFallback(NodeConfig.embedded(temp.resolve(name), 0)),
                         genesis(),
                         new PyTorchTrainer(PyTorchTrainer.defaultCache())));
     }
@@ -264,6 +270,7 @@ class ConfinedBlobsTest extends AtAShell {
         assertNothingInC(large, small);
 
         assertBackupsKeepTheZones(large);
+        assertSporesKeepTheZones(large);
     }
 
     private void assertBackupsKeepTheZones(Path file) throws IOException {
@@ -277,12 +284,64 @@ class ConfinedBlobsTest extends AtAShell {
         assertThat(restore("c")).isZero();
         assertThat(tracesOf(file, "a3")).isEmpty();
         assertThat(restore("a")).as("into the journal that was just written").isZero();
-        start("a3");
+        start("a3", Map.of("autonet.spores.folder", temp.resolve("shared") + "", "autonet.spores.every", "1s"));
         Local.await(node("a3").joined(), SECONDS);
         JsonNode restored = run("a3", "blob", "stat", id(file), "--json").json();
         assertThat(restored.get("allowedZones").findValuesAsText("zone")).containsExactly("a", "b");
         assertThat(restored.get("shards").asText()).isEqualTo("3 of 3");
         assertThat(restored.get("claims")).hasSize(2);
+        // The node is in the zones, but nobody has said that its spore folder is.
+        awaitSporeThatLeavesOut(2, "a3");
+    }
+
+    private void awaitSporeThatLeavesOut(int files, String node) {
+        Patience.await("an automatic spore", SECONDS, () -> node(node)
+                .metrics()
+                .scrape()
+                .contains("\nautonet_spore_confined_files " + files + ".0"));
+    }
+
+    private void assertSporesKeepTheZones(Path file) throws IOException {
+        String gateway = "--gateway=" + address("c1");
+        Path without = temp.resolve("outside.spore");
+        assertThat(Printed.by("spore", "make", gateway, "--whole", "--out=" + without, "--json"))
+                .containsPattern("\"filesOfOtherZones\" ?: ?2");
+        assertThat(SporeArchive.describe(without).note().getConfinedFiles()).isEqualTo(2);
+        assertThat(Files.size(without)).isLessThan(Files.size(file));
+
+        Path with = temp.resolve("inside.spore");
+        assertThat(Printed.by("spore", "make", gateway, "--whole", "--zone=b", "--out=" + with, "--json"))
+                .containsPattern("\"filesOfOtherZones\" ?: ?0");
+        assertThat(grow(with, "c")).as("it would lose the files").isNotZero();
+        assertThat(tracesOf(file, "grown/data")).isEmpty();
+        assertThat(grow(with, "b")).isZero();
+
+        Files.move(temp.resolve("grown/data"), temp.resolve("b3"));
+        start(
+                "b3",
+                Map.of(
+                        "autonet.spores.folder", temp.resolve("local") + "",
+                        "autonet.spores.every", "1s",
+                        "autonet.spores.zone", "b"));
+        Local.await(node("b3").joined(), SECONDS);
+        JsonNode grown = run("b3", "blob", "stat", id(file), "--json").json();
+        assertThat(grown.get("allowedZones").findValuesAsText("zone")).containsExactly("a", "b");
+        Path copy = temp.resolve("grown-copy");
+        assertThat(run("b3", "blob", "get", id(file), "--out", copy + "").exit()).isZero();
+        assertThat(copy).hasSameBinaryContentAs(file);
+        awaitSporeThatLeavesOut(0, "b3");
+    }
+
+    private int grow(Path spore, String zone) throws IOException {
+        Path settings = Files.writeString(temp.resolve("grow.conf"), "autonet.overlay.zone = " + zone);
+        return Main.run(
+                "spore",
+                "grow",
+                spore.toString(),
+                "--out=" + temp.resolve("grown"),
+                "--config=" + settings,
+                "--fork",
+                "--only-write");
     }
 
     private int restore(String zone) throws IOException {
