@@ -3,6 +3,7 @@ package computer.autonet.gateway;
 import computer.autonet.gateway.ResultModels.Result;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.DataFileException;
+import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.LazyBlobs;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.ModelManifest;
@@ -33,7 +34,7 @@ public final class ModelDownloads {
     /** Of one frozen blob, and of all preprocessing files together. */
     private static final int MAX_BLOB_BYTES = 64 << 20;
 
-    /** The frozen weights that a family may read to name its tensors. Those of large pretrained models read none. */
+    /** The weights that are held to write a model's files: see {@link #openedBytes}. */
     private static final long MAX_OPENED_BYTES = 128L << 20;
 
     /** A slow reader must not keep its place for ever. */
@@ -54,10 +55,21 @@ public final class ModelDownloads {
     static Optional<Problem> refusal(Result result) {
         return result.refusal().or(() -> {
             ModelManifest manifest = result.manifest();
-            boolean large = BlobRef.totalSize(manifest.preprocessing()) > MAX_BLOB_BYTES
+            boolean large = openedBytes(manifest) > MAX_OPENED_BYTES
+                    || BlobRef.totalSize(manifest.preprocessing()) > MAX_BLOB_BYTES
                     || manifest.frozen().values().stream().anyMatch(blob -> blob.size() > MAX_BLOB_BYTES);
             return large ? Optional.of(ResultModels.tooLarge()) : Optional.empty();
         });
+    }
+
+    /**
+     * Trained parameters count twice, because they are copied more often. A language model's frozen weights are only passed on, whereas
+     * other families read theirs to name the tensors.
+     */
+    private static long openedBytes(ModelManifest manifest) {
+        ExampleSchema schema = manifest.schema();
+        boolean language = schema.hasRewards() || schema.target() instanceof ExampleSchema.NextToken;
+        return 2L * Float.BYTES * manifest.parameterCount() + (language ? 0 : BlobRef.totalSize(manifest.frozen()));
     }
 
     /** Completes with the first chunk, so that a model that cannot be opened is refused before a response begins. */
@@ -78,6 +90,7 @@ public final class ModelDownloads {
 
     private Map<String, byte[]> files(Result result) {
         ModelManifest manifest = result.manifest();
+        // A stranger's manifest can claim a language model for a family that reads its frozen weights.
         var allowance = new AtomicLong(MAX_OPENED_BYTES);
         Map<String, Supplier<byte[]>> frozen = new HashMap<>();
         manifest.frozen()

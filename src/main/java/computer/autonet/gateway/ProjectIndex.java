@@ -178,6 +178,12 @@ final class ProjectIndex {
                     versions.put(project, version);
                     return true;
                 })
-                .exceptionally(failure -> false);
+                .exceptionally(failure -> {
+                    boolean unfounded = Problems.of(failure).reason().equals(Code.NO_SUCH_PROCESS.name());
+                    if (unfounded) {
+                        versions.put(project, version);
+                    }
+                    return unfounded;
+                });
     }
 }

@@ -38,7 +38,7 @@ record ProjectSummaries(Queries queries, ProcessAccess log, Materializer materia
     }
 
     CompletionStage<Summarised> read(ProcessId project, Law law) {
-        return queries.domain(project, ProjectState.Founded.class)
+        return queries.project(project)
                 .thenCompose(state -> queries.domain(escrowOf(project), AccountState.class)
                         .thenCombine(
                                 createdMillis(project),
@@ -74,7 +74,7 @@ record ProjectSummaries(Queries queries, ProcessAccess log, Materializer materia
                 state.stage() instanceof Stage.Gathering ? new ProjectStaffing(state).missing(law) : List.of();
         var summary = ProjectSummary.newBuilder()
                 .setProject(Ids.toProto(project))
-                .setName(TerminalText.escape(ProjectName.display(terms.name())))
+                .setName(TerminalText.escape(ProjectName.displayOrKind(terms)))
                 .setOwner(Ids.bytes(state.owner().address()))
                 .setCreatedMillis(createdMillis)
                 .setPhase(phase(state, missing))

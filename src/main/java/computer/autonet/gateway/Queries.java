@@ -12,6 +12,7 @@ import computer.autonet.process.host.ProcessView;
 import computer.autonet.process.host.Question;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Existence;
+import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.v1.GetProcessRequest;
 import computer.autonet.v1.Head;
 import java.util.concurrent.CompletionStage;
@@ -67,6 +68,23 @@ public final class Queries {
                 .thenApply(found -> type.cast(KindCodec.of(id.kind()).stateFromProto(found.domain())));
     }
 
+    /** A project has a log before it is founded if it has refused a message, such as a stake sent to a mistyped id. */
+    CompletionStage<ProjectState.Founded> project(ProcessId id) {
+        return domain(id, ProjectState.class).thenApply(state -> {
+            if (state instanceof ProjectState.Founded founded) {
+                return founded;
+            }
+            throw notCreated(id);
+        });
+    }
+
+    private static Problem notCreated(ProcessId id) {
+        return Problem.of(
+                Code.NO_SUCH_PROCESS,
+                "nobody created " + id,
+                "check the id against a receipt or list; a new process takes a moment to appear");
+    }
+
     /** The nonce that a sender must use next with a process. */
     CompletionStage<Long> nextNonce(ProcessId id, Identity sender) {
         return view(id, Question.nonceOf(sender)).thenApply(ProcessView::nextNonce);
@@ -75,10 +93,7 @@ public final class Queries {
     private CompletionStage<ProcessView> view(ProcessId id, Question question) {
         return log.query(id, question).thenApply(view -> {
             if (KindCodec.of(id.kind()).existence() instanceof Existence.CreatedBy && view.nextSlot() == 0) {
-                throw Problem.of(
-                        Code.NO_SUCH_PROCESS,
-                        "nobody created " + id,
-                        "check the id against a receipt or list; a new process takes a moment to appear");
+                throw notCreated(id);
             }
             return view;
         });

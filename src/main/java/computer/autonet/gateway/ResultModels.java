@@ -21,11 +21,9 @@ record ResultModels(Queries queries, Blobs blobs) {
             if (RoundPolicies.access(state).isConfidential()) {
                 return Optional.of(Inference.confidential());
             }
-            if (!(ModelDefinition.of(state.terms().recipe()) instanceof ModelManifest manifest)) {
-                return Optional.of(
-                        unusable("the project trains a built-in network", "use model get and infer instead"));
-            }
-            return manifest.parameterCount() > Inference.MAX_PARAMETERS ? Optional.of(tooLarge()) : Optional.empty();
+            return ModelDefinition.of(state.terms().recipe()) instanceof ModelManifest
+                    ? Optional.empty()
+                    : Optional.of(unusable("the project trains a built-in network", "use model get and infer instead"));
         }
 
         /** Only without a {@link #refusal}. */
@@ -51,7 +49,7 @@ record ResultModels(Queries queries, Blobs blobs) {
     }
 
     CompletionStage<Result> find(ProcessId project) {
-        return queries.domain(project, ProjectState.Founded.class).thenApply(state -> new Result(project, state));
+        return queries.project(project).thenApply(state -> new Result(project, state));
     }
 
     CompletionStage<byte[]> read(BlobRef blob) {

@@ -58,6 +58,10 @@ final class RowInference {
                 return Optional.of(ResultModels.unusable(
                         "the model does not read a table of numbers and categories", "download it, and use predict"));
             }
+            if (manifest.parameterCount() > Inference.MAX_PARAMETERS) {
+                return Optional.of(ResultModels.unusable(
+                        "the model is too large for a node to run", "download it, and use predict"));
+            }
             return BlobRef.totalSize(manifest.preprocessing()) > MAX_PREPROCESSING_BYTES
                     ? Optional.of(tooWide())
                     : Optional.empty();

@@ -44,10 +44,8 @@ record ProjectLauncher(Session session, SigningKey owner, Screen screen) {
     List<ProcessId> launch(TrainingOrder order, TrainingOffer offer, Optional<String> title, boolean waitsForWorkers) {
         List<String> names = order.names(offer);
         List<ProcessId> projects = new ArrayList<>(find(order, names));
-        String chosen = title.orElseGet(
-                () -> ProjectTitle.defaultFor(order.first().initial().manifest().schema()));
         Optional<String> used = projects.isEmpty()
-                ? Optional.of(chosen)
+                ? title
                 : ProjectName.parse(awaitCreation(projects.get(0)).terms().name())
                         .title();
         if (title.isPresent() && !title.equals(used)) {

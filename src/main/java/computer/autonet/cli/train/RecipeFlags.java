@@ -62,7 +62,7 @@ final class RecipeFlags {
             names = "--name",
             paramLabel = "TEXT",
             description =
-                    "The project's public name in the console and in project list, up to 60 characters. Default: the kind of model, such as Table classifier.")
+                    "The project's public name in the console and in project list, up to 60 characters.")
     @Nullable
     String name;
 

@@ -306,7 +306,9 @@ record TrainWorkflow(Screen screen, DataImporter importer, Trainer trainer, Loca
     private ProjectTerms announce(Session session, ProcessId project) {
         screen.line("project    %s", project);
         ProjectTerms terms = terms(session, project);
-        screen.line("name       %s", ProjectName.display(terms.name()));
+        if (ProjectName.parse(terms.name()).title().isPresent()) {
+            screen.line("name       %s", ProjectName.display(terms.name()));
+        }
         TrainingResult.describe(terms).forEach((name, text) -> screen.line("%-10s %s", name, text));
         return terms;
     }

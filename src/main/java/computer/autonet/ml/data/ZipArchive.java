@@ -101,7 +101,7 @@ public final class ZipArchive implements Closeable {
         return bytes;
     }
 
-    Iterator<? extends ZipEntry> entries() {
+    public Iterator<? extends ZipEntry> entries() {
         return zip.entries().asIterator();
     }
 

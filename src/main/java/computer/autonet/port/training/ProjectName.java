@@ -1,12 +1,13 @@
 package computer.autonet.port.training;
 
+import computer.autonet.protocol.project.ProjectTerms;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The name in a project's terms. {@code train} writes it as {@code TITLE (KEY)}, and finds the project again by the key alone, so a
- * new title never pays for a training twice. Other names, and those of earlier releases, are only a key.
+ * The name in a project's terms. {@code train --name} writes it as {@code TITLE (KEY)}, and finds the project again by the key alone,
+ * so a new title never pays for a training twice. Any other name is only a key, which is also what earlier releases look for.
  *
  * @param key {@code train FAMILY TAG} or {@code trial NUMBER FAMILY TAG}, if {@code train} wrote it
  */
@@ -14,8 +15,8 @@ public record ProjectName(Optional<String> title, String key) {
     /** Leaves room for the key within the limit of the terms. */
     public static final int MAX_TITLE = 60;
 
-    private static final Pattern TITLED =
-            Pattern.compile("(?<title>.+) \\((?<key>(?:train|(?<trial>trial \\d+)) [\\w.-]+ [0-9a-f]{16})\\)");
+    private static final Pattern UNTITLED = Pattern.compile("(?:train|(?<trial>trial \\d+)) [\\w.-]+ [0-9a-f]{16}");
+    private static final Pattern TITLED = Pattern.compile("(?<title>.+) \\((?<key>" + UNTITLED.pattern() + ")\\)");
 
     public static ProjectName parse(String stored) {
         Matcher parts = TITLED.matcher(stored);
@@ -27,11 +28,37 @@ public record ProjectName(Optional<String> title, String key) {
     /** The name as people see it. Anybody can create a project, so it is untrusted text. */
     public static String display(String stored) {
         Matcher parts = TITLED.matcher(stored);
-        if (!parts.matches()) {
-            return stored;
+        return parts.matches() ? parts.group("title") + trialSuffix(parts) : stored;
+    }
+
+    /** Like {@link #display}, but a project that {@code train} created without a title is called by its kind of model. */
+    public static String displayOrKind(ProjectTerms terms) {
+        Matcher key = UNTITLED.matcher(terms.name());
+        try {
+            return key.matches() && ModelDefinition.of(terms.recipe()) instanceof ModelManifest manifest
+                    ? kind(manifest.schema()) + trialSuffix(key)
+                    : display(terms.name());
+        } catch (TrainingException unreadableRecipe) {
+            return terms.name();
         }
-        String trial = parts.group("trial");
-        return parts.group("title") + (trial == null ? "" : ", " + trial);
+    }
+
+    private static String trialSuffix(Matcher key) {
+        String trial = key.group("trial");
+        return trial == null ? "" : ", " + trial;
+    }
+
+    private static String kind(ExampleSchema schema) {
+        if (schema.hasRewards() || schema.target() instanceof ExampleSchema.NextToken) {
+            return "Language model";
+        }
+        String input = schema.input() instanceof ExampleSchema.Pixels
+                ? "Image"
+                : schema.input().textPart().isPresent() ? "Text" : "Table";
+        if (schema.learnsEmbeddings()) {
+            return input + " encoder";
+        }
+        return input + (schema.target() instanceof ExampleSchema.Classes ? " classifier" : " regression");
     }
 
     /** The form in the terms. */

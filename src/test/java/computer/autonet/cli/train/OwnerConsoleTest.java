@@ -24,10 +24,12 @@ import computer.autonet.protocol.solver.SolverCommand;
 import computer.autonet.service.node.NodeKeystore;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Local;
+import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Printed;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -215,6 +217,7 @@ class OwnerConsoleTest {
         JsonNode text = inferRow(classifier, Map.of("bill_length_mm", "long"));
         assertThat(text.get("code").asText()).isEqualTo("INVALID_ARGUMENT");
         assertThat(text.get("detail").asText()).startsWith("column 'bill_length_mm': 'long'").doesNotContain("/", "part-");
+        assertThat(inferRow(classifier, Map.of("sex", "ustar\0")).get("detail").asText()).contains("NUL");
         assertThat(inferRow(classifier, Map.of("beak", "1")).get("detail").asText()).contains("'beak' is unknown");
         assertThat(inferRow(classifier, Map.of("sex", "x".repeat(1_001))).get("detail").asText())
                 .contains("more than 1000 characters");
@@ -243,7 +246,38 @@ class OwnerConsoleTest {
         }
         byte[] whole = download(classifier).body();
         Path cut = Files.write(folder.resolve("cut.zip"), Arrays.copyOf(whole, whole.length / 2));
-        assertThatThrownBy(() -> ModelFolder.read(cut)).hasMessageContaining("incomplete or damaged zip");
+        assertThatThrownBy(() -> ModelFolder.read(cut)).hasMessageContaining("truncated or damaged");
+    }
+
+    @Test
+    void http16AbandonedDownloadsGiveTheirPlacesBack() throws Exception {
+        URI model = URI.create(address + "/v1/models/" + ProcessId.parse(classifier).hash().toHex());
+        HttpRequest head = HttpRequest.newBuilder(model).method("HEAD", HttpRequest.BodyPublishers.noBody()).build();
+        for (int i = 0; i < 3; i++) {
+            try (var socket = new Socket(model.getHost(), model.getPort())) {
+                String request = "GET " + model.getPath() + " HTTP/1.1\r\nHost: " + model.getAuthority() + "\r\n\r\n";
+                socket.getOutputStream().write(request.getBytes(UTF_8));
+            }
+            awaitSuccess(head);
+        }
+        awaitSuccess(HttpRequest.newBuilder(model).build());
+    }
+
+    private void awaitSuccess(HttpRequest request) {
+        Patience.await("a free place", 30, () -> http.sendAsync(request, HttpResponse.BodyHandlers.discarding())
+                        .join()
+                        .statusCode()
+                == 200);
+    }
+
+    @Test
+    void http14AProjectWithoutANameIsListedByItsKindOfModel() {
+        Patience.await("the list", 30, () -> http.sendAsync(
+                        HttpRequest.newBuilder(URI.create(address + "/v1/ListProjects?search=regression")).build(),
+                        HttpResponse.BodyHandlers.ofString())
+                .join()
+                .body()
+                .contains("Table regression"));
     }
 
     @Test
@@ -259,7 +293,7 @@ class OwnerConsoleTest {
     void anotherNameContinuesTheSameProjectWhichKeepsItsName() {
         assertThat(Printed.by(runs.command("again", order(CLASSIFIER, "--name=Other", "--publish-data", "--detach"))))
                 .contains(classifier, "--name is ignored", "name       " + NAME);
-        assertThat(Printed.by("project", "list", gateway)).contains(NAME, "Table regression").doesNotContain("Other");
+        assertThat(Printed.by("project", "list", gateway)).contains(NAME, "train trees ").doesNotContain("Other");
         assertThat(Printed.by("project", "show", classifier, gateway)).contains(NAME + "\n");
     }
 

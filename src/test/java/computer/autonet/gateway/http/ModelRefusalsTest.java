@@ -7,6 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
@@ -15,6 +16,7 @@ import computer.autonet.codec.Ids;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.gateway.Settlers;
 import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainingPlan;
@@ -37,6 +39,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,9 +51,12 @@ class ModelRefusalsTest {
     private final HttpClient http =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-    private static ProcessId foundTableModel(NetworkClient client, int parameters) {
+    private static ProcessId foundTableModel(NetworkClient client, int parameters, int frozenBlobs) {
+        Map<String, BlobRef> frozen = IntStream.range(0, frozenBlobs)
+                .boxed()
+                .collect(Collectors.toMap(i -> "base-" + i, i -> new BlobRef(new BlobId(Hash.digest("" + i)), 32 << 20)));
         var schema = new ExampleSchema(new ExampleSchema.Features(2, List.of()), new ExampleSchema.Classes(2));
-        var manifest = new ModelManifest("mlp", schema, Map.of(), Map.of(), Map.of(), parameters, 10);
+        var manifest = new ModelManifest("mlp", schema, Map.of(), frozen, Map.of(), parameters, 10);
         var terms = new ProjectTerms(
                 "table",
                 new TrainingPlan(manifest, 1, 10, 16, 3_000).toRecipe(),
@@ -94,8 +101,9 @@ class ModelRefusalsTest {
                 List.of());
         try (Node node = Node.start(settings, genesis, DispatchingTrainer.withThreads(1))) {
             node.joined().toCompletableFuture().join();
-            ProcessId small = foundTableModel(node.client(), 10);
-            ProcessId large = foundTableModel(node.client(), (4 << 20) + 1);
+            ProcessId small = foundTableModel(node.client(), 10, 0);
+            ProcessId fineTuned = foundTableModel(node.client(), 11_000_000, 0);
+            ProcessId large = foundTableModel(node.client(), 10, 5);
             String api = "http://127.0.0.1:" + node.http().orElseThrow().getPort() + "/v1/";
             Function<String, HttpRequest.Builder> to = path -> HttpRequest.newBuilder(URI.create(api + path));
             String row = HttpJson.write(
@@ -109,6 +117,7 @@ class ModelRefusalsTest {
                             .POST(HttpRequest.BodyPublishers.ofString(row))))
                     .contains("NOT_AUTHORISED");
             assertThat(answer(to.apply("models/" + small.hash().toHex()))).contains("NO_SUCH_MODEL");
+            assertThat(answer(to.apply("GetModelAccess?project=" + fineTuned))).doesNotContain("too large");
             assertThat(answer(to.apply("GetModelAccess?project=" + large))).contains("too large");
             assertThat(answer(to.apply("models/" + large.hash().toHex()))).contains("too large");
         }

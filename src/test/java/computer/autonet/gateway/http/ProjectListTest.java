@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
@@ -18,6 +20,7 @@ import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.role.Role;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
 import computer.autonet.v1.GetProjectStatusRequest;
@@ -115,6 +118,21 @@ class ProjectListTest {
                         .hasWait())
                 .as("HTTP-15: a closed project waits for nothing")
                 .isFalse();
+    }
+
+    @Test
+    @Tag("integration")
+    void http14AStakeForAProjectThatNobodyFoundedLeavesTheListComplete() {
+        var mistyped = new ProcessId(Kind.PROJECT, Hash.digest("mistyped"));
+        var stake = ProjectCommand.Join.stake(mistyped, Role.SOLVER, Amount.ofTokens(100), node.clock.millis());
+        done(client.submit(EVE, account(EVE), stake));
+        Patience.await("its log", 30, () -> done(client.processes()).contains(mistyped));
+        found(ADA, Settlers.terms("real"));
+
+        awaitList(all -> all.getRows() == 1 && !all.getPartial());
+        var status = GetProjectStatusRequest.newBuilder().setProject(Ids.toProto(mistyped));
+        assertThatThrownBy(() -> done(node.endpoint.console().getProjectStatus(status.build())))
+                .hasMessageContaining("NO_SUCH_PROCESS");
     }
 
     private void foundMany(int from, int to) {

@@ -67,6 +67,10 @@ public final class TableForm {
         List<String> columns = Preprocessing.from(files).input().columns();
         String csv = line(ROW_COLUMN, columns.stream())
                 + line("1", columns.stream().map(column -> cells.getOrDefault(column, "")));
+        if (csv.indexOf('\0') >= 0) {
+            // The reader detects formats by content, and could take the file for an archive.
+            throw DataException.malformed("a cell or column name has a NUL character", "enter plain text");
+        }
         try (var scratch = ScratchFolder.create()) {
             Path file = Files.writeString(scratch.newPath(), csv);
             return read(file, files, text -> withoutPosition(text, file), notes);

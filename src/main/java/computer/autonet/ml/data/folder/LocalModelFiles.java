@@ -30,6 +30,9 @@ import java.util.function.Function;
 
 /** Gives client commands the readers and writers that {@code train} uses. */
 public final class LocalModelFiles implements ModelFiles {
+    /** Of a stranger's columns and labels, which take many times their size once they are parsed. */
+    private static final int MAX_DESCRIPTION_BYTES = 4 << 20;
+
     @Override
     public List<String> labels(ModelManifest manifest, Map<String, byte[]> files) {
         Preprocessing preprocessing = Preprocessing.from(files);
@@ -64,6 +67,13 @@ public final class LocalModelFiles implements ModelFiles {
 
     @Override
     public Map<String, byte[]> folder(SavedModel model, ModelOrigin origin) {
+        if (model.preprocessing().getOrDefault(Preprocessing.FILE, new byte[0]).length > MAX_DESCRIPTION_BYTES) {
+            throw DataLimits.exceeded(
+                    "the model's preprocessing",
+                    MAX_DESCRIPTION_BYTES,
+                    "bytes",
+                    "save the model with train --resume PROJECT");
+        }
         return ModelFolder.files(model, ModelCard.of(origin, model.manifest().schema()));
     }
 

@@ -10,9 +10,7 @@ import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.model.bert.SentenceModules;
 import computer.autonet.ml.model.llama.grpo.GrpoFamily;
 import computer.autonet.ml.weights.Safetensors;
-import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.file.FileAccess;
-import computer.autonet.port.file.FileFormat;
 import computer.autonet.port.file.FileTooLargeException;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.file.WholeFile;
@@ -28,12 +26,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.ProviderNotFoundException;
 import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -43,7 +38,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -189,7 +183,9 @@ public final class ModelFolder {
 
     /** The folder's report.html, if Autonet wrote it. */
     public static Optional<Path> report(Path folder) {
-        return Optional.of(locate(folder, REPORT)).filter(Files::isRegularFile).filter(ModelFolder::hasReportMark);
+        return Optional.of(new FolderUpdate(folder).locate(REPORT))
+                .filter(Files::isRegularFile)
+                .filter(ModelFolder::hasReportMark);
     }
 
     private static boolean hasReportMark(Path file) {
@@ -202,35 +198,23 @@ public final class ModelFolder {
 
     /** Whether the folder, or zip archive, has the config of an Autonet model. */
     public static boolean holdsModel(Path source) {
-        return inside(source, folder -> config(folder).isPresent());
+        return config(source).isPresent();
     }
 
-    /** Reads what {@link #write} wrote, or a zip archive of its files, as the console serves it. */
+    /** Reads what {@link #write} wrote, or a zip archive of it. */
     public static SavedModel read(Path source) {
-        return inside(source, folder -> read(source, folder));
+        return ModelSource.with(source, files -> read(source, files));
     }
 
-    private static <T> T inside(Path source, Function<Path, T> reader) {
-        if (!Files.isRegularFile(source) || !FileFormat.of(source).equals(Optional.of(FileFormat.ZIP))) {
-            return reader.apply(source);
-        }
-        try (FileSystem archive = FileSystems.newFileSystem(source)) {
-            return reader.apply(archive.getPath(""));
-        } catch (IOException | ProviderNotFoundException e) {
-            throw new DataException(
-                    Reason.MODEL_MALFORMED, source + " is an incomplete or damaged zip archive", "download it again", e);
-        }
-    }
-
-    private static SavedModel read(Path source, Path folder) {
-        if (!Files.isRegularFile(locate(folder, CONFIG))) {
+    private static SavedModel read(Path source, ModelSource files) {
+        if (!files.has(CONFIG)) {
             throw new DataException(
                     Reason.MODEL_NOT_FOUND,
                     source + " is not a folder with a " + CONFIG,
                     "give the folder that train wrote with --out");
         }
-        ModelConfig config = config(folder)
-                .orElseThrow(() -> damaged(locate(folder, CONFIG), "is not the config of an Autonet model"));
+        ModelConfig config = config(files)
+                .orElseThrow(() -> damaged(files.describe(CONFIG), "is not the config of an Autonet model"));
         ModelManifest manifest = config.manifest();
         Map<String, byte[]> preprocessing = new HashMap<>();
         manifest.preprocessing()
@@ -238,16 +222,16 @@ public final class ModelFolder {
                         name,
                         name.equals(Preprocessing.FILE)
                                 ? verified(
-                                        locate(folder, CONFIG),
+                                        files.describe(CONFIG),
                                         config.preprocessing().toBytes(),
                                         blob.id())
-                                : readBlob(locate(folder, name), blob)));
+                                : readBlob(files, name, blob)));
         Map<String, byte[]> frozen = frozen(source, manifest.frozen());
         TrainableModel opened = ModelFamily.named(manifest.family()).outline(manifest, frozen);
-        Path weights = locate(folder, WEIGHTS);
+        String weights = files.describe(WEIGHTS);
         try {
             Parameters parameters = ModelWeights.read(
-                    bytes(weights, MAX_CONFIG_BYTES + (long) Float.BYTES * manifest.parameterCount()),
+                    bytes(files, WEIGHTS, MAX_CONFIG_BYTES + (long) Float.BYTES * manifest.parameterCount()),
                     opened.tensors());
             opened.validate(parameters);
             verified(weights, parameters.encode(), config.model());
@@ -255,7 +239,7 @@ public final class ModelFolder {
         } catch (TrainingException | IllegalArgumentException e) {
             throw damaged(
                     weights,
-                    FileFormat.of(weights)
+                    files.format(WEIGHTS)
                             .map(format -> "is " + format.description())
                             .orElse("is damaged or belongs to another model"
                                     + (e instanceof TrainingException known ? ": " + known.problem() : "")));
@@ -266,23 +250,22 @@ public final class ModelFolder {
     private static Map<String, byte[]> frozen(Path source, Map<String, BlobRef> blobs) {
         Map<String, Supplier<byte[]>> sources = new HashMap<>();
         blobs.forEach((name, blob) ->
-                sources.put(name, () -> inside(source, folder -> readBlob(locate(folder, BASE + "/" + name), blob))));
+                sources.put(name, () -> ModelSource.with(source, files -> readBlob(files, BASE + "/" + name, blob))));
         return LazyBlobs.keptIfSmall(sources, blobs);
     }
 
-    private static Path locate(Path folder, String name) {
-        return new FolderUpdate(folder).locate(name);
+    private static Optional<ModelConfig> config(Path source) {
+        return ModelSource.with(source, ModelFolder::config);
     }
 
-    private static Optional<ModelConfig> config(Path folder) {
-        return Optional.of(locate(folder, CONFIG))
-                .filter(Files::isRegularFile)
-                .flatMap(file -> ModelConfig.parse(bytes(file, MAX_CONFIG_BYTES)));
+    private static Optional<ModelConfig> config(ModelSource files) {
+        return files.has(CONFIG) ? ModelConfig.parse(bytes(files, CONFIG, MAX_CONFIG_BYTES)) : Optional.empty();
     }
 
-    private static byte[] readBlob(Path file, BlobRef blob) {
-        byte[] content = bytes(file, blob.size());
-        if (content.length < blob.size() && file.toString().endsWith(".safetensors")) {
+    private static byte[] readBlob(ModelSource files, String name, BlobRef blob) {
+        String file = files.describe(name);
+        byte[] content = bytes(files, name, blob.size());
+        if (content.length < blob.size() && name.endsWith(".safetensors")) {
             try {
                 Safetensors.read(ByteBuffer.wrap(content));
             } catch (TrainingException e) {
@@ -292,24 +275,24 @@ public final class ModelFolder {
         return verified(file, content, blob.id());
     }
 
-    private static byte[] bytes(Path file, long limit) {
+    private static byte[] bytes(ModelSource files, String name, long limit) {
         try {
-            return BoundedInput.read(file, limit, "this part of a model");
+            return files.read(name, limit);
         } catch (FileTooLargeException e) {
-            throw damaged(file, "is larger than the model declares");
+            throw damaged(files.describe(name), "is larger than the model declares");
         } catch (IOException e) {
-            throw damaged(file, "cannot be read: " + IoFailure.reason(e));
+            throw damaged(files.describe(name), "cannot be read: " + IoFailure.reason(e));
         }
     }
 
-    private static byte[] verified(Path file, byte[] content, BlobId expected) {
+    private static byte[] verified(String file, byte[] content, BlobId expected) {
         if (!BlobId.of(content).equals(expected)) {
             throw damaged(file, "was changed after training: its hash differs");
         }
         return content;
     }
 
-    private static DataException damaged(Path file, String problem) {
+    private static DataException damaged(String file, String problem) {
         return new DataException(
                 Reason.MODEL_MALFORMED, file + " " + problem, "use the whole folder as train wrote it");
     }
