@@ -10,6 +10,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.Ids;
+import computer.autonet.port.training.ProjectName;
 import computer.autonet.port.training.WorkStore;
 import computer.autonet.protocol.bridge.EvmWords;
 import computer.autonet.protocol.bridge.FinalRound;
@@ -80,7 +81,7 @@ public final class ProjectPublisher {
         int left = isComplete() ? 0 : state.terms().rounds() - state.countedRounds();
         Bytes contract = chain.deploy(
                 project.hash(),
-                state.terms().name(),
+                ProjectName.display(state.terms().name()),
                 symbol,
                 cap.orElse(reward.share(left, 1)),
                 advance.orElse(reward.covers(Amount.ofTokens(1)) ? reward : Amount.ofTokens(1)));
