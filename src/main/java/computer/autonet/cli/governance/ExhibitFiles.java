@@ -58,7 +58,7 @@ final class ExhibitFiles {
         }
         if (files.size() > Matter.MAX_IMAGES) {
             throw CliException.users(
-                    "FULL",
+                    "INVALID_ARGUMENT",
                     "too many images: " + files.size() + ", where judges take " + Matter.MAX_IMAGES,
                     "combine related pictures in one image");
         }

@@ -85,7 +85,7 @@ public record Matter(
         return images <= share
                 ? Optional.empty()
                 : Optional.of(new Refusal(
-                        Code.FULL,
+                        Code.INVALID_ARGUMENT,
                         "too many images: " + images + " of one party, where judges take " + share,
                         "combine related pictures in one image"));
     }

@@ -230,7 +230,7 @@ class ImageEvidenceTest extends Courtroom {
         for (int i = 0; i < Matter.MAX_IMAGES; i++) {
             blob = Optional.of(show(1, trial, RED, true));
         }
-        refused(Code.FULL, 1, trial, new TrialCommand.Submit("One more", blob, true));
+        refused(Code.INVALID_ARGUMENT, 1, trial, new TrialCommand.Submit("One more", blob, true));
         show(0, trial, RED, true);
         show(1, trial, RED, false);
         run(trial, judges, Stage.OVER);
