@@ -183,6 +183,28 @@ class WithoutProgram(InFolder):
             + ["--ignore=0", "--numeric=c", "--numeric=d", "--model=auto", "--out=model", "--", "./-a.csv"],
         )
 
+    def test_a_model_whose_folder_was_replaced_is_never_used(self):
+        def saved(scale):
+            target = {"column": "y", "scale": scale}
+            fields = {"model": "ab", "task": "regression", "family": "mlp", "labels": []}
+            return json.dumps({"format": "autonet-model-1", "preprocessing": {"target": target}, **fields})
+
+        # Stands for a run that ends with the model "cd", while another training writes the folder.
+        racing = Path("racing.sh")
+        racing.write_text(f"#!/bin/sh\necho '{saved(2)}' >model/config.json\necho '{json.dumps({'model': 'cd'})}'\n")
+        racing.chmod(0o700)
+        Path("model").mkdir()
+        Path("model/config.json").write_text(saved(1))
+        model = autonet.load("model", program="./racing.sh")
+
+        self.refusal("MODEL_CHANGED", model.report, "a.csv")
+        self.assertEqual(autonet.load("model").hash, model.hash)
+        self.refusal("MODEL_CHANGED", model.predict, "a.csv")
+        self.refusal("MODEL_CHANGED", model.save, "copy")
+        self.refusal("MODEL_CHANGED", model.in_memory)
+        self.refusal("MODEL_CHANGED", autonet.train, "a.csv", from_=model, program="false")
+        self.refusal("MODEL_CHANGED", autonet.train, "a.csv", program="./racing.sh")
+
     def test_estimators_have_the_parameters_that_scikit_learn_expects(self):
         estimator = AutonetClassifier(rounds=2).set_params(seed=3, model="mlp")
         expected = {"model": "mlp", "program": None, "progress": False, "rounds": 2, "seed": 3}

@@ -51,7 +51,7 @@ class TrainedModel:
 
     Attributes:
         folder: None if the model is held in memory, as an estimator's is.
-        hash: The model's SHA-256 in hex.
+        hash: The SHA-256 of the model's parameters, in hex.
         task: classification, regression, embedding or generation.
         result: The output of train --json; empty for a loaded model.
     """
@@ -64,6 +64,7 @@ class TrainedModel:
         self.task: str = config["task"]
         self.family: str = config["family"]
         self.result: dict[str, Any] = {}
+        self._config = config
         self._label: str = config["preprocessing"]["target"].get("column", "")
         self._names: list[str] = config["labels"]
         self._labels = Labels.read(path, self.hash, self._names)
@@ -76,6 +77,7 @@ class TrainedModel:
     def __fspath__(self) -> str:
         if self.folder is None:
             raise AutonetError("MODEL_UNSAVED", "the model is only in memory; call save(folder), and use its result")
+        self._require_unchanged()
         return str(self.folder)
 
     @property
@@ -140,7 +142,7 @@ class TrainedModel:
         if self.folder is None:
             self._write_files(target)
         else:
-            self._require_unchanged(_read_config(self.folder)["model"])
+            self._require_unchanged()
             shutil.copytree(self.folder, target, dirs_exist_ok=True)
         return TrainedModel(target, program=self._program)
 
@@ -151,6 +153,7 @@ class TrainedModel:
             files = (file for file in self.folder.rglob("*") if file.is_file())
             model._files = {str(file.relative_to(self.folder)): file.read_bytes() for file in files}
             model.folder = None
+            self._require_unchanged()
         return model
 
     def _learn_labels(self, frame: pd.DataFrame) -> None:
@@ -165,18 +168,17 @@ class TrainedModel:
             (folder / name).parent.mkdir(parents=True, exist_ok=True)
             (folder / name).write_bytes(content)
 
-    def _require_unchanged(self, found: str) -> None:
-        if found != self.hash:
-            raise AutonetError(
-                "MODEL_CHANGED",
-                f"{self.folder} now holds another model; load it again, or give each training its own out",
-            )
+    def _require_unchanged(self) -> None:
+        """The hash is not enough: a rescaled label or renamed classes give the same parameters."""
+        if self.folder is not None and _read_config(self.folder) != self._config:
+            raise model_changed(self.folder)
 
     def _run(self, staging: Staging, inputs: list[str], options: Mapping[str, Any]) -> dict[str, Any]:
         folder = self.folder or staging.folder / "model"
         self._write_files(folder)
-        self._require_unchanged(_read_config(folder)["model"])
+        self._require_unchanged()
         result = run(find_program(self._program), "predict", [str(folder), *inputs], options, staging)
+        self._require_unchanged()  # Another training may have ended while the program started.
         for message in result.get("warnings", []):
             warn(message)
         return result
@@ -201,6 +203,12 @@ class TrainedModel:
                 else:
                     columns = slice(header.index("e0"), None)
                 return [[float(cell) for cell in row[columns]] for row in rows]
+
+
+def model_changed(folder: PathLike) -> AutonetError:
+    return AutonetError(
+        "MODEL_CHANGED", f"{folder} now holds another model; load it again, or give each training its own out"
+    )
 
 
 def _read_config(folder: Path) -> dict[str, Any]:

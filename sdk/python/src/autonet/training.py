@@ -9,7 +9,7 @@ from .columns import column_key, column_name
 from .command import PathLike, as_list, find_program, run
 from .progress import Listener, listener
 from .staging import Staging
-from .trained import TrainedModel, data_path, is_frame
+from .trained import TrainedModel, data_path, is_frame, model_changed
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -84,6 +84,8 @@ def train(
     if options.get("estimate") or options.get("detach"):
         return result
     model = TrainedModel(out, program=program)
+    if result.get("model", model.hash) != model.hash:
+        raise model_changed(out)  # A concurrent training has the same out.
     model.result = result
     if is_frame(data):
         model._learn_labels(data)
