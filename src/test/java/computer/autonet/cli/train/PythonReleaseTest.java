@@ -1,6 +1,7 @@
 package computer.autonet.cli.train;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import computer.autonet.port.keys.Keys;
 import computer.autonet.service.node.NodeKeystore;
@@ -12,14 +13,16 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Trains from Python outside the checkout, with the program of the release archive. */
 @Tag("models")
@@ -79,10 +82,21 @@ class PythonReleaseTest {
                 .isEqualTo(trainWith("git", "git+file://" + CHECKOUT + "#subdirectory=sdk/python"));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"Local", "Interruption", "Estimators", "Notebook"})
-    void pythonTrainsLocally(String testClass) throws Exception {
-        PythonSdk.test(testClass, release.resolve("autonet"));
+    /** Two classes run at a time, because a small training uses little more than one core. */
+    @Test
+    void pythonTrainsLocally() throws InterruptedException {
+        List<Callable<String>> classes = Stream.of("Estimators", "Local", "Interruption", "Notebook")
+                .<Callable<String>>map(name -> () -> {
+                    PythonSdk.test(name, release.resolve("autonet"));
+                    return name;
+                })
+                .toList();
+        ExecutorService threads = Executors.newFixedThreadPool(2);
+        try {
+            assertAll(threads.invokeAll(classes).stream().<Executable>map(result -> result::get));
+        } finally {
+            threads.shutdownNow();
+        }
     }
 
     @Test
