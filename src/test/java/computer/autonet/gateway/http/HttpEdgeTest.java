@@ -168,6 +168,17 @@ class HttpEdgeTest {
         }
     }
 
+    @Test
+    void http13TheConsolesCallsAreInTheDocumentAndNotInTheGrpcService() throws Exception {
+        JsonNode paths = ok(to("/openapi.json")).path("paths");
+        var service = GatewayService.description.descriptor().findServiceByName("GatewayService");
+        for (String call : List.of(
+                "ListProjects", "GetProjectStatus", "GetModelAccess", "InferRow", "ListEarnings", "ListStakes")) {
+            assertThat(paths.has("/v1/" + call)).as(call).isTrue();
+            assertThat(service.findMethodByName(call)).as(call).isNull();
+        }
+    }
+
     /** Reads events until so many have come. */
     private static List<String> events(BufferedReader lines, int count) throws IOException {
         List<String> events = new ArrayList<>();
