@@ -78,8 +78,9 @@ public final class StoredBlobs {
                 List<SpreadBlob> forms =
                         listed.computeIfAbsent(new BlobId(Ids.hash(form.getId())), id -> new ArrayList<>());
                 // Each owner's listing has the claims of all.
-                if (forms.stream().noneMatch(known -> known.getRoot().equals(form.getRoot())
-                        && known.getZonesList().equals(form.getZonesList()))) {
+                if (forms.stream()
+                        .noneMatch(known -> known.getRoot().equals(form.getRoot())
+                                && known.getZonesList().equals(form.getZonesList()))) {
                     forms.add(form.toBuilder().clearKeepers().clearSurvives().build());
                 }
             }

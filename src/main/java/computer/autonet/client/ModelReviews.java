@@ -61,7 +61,9 @@ public record ModelReviews(NetworkClient client, long endMillis) {
 
     /** The description that applies to a review, which is the one in force when it was filed. */
     public String description(ModelReview review, ProjectState.Founded project, Matter matter) {
-        Docket docket = new ProjectReviews(client, matter.court()).dockets(deadline()).get(Math.toIntExact(matter.number() - 1));
+        Docket docket = new ProjectReviews(client, matter.court())
+                .dockets(deadline())
+                .get(Math.toIntExact(matter.number() - 1));
         return description(review.project(), project, docket.raisedMillis());
     }
 
@@ -102,7 +104,8 @@ public record ModelReviews(NetworkClient client, long endMillis) {
         return deadline()
                 .await(client.state(id, ProjectState.Founded.class))
                 .filter(project -> !project.models().isEmpty()
-                        && ModelReview.FAMILIES.contains(project.terms().recipe().model()));
+                        && ModelReview.FAMILIES.contains(
+                                project.terms().recipe().model()));
     }
 
     private void collect(ProcessId id, ProjectState.Founded project, ProcessId court, List<Tried> found) {

@@ -152,7 +152,8 @@ public final class StorageCodec {
     private static Read<Claim> claim(Bytes signed, Hash network, Optional<Long> nowMillis) {
         boolean confined = Message.read(signed.toArray()) instanceof Message message
                 && message.action().equals(KEEP_IN_ZONES);
-        return read(signed, network, confined ? KEEP_IN_ZONES : KEEP, nowMillis, statement -> claim(statement, confined));
+        return read(
+                signed, network, confined ? KEEP_IN_ZONES : KEEP, nowMillis, statement -> claim(statement, confined));
     }
 
     private static Claim claim(Statement.Signed statement, boolean confined) throws InvalidProtocolBufferException {

@@ -55,7 +55,9 @@ final class AccountEarnings {
         }
         return log.entries(account, request.getFromSlot())
                 .take(request.getMaxEntries() == 0 ? MAX_ENTRIES : Math.min(request.getMaxEntries(), MAX_ENTRIES))
-                .mapAsync(PARALLEL_READS, stored -> posting(EntryCodec.read(stored).draft()))
+                .mapAsync(
+                        PARALLEL_READS,
+                        stored -> posting(EntryCodec.read(stored).draft()))
                 .runWith(Sink.seq(), materializer)
                 .thenApply(entries -> ListEarningsResponse.newBuilder()
                         .addAllPostings(
@@ -100,7 +102,8 @@ final class AccountEarnings {
         return log.entry(message.source(), message.slot())
                 .runWith(Sink.headOption(), materializer)
                 .thenApply(stored -> EntryCodec.read(stored.orElseThrow(() -> Problem.unavailable(
-                                "entry " + message.slot() + " of " + message.source().brief() + " is not readable yet",
+                                "entry " + message.slot() + " of "
+                                        + message.source().brief() + " is not readable yet",
                                 "repeat the request in a few seconds")))
                         .draft());
     }

@@ -172,7 +172,15 @@ public final class GatewayEndpoint implements GatewayService {
         this.programs = new ProgramAnswers(log, sent, materializer);
         this.heights = new Heights(log, materializer, genesis.networkId());
         this.inference = new Inference(models, blobs.blobs(), predictor);
-        this.console = new ConsoleApi(genesis, log, queries, blobs.blobs(), inference, () -> laws.get().at(clock.millis()), clock, materializer);
+        this.console = new ConsoleApi(
+                genesis,
+                log,
+                queries,
+                blobs.blobs(),
+                inference,
+                () -> laws.get().at(clock.millis()),
+                clock,
+                materializer);
         this.spread = new SpreadBlobs(blobs.storage(), blobs.nodes(), genesis.networkId(), clock);
         this.outlines = new Outlines(blobs.blobs(), blobs.storage(), materializer);
         this.intake = new BlobIntake(blobs, spread, materializer);

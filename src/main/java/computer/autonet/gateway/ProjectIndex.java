@@ -106,8 +106,9 @@ final class ProjectIndex {
                     "ask for less");
         }
         String search = request.getSearch().strip().toLowerCase(Locale.ROOT);
-        Optional<Hash> member =
-                Optional.of(request.getMember()).filter(bytes -> !bytes.isEmpty()).map(Ids::hash);
+        Optional<Hash> member = Optional.of(request.getMember())
+                .filter(bytes -> !bytes.isEmpty())
+                .map(Ids::hash);
         Set<ProcessId> named = request.getProjectsList().stream()
                 .map(project -> Queries.idOf(Kind.PROJECT, project))
                 .collect(Collectors.toSet());
@@ -125,7 +126,8 @@ final class ProjectIndex {
 
     private synchronized CompletableFuture<Refresh> refreshed() {
         long started = System.nanoTime();
-        if (last.isCompletedExceptionally() || (last.isDone() && started - last.join().nextNanos() >= 0)) {
+        if (last.isCompletedExceptionally()
+                || (last.isDone() && started - last.join().nextNanos() >= 0)) {
             last = refresh()
                     .thenApply(complete -> {
                         long ended = System.nanoTime();

@@ -154,7 +154,8 @@ record ProjectWaits(Queries queries) {
         var wait = ProjectWait.newBuilder().setReason(reason).setDeadlineMillis(deadlineMillis);
         for (MemberKey member : members) {
             wait.addMembersBuilder()
-                    .setRole(computer.autonet.v1.Role.valueOf("ROLE_" + member.role().name()))
+                    .setRole(computer.autonet.v1.Role.valueOf(
+                            "ROLE_" + member.role().name()))
                     .setIdentity(Ids.bytes(member.identity().address()));
         }
         return wait.build();

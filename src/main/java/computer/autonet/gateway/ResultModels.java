@@ -63,8 +63,7 @@ record ResultModels(Queries queries, Blobs blobs) {
 
     static Problem tooLarge() {
         return unusable(
-                "the model is too large for a node to open",
-                "save it with train --resume PROJECT, then use predict");
+                "the model is too large for a node to open", "save it with train --resume PROJECT, then use predict");
     }
 
     static Problem unusable(String detail, String remedy) {

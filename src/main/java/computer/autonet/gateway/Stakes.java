@@ -116,7 +116,8 @@ final class Stakes {
                     return List.of();
                 });
         return held.thenApply(rows -> ListStakesResponse.newBuilder()
-                        .addAllPending(rows.stream().map(row -> toProto(holder, row)).toList())
+                        .addAllPending(
+                                rows.stream().map(row -> toProto(holder, row)).toList())
                         .build())
                 .exceptionallyCompose(failure -> Causes.of(failure) instanceof Problem
                         ? CompletableFuture.completedFuture(
@@ -140,7 +141,8 @@ final class Stakes {
     private static void addStanding(AccountStake.Builder stake, CommitteeState committee, Identity who) {
         Optional.ofNullable(committee.members().get(who))
                 .filter(member -> member.lock() == stake.getNumber())
-                .ifPresent(member -> stake.setEarliestMillis(member.freeMillis()).setLeaving(member.leaving()));
+                .ifPresent(
+                        member -> stake.setEarliestMillis(member.freeMillis()).setLeaving(member.leaving()));
     }
 
     private static void addStanding(AccountStake.Builder stake, MarketState market, Identity who) {

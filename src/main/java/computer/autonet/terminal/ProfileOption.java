@@ -114,7 +114,8 @@ public final class ProfileOption {
     private Optional<Profile> read(CommandLine command, GivenFlags given) throws IOException {
         ProfileStore store = ProfileStore.ofUser();
         try {
-            String chosen = named().isPresent() ? named().get() : store.current().orElse(ProfileStore.NONE);
+            String chosen =
+                    named().isPresent() ? named().get() : store.current().orElse(ProfileStore.NONE);
             return chosen.equals(ProfileStore.NONE) ? Optional.empty() : Optional.of(store.read(chosen));
         } catch (IOException | CliException e) {
             boolean independent =

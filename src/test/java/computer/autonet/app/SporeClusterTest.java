@@ -59,10 +59,12 @@ class SporeClusterTest {
         var writer = new Place(HOST, writing, List.of(), List.of(), true);
         var content = new byte[3 << 20];
         new Random(1).nextBytes(content);
-        Path ports = Files.writeString(folder.resolve("ports.conf"), "autonet { gateway.port = 0, operator.port = -1 }");
+        Path ports =
+                Files.writeString(folder.resolve("ports.conf"), "autonet { gateway.port = 0, operator.port = -1 }");
         String database = HOST + ":" + TestCassandra.shared().port();
 
-        try (ThreeNodes cluster = ThreeNodes.start(folder, database, "seeded", List.of(writer, writer, Place.LENIENT), true);
+        try (ThreeNodes cluster =
+                        ThreeNodes.start(folder, database, "seeded", List.of(writer, writer, Place.LENIENT), true);
                 var stranger = new Local()) {
             SigningKey owner = TinyProject.owner(cluster.network(""));
             String gateway = HOST + ":" + cluster.gateways.get(2);
@@ -110,8 +112,7 @@ class SporeClusterTest {
             Instant named = ((FileTime) Files.getAttribute(newest, "unix:ctime")).toInstant();
             System.out.printf(
                     "the spore has %d bytes, and took at most %d ms%n",
-                    Files.size(newest),
-                    Duration.between(taken(newest), named).toMillis());
+                    Files.size(newest), Duration.between(taken(newest), named).toMillis());
             try (Forked grown = Forked.start(
                     folder.resolve("grown.txt"),
                     List.of(),

@@ -320,8 +320,7 @@ class AttestedProgramsTest {
         attest(CAROL, program, truth);
         assertThat(worth(EVE) - 100_000).isEqualTo(eve);
         assertThat(worth(FRED) - 100_000).isEqualTo(fred);
-        assertThat(penalties(program))
-                .isEqualTo(eve + fred < 0 ? List.of(Reason.LOST_BOND) : List.of());
+        assertThat(penalties(program)).isEqualTo(eve + fred < 0 ? List.of(Reason.LOST_BOND) : List.of());
         assertThat(eve + fred).as("what a group of both has gained").isLessThan(vouched ? 0 : 1);
         assertThat(state(program).answered()).isEqualTo(lie ? 0 : 1);
         if (lie) {

@@ -199,7 +199,8 @@ public final class ChatEndpoint {
         JsonNode content = request.at("/messages/1/content");
         countsTokens = counted > 0;
         // Images have tokens that no count of bytes shows.
-        if (counted > 0 && (content.isArray() || bytes > Math.min(MIN_CONTEXT, counted * IMPLAUSIBLE_BYTES_PER_TOKEN))) {
+        if (counted > 0
+                && (content.isArray() || bytes > Math.min(MIN_CONTEXT, counted * IMPLAUSIBLE_BYTES_PER_TOKEN))) {
             ObjectNode padded = request.deepCopy();
             ObjectNode last = (ObjectNode)
                     padded.at(content.isArray() ? "/messages/1/content/" + (content.size() - 1) : "/messages/1");

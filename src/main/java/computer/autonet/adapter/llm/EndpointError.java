@@ -52,7 +52,10 @@ record EndpointError(int status, String message) {
 
     /** llama.cpp refuses images with status 500, and a server that knows only text may just call the request malformed. */
     private boolean rejectsImages() {
-        return status == 400 || status == 415 || status == 422 || (status != 429 && ABOUT_IMAGES.matcher(message).find());
+        return status == 400
+                || status == 415
+                || status == 422
+                || (status != 429 && ABOUT_IMAGES.matcher(message).find());
     }
 
     /** @param images whether the request had any */

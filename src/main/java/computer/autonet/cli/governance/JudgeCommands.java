@@ -254,17 +254,19 @@ public final class JudgeCommands implements Runnable {
                             .with("note", note(session, state, seat)));
                 }
             }
-            var report = new Report().with("trial", id).with("question", state.matter().question());
+            var report = new Report()
+                    .with("trial", id)
+                    .with("question", state.matter().question());
             ModelReview.of(state.matter())
                     .ifPresentOrElse(
                             review -> ModelReviewReport.describe(
                                     report, session, new ModelReviews.Tried(id, state, review)),
                             () -> report.with("text", state.matter().text()));
-            output.print(report
-                    .with("judges", CourtCommands.judges(state.matter().terms()))
-                    .with("stage", JuryCommands.stage(state))
-                    .with("ruling", ruling(state))
-                    .with("votes", votes));
+            output.print(
+                    report.with("judges", CourtCommands.judges(state.matter().terms()))
+                            .with("stage", JuryCommands.stage(state))
+                            .with("ruling", ruling(state))
+                            .with("votes", votes));
         }
         return 0;
     }

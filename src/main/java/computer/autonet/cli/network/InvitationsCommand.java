@@ -38,7 +38,9 @@ public final class InvitationsCommand implements Runnable {
                     .map(grant -> new Report()
                             .with("mandate", grant.number())
                             .with("grant", grant.mandate().cap())
-                            .with("expires", Instant.ofEpochMilli(grant.mandate().untilMillis()))
+                            .with(
+                                    "expires",
+                                    Instant.ofEpochMilli(grant.mandate().untilMillis()))
                             .with("status", grant.status(now).label())
                             .with("claimed by", grant.claimant()))
                     .toList();

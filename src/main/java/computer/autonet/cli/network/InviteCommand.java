@@ -62,7 +62,8 @@ import picocli.CommandLine.Option;
 public final class InviteCommand implements Callable<Integer> {
     private static final Duration LONGEST_LIFE = Duration.ofDays(365);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
-    private static final Pattern LOOPBACK = Pattern.compile("(.+\\.)?localhost\\.?|127(\\.\\d+){3}|0\\.0\\.0\\.0|[0:]+1?");
+    private static final Pattern LOOPBACK =
+            Pattern.compile("(.+\\.)?localhost\\.?|127(\\.\\d+){3}|0\\.0\\.0\\.0|[0:]+1?");
 
     @Mixin
     OutputOptions output = new OutputOptions();
@@ -259,7 +260,8 @@ public final class InviteCommand implements Callable<Integer> {
                 .with("reserved", false)
                 .with("expires", Instant.ofEpochMilli(invitation.expiresMillis()))
                 .with("mandate", mandate));
-        output.progress("send the file privately: whoever has it can claim the grant, which stays in your balance until then");
+        output.progress(
+                "send the file privately: whoever has it can claim the grant, which stays in your balance until then");
         mandate.ifPresent(number -> output.progress("to revoke it: " + Program.called() + " mandate revoke " + number));
     }
 }

@@ -130,8 +130,8 @@ public final class JoinCommand implements Callable<Integer> {
         return ProfileStore.isName(stem) ? stem : "default";
     }
 
-    private static InvitationClaim connect(NetworkInvitation invitation, List<HostPort> gateways, Optional<Path> certificate)
-            throws IOException {
+    private static InvitationClaim connect(
+            NetworkInvitation invitation, List<HostPort> gateways, Optional<Path> certificate) throws IOException {
         if (invitation.authority().isEmpty()) {
             return InvitationClaim.connect(
                     invitation, GatewayAddress.of(gateways, Optional.empty(), Optional.empty()), TIMEOUT);

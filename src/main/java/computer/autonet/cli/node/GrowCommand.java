@@ -141,7 +141,8 @@ public final class GrowCommand implements Callable<Integer> {
         if (skipped.isPresent()) {
             throw new UserError(
                     "FILES_OUTSIDE_ZONE",
-                    "files that are confined to " + skipped.get() + " were not restored, because this node is not there",
+                    "files that are confined to " + skipped.get()
+                            + " were not restored, because this node is not there",
                     "run this command again with a --config that sets autonet.overlay.zone, or start without them: "
                             + Program.called() + " node --config " + Program.word(node.toString()));
         }
@@ -149,7 +150,8 @@ public final class GrowCommand implements Callable<Integer> {
 
     /** AUDIT-17. A spore of {@code spore make} only gets a warning: it may need those nodes for its data. */
     private void guardAgainstFork(SporeNote note) {
-        Optional<HostPort> alive = Stream.concat(note.getSeedsList().stream(), note.getCluster().getMembersList().stream())
+        Optional<HostPort> alive = Stream.concat(
+                        note.getSeedsList().stream(), note.getCluster().getMembersList().stream())
                 .map(HostPort::parse)
                 .limit(MOST_PROBED)
                 .filter(Listeners::accepts)

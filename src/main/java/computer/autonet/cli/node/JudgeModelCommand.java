@@ -174,7 +174,9 @@ public final class JudgeModelCommand implements Callable<Integer> {
         if (chosen < 1 || chosen > state.models().size() || state.isWithdrawn(chosen)) {
             throw CliException.users(
                     "NO_SUCH_MODEL",
-                    round == 0 ? "the project has no model yet" : "round " + round + " is not published, or was withdrawn",
+                    round == 0
+                            ? "the project has no model yet"
+                            : "round " + round + " is not published, or was withdrawn",
                     "see model list");
         }
         return chosen;

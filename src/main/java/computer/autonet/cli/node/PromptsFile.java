@@ -38,7 +38,9 @@ final class PromptsFile {
         }
         boolean json = name.matches(".*\\.jsonl?") || JSON_START.matcher(text).lookingAt();
         // DOS editors end a file with Ctrl-Z.
-        List<String> prompts = (json ? json(file, text).stream() : text.replace("\u001a", "").lines())
+        List<String> prompts = (json
+                        ? json(file, text).stream()
+                        : text.replace("\u001a", "").lines())
                 .map(prompt -> EDGE_SPACE.matcher(prompt.strip()).replaceAll(""))
                 .filter(prompt -> !prompt.isEmpty())
                 .toList();
@@ -63,7 +65,8 @@ final class PromptsFile {
                 prompts.add(prompt.asText());
             }
         } catch (JsonProcessingException e) {
-            throw new UnusableFileException(file + " is not valid JSON after " + Report.count(prompts.size(), "prompt"), FORMS);
+            throw new UnusableFileException(
+                    file + " is not valid JSON after " + Report.count(prompts.size(), "prompt"), FORMS);
         }
         return prompts;
     }

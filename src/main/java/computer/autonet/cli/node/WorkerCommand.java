@@ -153,7 +153,8 @@ public final class WorkerCommand implements Callable<Integer> {
             names = "--work-dir",
             paramLabel = "DIR",
             defaultValue = ".autonet/worker",
-            description = "Folder that stores unfinished work for crash recovery (default: the profile's, or ${DEFAULT-VALUE}).")
+            description =
+                    "Folder that stores unfinished work for crash recovery (default: the profile's, or ${DEFAULT-VALUE}).")
     Path workDir = Path.of(".autonet", "worker");
 
     @Option(

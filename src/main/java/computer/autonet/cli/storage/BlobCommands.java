@@ -252,9 +252,7 @@ public final class BlobCommands implements Runnable {
             Policy policy = spread.policy().orElseGet(() -> Policy.usual(size, time, spread.smallBytes(), nodes));
             Bytes signed = who.keep(id, size, policy, zones, until, forms);
             SpreadBlob stored = transfer.put(id, file, size, signed).getSpread();
-            return zones.isConfined()
-                    ? confine(output, who, stored, forms)
-                    : BlobReport.of(stored);
+            return zones.isConfined() ? confine(output, who, stored, forms) : BlobReport.of(stored);
         });
     }
 

@@ -67,7 +67,9 @@ final class BlobReport {
                                         .with("shard", keeper.getShard())
                                         .with("node", keeper.getNode())
                                         .with("address", keeper.getAddress())
-                                        .with("zone", Optional.of(keeper.getZone()).filter(zone -> !zone.isEmpty())))
+                                        .with(
+                                                "zone",
+                                                Optional.of(keeper.getZone()).filter(zone -> !zone.isEmpty())))
                                 .toList());
         return blob.getZonesCount() == 0 ? report : report.with("allowed zones", allowedZones(blob));
     }

@@ -48,8 +48,9 @@ record NetworkTraining(
         if (offer.confidential()) {
             screen.note(
                     "encrypted  models, updates, frozen weights, column names and labels; you and the members can read them");
-            screen.note("public     the name, who takes part, pay, metrics, sizes, hashes, the model's shape and settings,"
-                    + " class counts if weighted, and a numeric label's mean and scale");
+            screen.note(
+                    "public     the name, who takes part, pay, metrics, sizes, hashes, the model's shape and settings,"
+                            + " class counts if weighted, and a numeric label's mean and scale");
         }
         String access = members.isEmpty() ? "public" : "encrypted to " + Report.count(members.size(), "member");
         if (prepared.order().isSearch()) {

@@ -61,8 +61,7 @@ final class RecipeFlags {
     @Option(
             names = "--name",
             paramLabel = "TEXT",
-            description =
-                    "The project's public name in the console and in project list, up to 60 characters.")
+            description = "The project's public name in the console and in project list, up to 60 characters.")
     @Nullable
     String name;
 

@@ -269,7 +269,8 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
 
     private void check() {
         if (federation.isGiven()) {
-            FederationFlags.check(spec.commandLine().getParseResult(), data != null, hasGateway(), network.owner != null);
+            FederationFlags.check(
+                    spec.commandLine().getParseResult(), data != null, hasGateway(), network.owner != null);
             RecipeFlags.requireRange("--threads", threads, 1, MAX_THREADS);
             ModelFolder.requireWritable(out);
             return;

@@ -88,8 +88,10 @@ public final class ModelCommands implements Runnable {
             List<Report> rows = models.stream()
                     .map(model -> withMetric(report(model, !allFinal), model, output.json()))
                     .toList();
-            Report report =
-                    new Report().with("project", id).with("result round", result).with("models", rows);
+            Report report = new Report()
+                    .with("project", id)
+                    .with("result round", result)
+                    .with("models", rows);
             output.print(
                     court == null
                             ? ModelReviewReport.add(report, session, id, round -> true)

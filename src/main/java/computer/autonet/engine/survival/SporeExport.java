@@ -84,7 +84,11 @@ final class SporeExport {
     private boolean copyNamed(BlobId id, Path file) {
         List<SpreadBlob> forms = files().get(id);
         try {
-            return copy(id, forms == null || !StoredBlobs.allowedIn(source.zone(), forms).isEmpty(), file);
+            return copy(
+                    id,
+                    forms == null
+                            || !StoredBlobs.allowedIn(source.zone(), forms).isEmpty(),
+                    file);
         } catch (IOException e) {
             throw ExportException.unwritable(file, e);
         }

@@ -77,9 +77,7 @@ final class ConsoleRoutes extends AllDirectives {
                         "console",
                         () -> concat(
                                 pathSingleSlash(() -> get(() -> page(INDEX))),
-                                path(
-                                        PathMatchers.segment(),
-                                        name -> has(name) ? get(() -> page(name)) : reject()))));
+                                path(PathMatchers.segment(), name -> has(name) ? get(() -> page(name)) : reject()))));
     }
 
     private boolean has(String name) {

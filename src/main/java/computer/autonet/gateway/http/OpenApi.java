@@ -111,10 +111,7 @@ final class OpenApi {
         ObjectNode answer = responses.putObject("200");
         ObjectNode schema = reference(call.response());
         if (call.streams()) {
-            answer.put(
-                            "description",
-                            "Events whose data are "
-                                    + call.response().getName() + " in JSON")
+            answer.put("description", "Events whose data are " + call.response().getName() + " in JSON")
                     .putObject("content")
                     .putObject("text/event-stream")
                     .putObject("schema")

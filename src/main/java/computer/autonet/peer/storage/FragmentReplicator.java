@@ -65,8 +65,8 @@ final class FragmentReplicator {
             if (item.shards().isEmpty() || item.liveClaim(clock.millis()).isEmpty()) {
                 continue;
             }
-            var holding =
-                    new Holding(ShardIndex.name(item.manifest()), Set.copyOf(item.shards().keySet()));
+            var holding = new Holding(
+                    ShardIndex.name(item.manifest()), Set.copyOf(item.shards().keySet()));
             held.add(holding);
             if (safe.contains(holding)) {
                 continue;

@@ -121,16 +121,18 @@ final class Outbound {
     private CompletionStage<Void> place(int shard) {
         Policy policy = claim.policy().orElseThrow();
         var key = Manifest.keyOf(claim.blob(), policy, shard);
-        return ZoneNodes.nearest(overlay, claim.zones(), key, Placement.candidates(policy)).thenCompose(near -> {
-            List<Card> willing =
-                    near.stream().filter(card -> !unwilling.contains(card)).toList();
-            Optional<Card> best = placement
-                    .best(key, willing.stream().map(this::candidate).toList())
-                    .flatMap(storer -> willing.stream()
-                            .filter(card -> card.id().equals(storer.id()))
-                            .findFirst());
-            return best.isEmpty() ? CompletableFuture.completedFuture(null) : offer(shard, best.get());
-        });
+        return ZoneNodes.nearest(overlay, claim.zones(), key, Placement.candidates(policy))
+                .thenCompose(near -> {
+                    List<Card> willing = near.stream()
+                            .filter(card -> !unwilling.contains(card))
+                            .toList();
+                    Optional<Card> best = placement
+                            .best(key, willing.stream().map(this::candidate).toList())
+                            .flatMap(storer -> willing.stream()
+                                    .filter(card -> card.id().equals(storer.id()))
+                                    .findFirst());
+                    return best.isEmpty() ? CompletableFuture.completedFuture(null) : offer(shard, best.get());
+                });
     }
 
     private CompletionStage<Void> offer(int shard, Card to) {

@@ -238,8 +238,8 @@ final class ShardKeeper implements OverlayHandler, KeptShards {
     }
 
     private Answer segment(ReadSegment wanted) throws IOException {
-        Item item = shelf.holding(Ids.hash(wanted.getManifest()), wanted.getShard())
-                .orElseThrow(ShardKeeper::absent);
+        Item item =
+                shelf.holding(Ids.hash(wanted.getManifest()), wanted.getShard()).orElseThrow(ShardKeeper::absent);
         ShardTree shard = Tables.at(item.shards(), wanted.getShard());
         int number = wanted.getSegment();
         if (number < 0 || number >= shard.segments().size()) {

@@ -180,7 +180,8 @@ final class ShardLocations {
                     Tables.at(keepers, item.getKey()).forEach((shard, cards) -> copy.put(shard, List.copyOf(cards)));
                     return new Spread(item.getValue(), copy);
                 })
-                .sorted(Comparator.comparing((Spread spread) -> spread.item().claims().isEmpty())
+                .sorted(Comparator.comparing(
+                                (Spread spread) -> spread.item().claims().isEmpty())
                         .thenComparing(Spread::owners, Comparator.reverseOrder()))
                 .toList();
     }

@@ -28,10 +28,11 @@ public record HeldPay(Reason reason, int round, Amount amount, long dueMillis) {
         List<HeldPay> held = new ArrayList<>();
         for (PendingRound round : project.nonFinal().pending()) {
             List<Earning> earnings = new ArrayList<>(round.earnings());
-            round.checks().ifPresent(checks -> checks.updates().stream()
-                    .flatMap(check -> earners(check).stream())
-                    .forEach(member ->
-                            earnings.add(new Earning(member, project.terms().updatePay(checks.law())))));
+            round.checks()
+                    .ifPresent(checks -> checks.updates().stream()
+                            .flatMap(check -> earners(check).stream())
+                            .forEach(member -> earnings.add(
+                                    new Earning(member, project.terms().updatePay(checks.law())))));
             long due = round.checks().isPresent() || round.openChallenges() > 0 ? 0 : round.closesMillis();
             earnings.stream()
                     .map(Earning::member)

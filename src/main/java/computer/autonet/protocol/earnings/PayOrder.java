@@ -40,7 +40,8 @@ public record PayOrder(Genesis genesis, ProcessId holder, Draft entry, int index
         } else if (kind == Kind.COMMITTEE) {
             return Optional.of(new Cause(isObjection() ? Reason.FALSE_OBJECTION : Reason.MISSED_BEACON));
         } else if (kind == MarketRules.KIND) {
-            return conviction().map(trial -> new Cause(Reason.CONVICTED, 0, Optional.of(trial)))
+            return conviction()
+                    .map(trial -> new Cause(Reason.CONVICTED, 0, Optional.of(trial)))
                     .or(() -> when(isMissedRequest(), Reason.MISSED_REQUEST));
         } else if (kind == AgreementRules.KIND) {
             return when(has(AgreementEvent.Charged.class), Reason.MISSED_AUDIT);
@@ -94,7 +95,8 @@ public record PayOrder(Genesis genesis, ProcessId holder, Draft entry, int index
                 || (isPaidBy(holder.hash())
                         && payments().size() == 1
                         && events(MarketEvent.TabRefunded.class)
-                                .anyMatch(tab -> tab.amount().equals(payments().get(0).amount())));
+                                .anyMatch(tab ->
+                                        tab.amount().equals(payments().get(0).amount())));
         return when(!isRefund && !isMissedRequest(), Reason.MARKET_PAY);
     }
 
@@ -116,7 +118,8 @@ public record PayOrder(Genesis genesis, ProcessId holder, Draft entry, int index
     private boolean isMissedRequest() {
         return events(MarketEvent.Missed.class)
                 .anyMatch(missed -> isPaidBy(missed.provider())
-                        && payments().equals(List.of(new Payment(genesis.treasury().address(), missed.charge()))));
+                        && payments()
+                                .equals(List.of(new Payment(genesis.treasury().address(), missed.charge()))));
     }
 
     /** COURT-05: a court orders the fees first, and then one payment for each losing seat. */

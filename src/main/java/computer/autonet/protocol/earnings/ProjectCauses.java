@@ -123,7 +123,8 @@ final class ProjectCauses {
     private Optional<Cause> verdict(int at, MemberKey member, boolean isSlash) {
         for (int before = at - 1; before >= 0; before--) {
             Event event = events.get(before);
-            if (event instanceof ProjectEvent.Charged charged && charged.member().equals(member)) {
+            if (event instanceof ProjectEvent.Charged charged
+                    && charged.member().equals(member)) {
                 break;
             }
             if (event instanceof ProjectEvent.ChallengeEnded ended
@@ -173,6 +174,11 @@ final class ProjectCauses {
     }
 
     private <E extends Event> Optional<E> event(int at, Class<E> type) {
-        return events.stream().skip(at).limit(1).filter(type::isInstance).map(type::cast).findFirst();
+        return events.stream()
+                .skip(at)
+                .limit(1)
+                .filter(type::isInstance)
+                .map(type::cast)
+                .findFirst();
     }
 }

@@ -23,7 +23,8 @@ public record Zones(List<String> names) {
         }
         for (String name : names) {
             if (name.isEmpty() || name.length() > MAX_LENGTH || name.chars().anyMatch(Character::isISOControl)) {
-                throw new IllegalArgumentException("a zone's name must have 1 to " + MAX_LENGTH + " printable characters");
+                throw new IllegalArgumentException(
+                        "a zone's name must have 1 to " + MAX_LENGTH + " printable characters");
             }
         }
         names = List.copyOf(new TreeSet<>(names));

@@ -248,7 +248,8 @@ public final class TrialRules implements Rules<TrialState, TrialCommand, TrialEv
         /** TRIAL-12. */
         private Optional<Refusal> unfitImage(TrialCommand.Submit command, Hash party) {
             return command.blob().isEmpty()
-                    ? Optional.of(new Refusal(Code.INVALID_ARGUMENT, "an image without a blob", "name the image's blob"))
+                    ? Optional.of(
+                            new Refusal(Code.INVALID_ARGUMENT, "an image without a blob", "name the image's blob"))
                     : state.unlessRoomForImage(party);
         }
 

@@ -51,9 +51,8 @@ record NodeSporeSource(Config config, Node node, NodeStorage storage, Storage fi
                 members.add(ClusterView.place(member.address()));
             }
         }
-        var note = SporeNote.newBuilder()
-                .setProgram(Program.hash())
-                .setCluster(SharedSettings.describe(config, members));
+        var note =
+                SporeNote.newBuilder().setProgram(Program.hash()).setCluster(SharedSettings.describe(config, members));
         node.gateway()
                 .ifPresent(at -> note.addSeeds(NodeStorage.reachable(config, at).toString()));
         return note.build();

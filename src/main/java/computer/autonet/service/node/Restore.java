@@ -117,7 +117,8 @@ public final class Restore {
         String unfinished = UNFINISHED + backup.id();
         Optional<String> found = ask(mark.read());
         if (found.equals(Optional.of(WRITTEN + backup.id())) && hasConfinedFilesForThisNode()) {
-            progress.accept("the journal already has this backup; adding the files that are confined to this node's zone");
+            progress.accept(
+                    "the journal already has this backup; adding the files that are confined to this node's zone");
             writeFiles(data, file -> zones(file).isConfined(), progress);
             long epoch = raiseEpoch();
             lease.ifPresent(held -> ask(held.release()));
@@ -260,8 +261,9 @@ public final class Restore {
         for (StoredBlobs.Claimed file :
                 backup.claimedFiles().stream().filter(wanted).toList()) {
             if (!zones(file).allows(zone())) {
-                progress.accept("blob " + file.claims().get(0).blob() + " is not restored on this node: it is confined to "
-                        + zones(file) + ". Restore again with the settings of a node there, before any node starts");
+                progress.accept("blob " + file.claims().get(0).blob()
+                        + " is not restored on this node: it is confined to " + zones(file)
+                        + ". Restore again with the settings of a node there, before any node starts");
                 continue;
             }
             try (InputStream in = Files.newInputStream(file.file())) {

@@ -109,7 +109,8 @@ public final class SporeStart {
     }
 
     private void requireCluster() {
-        if (config.getString("autonet.journal").equals("cassandra") && !members().isEmpty()) {
+        if (config.getString("autonet.journal").equals("cassandra")
+                && !members().isEmpty()) {
             return;
         }
         String cause;
@@ -242,7 +243,10 @@ public final class SporeStart {
         write(
                 folder.resolve("shared.conf"),
                 "# Include this file to start the node without the spore.\n"
-                        + shared.root().render(ConfigRenderOptions.concise().setFormatted(true).setJson(false)));
+                        + shared.root()
+                                .render(ConfigRenderOptions.concise()
+                                        .setFormatted(true)
+                                        .setJson(false)));
     }
 
     private static void write(Path file, String text) throws IOException {

@@ -157,7 +157,8 @@ class RealServersTest {
         images.addAll(square("jpeg", Pictures.BLUE));
         try (var endpoint = new VisionEndpoint(VisionEndpoint.Sight.SEES)) {
             for (boolean probabilities : List.of(true, false)) {
-                new ChatJudge(List.of(endpoint.as("eye")), probabilities).judge(brief("(image 1)", "(image 2)"), images);
+                new ChatJudge(List.of(endpoint.as("eye")), probabilities)
+                        .judge(brief("(image 1)", "(image 2)"), images);
             }
             Path requests = Files.writeString(folder.resolve("requests.json"), endpoint.requests.toString());
             assertThat(Subprocess.output(
@@ -170,13 +171,15 @@ class RealServersTest {
     @Test
     void trial15SmolVlmPassesTheProbeAndTakesATrialsImages() throws Exception {
         String model = System.getProperty("autonet.vision-model", "HuggingFaceTB/SmolVLM-256M-Instruct");
-        ChatEndpoint endpoint = serve(PythonPeer.interpreter().toString(), "src/test/resources/llm/vision_server.py", model);
+        ChatEndpoint endpoint =
+                serve(PythonPeer.interpreter().toString(), "src/test/resources/llm/vision_server.py", model);
         VisionProbe.check(endpoint);
         var brief = new Brief("Is the logo red?", "", List.of("The logo: (image 1)"), List.of("yes", "no"));
         for (int rgb : List.of(Pictures.RED, Pictures.BLUE)) {
             String outcome;
             try {
-                outcome = "ruling " + new LogOdds().ask(endpoint, brief, square("png", rgb)).choice();
+                outcome = "ruling "
+                        + new LogOdds().ask(endpoint, brief, square("png", rgb)).choice();
             } catch (JudgeException e) {
                 assertThat(e.reason()).isEqualTo(JudgeException.Reason.NO_RULING);
                 outcome = e.problem();

@@ -34,7 +34,15 @@ class ImageEvidenceCommandsTest extends AtAShell {
     }
 
     private String court(int models, boolean images) {
-        return ok("court", "create", "--as", "alice", "--name=fair", "--models=" + models, "--images=" + images, "--json")
+        return ok(
+                        "court",
+                        "create",
+                        "--as",
+                        "alice",
+                        "--name=fair",
+                        "--models=" + models,
+                        "--images=" + images,
+                        "--json")
                 .json()
                 .get("court")
                 .asText();
@@ -93,7 +101,20 @@ class ImageEvidenceCommandsTest extends AtAShell {
         }
         String huge = "--image=" + file(Pictures.declaring(60_000));
         refused("pixels", "jury", "open", court, "--as", "alice", "--work-by=bob", huge);
-        refused("too many images", "judge", "ask", "Red?", "--court", court, good, good, good, good, good, "--as", "bob");
+        refused(
+                "too many images",
+                "judge",
+                "ask",
+                "Red?",
+                "--court",
+                court,
+                good,
+                good,
+                good,
+                good,
+                good,
+                "--as",
+                "bob");
     }
 
     @Test

@@ -127,15 +127,18 @@ class MarketCommandsTest {
 
             assertThat(console(network, "ListEarnings", "solver").findValuesAsText("reason"))
                     .containsExactly("SOLVER_PAY");
-            assertThat(console(network, "ListStakes", "rival").at("/pending/0/amount").asText())
+            assertThat(console(network, "ListStakes", "rival")
+                            .at("/pending/0/amount")
+                            .asText())
                     .as("0.344 ATN less the royalty")
                     .isEqualTo(Amount.parseTokens("0.2752").units().toString());
         }
     }
 
     private static JsonNode console(TestMarket network, String call, String name) throws IOException {
-        URI uri = URI.create("http://127.0.0.1:" + network.node().http().orElseThrow().getPort() + "/v1/" + call
-                + "?owner=" + LocalMarket.key(name).identity());
+        URI uri = URI.create(
+                "http://127.0.0.1:" + network.node().http().orElseThrow().getPort() + "/v1/" + call + "?owner="
+                        + LocalMarket.key(name).identity());
         try (InputStream answer = uri.toURL().openStream()) {
             return new ObjectMapper().readTree(answer);
         }

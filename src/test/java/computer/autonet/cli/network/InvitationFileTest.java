@@ -80,7 +80,8 @@ class InvitationFileTest {
         assertRefused("a,b\n1,2\n", "INVITATION_INVALID: ");
         assertRefused(TEXT + TEXT, "INVITATION_INVALID: ");
         assertRefused(InvitationFile.encode("{\"version\":2}".getBytes(UTF_8)), "VERSION_UNKNOWN: ");
-        for (String json : List.of("", "[", "null", "{\"version\":1}", INVITATION.toJson().replace(":9090", ""))) {
+        for (String json :
+                List.of("", "[", "null", "{\"version\":1}", INVITATION.toJson().replace(":9090", ""))) {
             assertRefused(InvitationFile.encode(json.getBytes(UTF_8)), "INVITATION_ALTERED: ");
         }
     }
@@ -110,6 +111,7 @@ class InvitationFileTest {
     /** Invitations that are under way must still find their mandates after an upgrade. */
     @Test
     void invite02TheKeyOfAnInvitationNeverChanges() {
-        assertThat(INVITATION.key().identity().toString()).isEqualTo("3f4f295e6f9ff46765f7ba765df9471d9d386d751692581787965908242ab432");
+        assertThat(INVITATION.key().identity().toString())
+                .isEqualTo("3f4f295e6f9ff46765f7ba765df9471d9d386d751692581787965908242ab432");
     }
 }

@@ -102,7 +102,9 @@ class InvitationTest {
         Identity carol = join();
 
         assertJoinRefused("INVITATION_USED");
-        assertThat(refused(home, "network", "join", file)).startsWith("INVITATION_USED: ").contains(carol.toString());
+        assertThat(refused(home, "network", "join", file))
+                .startsWith("INVITATION_USED: ")
+                .contains(carol.toString());
         ok(home, "mandate", "revoke", "1", network.as("alice"));
         assertJoinRefused("INVITATION_USED");
         assertThat(network.balanceOfAlice()).isEqualTo(FUNDS.minus(GRANT));
@@ -159,7 +161,8 @@ class InvitationTest {
             Identity carol = join("--gateway", other.gateway + "," + network.gateway);
 
             assertThat(network.account(carol).balance()).isEqualTo(GRANT);
-            assertThat(ok(home, "account", "show", carol).get("balance").asText()).isEqualTo("600");
+            assertThat(ok(home, "account", "show", carol).get("balance").asText())
+                    .isEqualTo("600");
         }
     }
 
@@ -198,7 +201,8 @@ class InvitationTest {
     @Test
     void invite05AnUncoveredGrantIsRefusedAndStaysValid() {
         network.invite(file);
-        assertThat(refused(home, "network", "invite", "--grant=10001", "--out", folder.resolve("x"), network.as("alice")))
+        assertThat(refused(
+                        home, "network", "invite", "--grant=10001", "--out", folder.resolve("x"), network.as("alice")))
                 .startsWith("INSUFFICIENT_FUNDS: ");
         assertThat(run(home, "network", "invite", "--grant=9500", "--out", folder.resolve("x"), network.as("alice"))
                         .err())

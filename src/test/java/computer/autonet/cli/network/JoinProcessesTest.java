@@ -81,7 +81,12 @@ class JoinProcessesTest {
                 folder.resolve("node.txt"),
                 List.of(),
                 words(
-                        List.of("node", "--config", net.resolve("a.node.conf"), "--gateway-port=0", "--operator-port=-1"),
+                        List.of(
+                                "node",
+                                "--config",
+                                net.resolve("a.node.conf"),
+                                "--gateway-port=0",
+                                "--operator-port=-1"),
                         List.of("--gateway-tls", net.resolve("a.tls")),
                         List.of(flags)));
     }

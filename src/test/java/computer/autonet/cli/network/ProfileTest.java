@@ -141,7 +141,8 @@ class ProfileTest {
         assertThat(refused(home, "status", "--profile=b")).startsWith("PROFILE_UNKNOWN: ");
         assertThat(refused(home, "status", "--profile=../a")).startsWith("PROFILE_NAME_INVALID: ");
         assertThat(refused(home, "network", "profile", "use", "b")).startsWith("PROFILE_UNKNOWN: ");
-        for (String text : List.of("", "{", "[]", "{\"gateway\":\"x\"}", "{\"gateway\":\"x:1\",\"checkpoint\":\"z\"}")) {
+        for (String text :
+                List.of("", "{", "[]", "{\"gateway\":\"x\"}", "{\"gateway\":\"x:1\",\"checkpoint\":\"z\"}")) {
             Files.writeString(home.resolve("a/profile.json"), text);
             assertThat(refused(home, "status")).as(text).startsWith("PROFILE_DAMAGED: ");
         }

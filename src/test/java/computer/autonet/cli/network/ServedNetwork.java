@@ -83,7 +83,7 @@ final class ServedNetwork implements AutoCloseable {
     }
 
     AccountState account(Identity owner) {
-        return (AccountState) 
+        return (AccountState)
                 shell.network.state(ProcessId.owned(Kind.ACCOUNT, shell.genesis.networkId(), owner.address()));
     }
 

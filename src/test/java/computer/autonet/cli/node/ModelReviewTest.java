@@ -144,7 +144,9 @@ class ModelReviewTest {
                     Object replaced = arguments != null && arguments[0] instanceof GetProcessRequest read
                             ? UNREADABLE.get(Ids.fromProto(read.getProcess()))
                             : null;
-                    return replaced != null ? replaced : method.invoke(market.node().api(), arguments);
+                    return replaced != null
+                            ? replaced
+                            : method.invoke(market.node().api(), arguments);
                 });
     }
 
@@ -160,9 +162,10 @@ class ModelReviewTest {
 
     @BeforeEach
     void foundCourt() {
-        court = ProcessId.parse(ok("court create --name=judges --models=2 --evidence=1s --vote=10m --appeal=1s --as owner")
-                .get("court")
-                .asText());
+        court = ProcessId.parse(
+                ok("court create --name=judges --models=2 --evidence=1s --vote=10m --appeal=1s --as owner")
+                        .get("court")
+                        .asText());
         JUDGES.forEach(name -> lock(LocalMarket.key(name), CourtCommand.Enlist.PURPOSE, new CourtCommand.Enlist(name)));
         Patience.await("the judges enlist", 60, () -> courtState().jurors().size() == JUDGES.size());
         JUDGES.forEach(name -> judges.add(judge(name, JudgeModelCommand.loader())));
@@ -170,7 +173,8 @@ class ModelReviewTest {
 
     private MachineJudge judge(String name, MarketModel.Loader loader) {
         var work = new WorkFolder(folder.resolve("work-" + name));
-        return new MachineJudge(market.client(), LocalMarket.key(name), court, new Model(name), loader, work, line -> {});
+        return new MachineJudge(
+                market.client(), LocalMarket.key(name), court, new Model(name), loader, work, line -> {});
     }
 
     private static <T> T await(CompletionStage<T> stage) {
@@ -204,7 +208,8 @@ class ModelReviewTest {
     }
 
     private static ProcessId account(SigningKey key) {
-        return await(market.client().network()).owned(Kind.ACCOUNT, key.identity().address());
+        return await(market.client().network())
+                .owned(Kind.ACCOUNT, key.identity().address());
     }
 
     private void lock(SigningKey key, String purpose, Backed command) {
@@ -307,7 +312,8 @@ class ModelReviewTest {
         for (String command : List.of("model list", "project show", "model get --out " + folder.resolve("m.bin"))) {
             assertThat(reviews(command)).singleElement().satisfies(row -> {
                 assertThat(row.get("verdict").asText()).isEqualTo("does not meet the description");
-                assertThat(row.get("askedBy").asText()).isEqualTo(ASKER.identity().toString());
+                assertThat(row.get("askedBy").asText())
+                        .isEqualTo(ASKER.identity().toString());
             });
         }
         JsonNode shown = ok("judge show " + trial);
@@ -319,7 +325,8 @@ class ModelReviewTest {
                 .isEmpty();
 
         Browser.assumeInstalled();
-        String console = "http://127.0.0.1:" + market.node().http().orElseThrow().getPort();
+        String console =
+                "http://127.0.0.1:" + market.node().http().orElseThrow().getPort();
         String expected = "Reviews by judges|does not meet the description|" + court.brief();
         assertThat(Browser.views("review", console, "#/process/" + market.project(), expected))
                 .isEqualTo("passed: 3\n");
@@ -329,14 +336,15 @@ class ModelReviewTest {
     void trial17AStrangersCourtNeitherFailsNorBlocksCommands() {
         lock(ASKER, CourtCommand.Claim.PURPOSE, genuine().claim());
         finish(1);
-        ProcessId strangers =
-                ProcessId.parse(ok("court create --name=spam --as asker").get("court").asText());
-        Patience.await("the court exists", 60, () -> await(market.client().processes())
-                .contains(strangers));
+        ProcessId strangers = ProcessId.parse(
+                ok("court create --name=spam --as asker").get("court").asText());
+        Patience.await(
+                "the court exists", 60, () -> await(market.client().processes()).contains(strangers));
 
         UNREADABLE.put(strangers, CompletableFuture.failedFuture(new IllegalStateException("unreadable")));
         for (String command : List.of("model list", "project show", "model get --out " + folder.resolve("n.bin"))) {
-            assertThat(ok(command + " " + market.project()).has("unreadReviews")).isTrue();
+            assertThat(ok(command + " " + market.project()).has("unreadReviews"))
+                    .isTrue();
         }
 
         UNREADABLE.put(strangers, new CompletableFuture<>());
@@ -376,7 +384,10 @@ class ModelReviewTest {
         for (int i = 0; i < 2; i++) {
             judges.set(i, judge(JUDGES.get(i), (definition, parameters, blobs) -> (request, units, stop) -> output));
         }
-        lock(ASKER, CourtCommand.Claim.PURPOSE, altered(review, review.generations().get(0).answer(), forged));
+        lock(
+                ASKER,
+                CourtCommand.Claim.PURPOSE,
+                altered(review, review.generations().get(0).answer(), forged));
         assertThat(trial(finish(1).get(0)).panel().seats())
                 .map(JurySeat::choice)
                 .containsExactlyInAnyOrder(1, 1, ModelReview.REFUSED);
@@ -399,7 +410,8 @@ class ModelReviewTest {
             lock(LocalMarket.key("owner"), CourtCommand.Claim.PURPOSE, crafted);
         }
         assertThat(finish(3)).map(docket -> trial(docket).ruling()).containsExactly(1, 0, ModelReview.REFUSED);
-        assertThat(approvals.objection(market.project(), project()).orElseThrow()).contains("has not asked");
+        assertThat(approvals.objection(market.project(), project()).orElseThrow())
+                .contains("has not asked");
         assertNoJudgeLost();
     }
 
@@ -434,7 +446,8 @@ class ModelReviewTest {
                 open.phases(),
                 0,
                 new OwnerData(data.shards(), data.validation(), named, true, false));
-        var create = new AccountCommand.Create(new ProjectCommand.Found(owner.identity(), terms), Amount.ZERO, Asset.ATN);
+        var create =
+                new AccountCommand.Create(new ProjectCommand.Found(owner.identity(), terms), Amount.ZERO, Asset.ATN);
         return await(market.client().submit(owner, account(owner), create))
                 .created()
                 .get(0);

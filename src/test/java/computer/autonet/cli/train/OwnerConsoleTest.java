@@ -111,7 +111,13 @@ class OwnerConsoleTest {
             finish(model, "--publish-data");
         }
         List<String> members = Stream.of(
-                        "solver-1", "solver-2", "solver-3", "coordinator-1", "coordinator-2", "coordinator-3", "aggregator")
+                        "solver-1",
+                        "solver-2",
+                        "solver-3",
+                        "coordinator-1",
+                        "coordinator-2",
+                        "coordinator-3",
+                        "aggregator")
                 .map(name -> "--member=" + identity("a", name))
                 .toList();
         confidential = runs.train("secret", order(OTHER_MODELS.get(0), "--confidential", members))
@@ -161,7 +167,8 @@ class OwnerConsoleTest {
     }
 
     private HttpResponse<byte[]> get(String path) throws IOException, InterruptedException {
-        return http.send(HttpRequest.newBuilder(URI.create(address + path)).build(), HttpResponse.BodyHandlers.ofByteArray());
+        return http.send(
+                HttpRequest.newBuilder(URI.create(address + path)).build(), HttpResponse.BodyHandlers.ofByteArray());
     }
 
     private HttpResponse<byte[]> download(String project) throws IOException, InterruptedException {
@@ -171,21 +178,25 @@ class OwnerConsoleTest {
     private JsonNode inferRow(String project, Map<String, String> cells) throws IOException, InterruptedException {
         ProcessId id = ProcessId.parse(project);
         ObjectNode request = JSON.createObjectNode();
-        request.putObject("project").put("kind", id.kind().number()).put("hash", id.hash().toArray());
+        request.putObject("project")
+                .put("kind", id.kind().number())
+                .put("hash", id.hash().toArray());
         cells.forEach((column, value) ->
                 request.withArray("cells").addObject().put("column", column).put("value", value));
         HttpRequest post = HttpRequest.newBuilder(URI.create(address + "/v1/InferRow"))
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(request.toString()))
                 .build();
-        return JSON.readTree(http.send(post, HttpResponse.BodyHandlers.ofString()).body());
+        return JSON.readTree(
+                http.send(post, HttpResponse.BodyHandlers.ofString()).body());
     }
 
     @Test
     void http17ARowIsPredictedExactlyAsPredictDoes() throws Exception {
         List<String> header = List.of(HEADER.split(",", -1));
         for (String project : trained.keySet()) {
-            List<String> columns = JSON.readTree(get("/v1/GetModelAccess?project=" + project).body())
+            List<String> columns = JSON.readTree(
+                            get("/v1/GetModelAccess?project=" + project).body())
                     .get("columns")
                     .findValuesAsText("name");
             assertThat(columns).hasSize(7);
@@ -198,9 +209,12 @@ class OwnerConsoleTest {
                 JsonNode local = expected.get(row);
                 if (local.has("class")) {
                     assertThat(answer.path("prediction")).as("%s", answer).isEqualTo(local.get("class"));
-                    assertThat(answer.get("classes").findValues("probability").stream().map(JsonNode::floatValue))
-                            .containsExactlyInAnyOrderElementsOf(
-                                    local.get("probabilities").valueStream().map(JsonNode::floatValue).toList());
+                    assertThat(answer.get("classes").findValues("probability").stream()
+                                    .map(JsonNode::floatValue))
+                            .containsExactlyInAnyOrderElementsOf(local.get("probabilities")
+                                    .valueStream()
+                                    .map(JsonNode::floatValue)
+                                    .toList());
                 } else {
                     assertThat(answer.path("prediction").asDouble())
                             .as("%s", answer)
@@ -216,17 +230,24 @@ class OwnerConsoleTest {
         assertThat(unknown.get("notes").toString()).contains("island").doesNotContain("/", "part-");
         JsonNode text = inferRow(classifier, Map.of("bill_length_mm", "long"));
         assertThat(text.get("code").asText()).isEqualTo("INVALID_ARGUMENT");
-        assertThat(text.get("detail").asText()).startsWith("column 'bill_length_mm': 'long'").doesNotContain("/", "part-");
-        assertThat(inferRow(classifier, Map.of("sex", "ustar\0")).get("detail").asText()).contains("NUL");
-        assertThat(inferRow(classifier, Map.of("beak", "1")).get("detail").asText()).contains("'beak' is unknown");
-        assertThat(inferRow(classifier, Map.of("sex", "x".repeat(1_001))).get("detail").asText())
+        assertThat(text.get("detail").asText())
+                .startsWith("column 'bill_length_mm': 'long'")
+                .doesNotContain("/", "part-");
+        assertThat(inferRow(classifier, Map.of("sex", "ustar\0")).get("detail").asText())
+                .contains("NUL");
+        assertThat(inferRow(classifier, Map.of("beak", "1")).get("detail").asText())
+                .contains("'beak' is unknown");
+        assertThat(inferRow(classifier, Map.of("sex", "x".repeat(1_001)))
+                        .get("detail")
+                        .asText())
                 .contains("more than 1000 characters");
     }
 
     @Test
     void http16TheDownloadIsTheFolderThatTrainWrites() throws Exception {
         for (String project : trained.keySet()) {
-            Path zip = Files.write(folder.resolve("download.zip"), download(project).body());
+            Path zip = Files.write(
+                    folder.resolve("download.zip"), download(project).body());
             try (var archive = new ZipFile(zip.toFile());
                     Stream<Path> written = Files.list(modelOf(project))) {
                 List<String> names = written.map(file -> file.getFileName().toString())
@@ -234,7 +255,8 @@ class OwnerConsoleTest {
                         .toList();
                 assertThat(archive.stream().map(ZipEntry::getName)).containsExactlyInAnyOrderElementsOf(names);
                 for (String name : names) {
-                    byte[] content = archive.getInputStream(archive.getEntry(name)).readAllBytes();
+                    byte[] content =
+                            archive.getInputStream(archive.getEntry(name)).readAllBytes();
                     if (name.equals("README.md")) {
                         assertThat(new String(content, UTF_8)).contains(project, "on the validation set");
                     } else {
@@ -251,8 +273,11 @@ class OwnerConsoleTest {
 
     @Test
     void http16AbandonedDownloadsGiveTheirPlacesBack() throws Exception {
-        URI model = URI.create(address + "/v1/models/" + ProcessId.parse(classifier).hash().toHex());
-        HttpRequest head = HttpRequest.newBuilder(model).method("HEAD", HttpRequest.BodyPublishers.noBody()).build();
+        URI model = URI.create(
+                address + "/v1/models/" + ProcessId.parse(classifier).hash().toHex());
+        HttpRequest head = HttpRequest.newBuilder(model)
+                .method("HEAD", HttpRequest.BodyPublishers.noBody())
+                .build();
         for (int i = 0; i < 3; i++) {
             try (var socket = new Socket(model.getHost(), model.getPort())) {
                 String request = "GET " + model.getPath() + " HTTP/1.1\r\nHost: " + model.getAuthority() + "\r\n\r\n";
@@ -264,27 +289,36 @@ class OwnerConsoleTest {
     }
 
     private void awaitSuccess(HttpRequest request) {
-        Patience.await("a free place", 30, () -> http.sendAsync(request, HttpResponse.BodyHandlers.discarding())
-                        .join()
-                        .statusCode()
-                == 200);
+        Patience.await(
+                "a free place",
+                30,
+                () -> http.sendAsync(request, HttpResponse.BodyHandlers.discarding())
+                                .join()
+                                .statusCode()
+                        == 200);
     }
 
     @Test
     void http14AProjectWithoutANameIsListedByItsKindOfModel() {
-        Patience.await("the list", 30, () -> http.sendAsync(
-                        HttpRequest.newBuilder(URI.create(address + "/v1/ListProjects?search=regression")).build(),
-                        HttpResponse.BodyHandlers.ofString())
-                .join()
-                .body()
-                .contains("Table regression"));
+        Patience.await(
+                "the list",
+                30,
+                () -> http.sendAsync(
+                                HttpRequest.newBuilder(URI.create(address + "/v1/ListProjects?search=regression"))
+                                        .build(),
+                                HttpResponse.BodyHandlers.ofString())
+                        .join()
+                        .body()
+                        .contains("Table regression"));
     }
 
     @Test
     void http16AConfidentialProjectGivesNoModelColumnsOrPredictions() throws Exception {
-        assertThat(JSON.readTree(download(confidential).body()).get("code").asText()).isEqualTo("MODEL_CONFIDENTIAL");
+        assertThat(JSON.readTree(download(confidential).body()).get("code").asText())
+                .isEqualTo("MODEL_CONFIDENTIAL");
         assertThat(inferRow(confidential, Map.of()).get("code").asText()).isEqualTo("MODEL_CONFIDENTIAL");
-        JsonNode access = JSON.readTree(get("/v1/GetModelAccess?project=" + confidential).body());
+        JsonNode access =
+                JSON.readTree(get("/v1/GetModelAccess?project=" + confidential).body());
         assertThat(access.get("columns")).isEmpty();
         assertThat(access.get("target").asText()).isEmpty();
     }
@@ -293,7 +327,9 @@ class OwnerConsoleTest {
     void anotherNameContinuesTheSameProjectWhichKeepsItsName() {
         assertThat(Printed.by(runs.command("again", order(CLASSIFIER, "--name=Other", "--publish-data", "--detach"))))
                 .contains(classifier, "--name is ignored", "name       " + NAME);
-        assertThat(Printed.by("project", "list", gateway)).contains(NAME, "train trees ").doesNotContain("Other");
+        assertThat(Printed.by("project", "list", gateway))
+                .contains(NAME, "train trees ")
+                .doesNotContain("Other");
         assertThat(Printed.by("project", "show", classifier, gateway)).contains(NAME + "\n");
     }
 
@@ -319,7 +355,12 @@ class OwnerConsoleTest {
     void http15AnOwnerFollowsTriesAndDownloadsInABrowser() throws Exception {
         Browser.assumeInstalled();
         List<Object> unstaffed = order(
-                CLASSIFIER, "--name=<b>Five</b> solvers", "--solvers=5", "--phase-seconds=3600", "--publish-data", "--detach");
+                CLASSIFIER,
+                "--name=<b>Five</b> solvers",
+                "--solvers=5",
+                "--phase-seconds=3600",
+                "--publish-data",
+                "--detach");
         String waiting = runs.train("waiting", unstaffed).get("project").asText();
         Path zip = folder.resolve("browser.zip");
 
@@ -335,7 +376,11 @@ class OwnerConsoleTest {
 
         assertThat(said).endsWith("passed\n");
         JsonNode local = predict(zip, List.of(ROWS.get(1))).get(0);
-        double probability = local.get("probabilities").valueStream().mapToDouble(JsonNode::asDouble).max().orElseThrow();
+        double probability = local.get("probabilities")
+                .valueStream()
+                .mapToDouble(JsonNode::asDouble)
+                .max()
+                .orElseThrow();
         JsonNode participants = Objects.requireNonNull(trained.get(classifier)).get("participants");
         String paid = participants.findValuesAsText("earned").stream()
                 .map(BigDecimal::new)
@@ -346,7 +391,11 @@ class OwnerConsoleTest {
         assertThat(said.lines())
                 .contains(
                         "rounds 5 of 5, spent " + paid + " ATN",
-                        String.format(Locale.ROOT, "predicted %s %.2f%%", local.get("class").asText(), 100 * probability),
+                        String.format(
+                                Locale.ROOT,
+                                "predicted %s %.2f%%",
+                                local.get("class").asText(),
+                                100 * probability),
                         "error Column 'bill_length_mm': 'long' is not a finite number; write a number, or leave the cell empty.",
                         "remaining 40 ATN",
                         "awaited "

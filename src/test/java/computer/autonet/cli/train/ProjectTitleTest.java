@@ -74,7 +74,11 @@ class ProjectTitleTest {
     @Tag("integration")
     void aSearchKeepsItsTrialsAndTheirNamesUnderAnotherName(@TempDir Path folder) {
         var offer = new TrainingOffer(
-                Amount.ofTokens(40), List.of(), Optional.of(PhaseTimes.each(600_000)), Optional.empty(), Optional.empty());
+                Amount.ofTokens(40),
+                List.of(),
+                Optional.of(PhaseTimes.each(600_000)),
+                Optional.empty(),
+                Optional.empty());
         try (var penguins = new PenguinOrders()) {
             TrainingOrder order = penguins.order("--search=2", "--rounds=2", "--solvers=1");
             Trainer trainer = DispatchingTrainer.withThreads(1);
@@ -84,10 +88,13 @@ class ProjectTitleTest {
 
                 List<ProcessId> trials = launcher.launch(order, offer, Optional.of(longest), true);
 
-                assertThat(launcher.launch(order, offer, Optional.of("other"), true)).isEqualTo(trials);
-                assertThat(launcher.launch(order, offer, Optional.empty(), true)).isEqualTo(trials);
+                assertThat(launcher.launch(order, offer, Optional.of("other"), true))
+                        .isEqualTo(trials);
+                assertThat(launcher.launch(order, offer, Optional.empty(), true))
+                        .isEqualTo(trials);
                 assertThat(trials)
-                        .map(trial -> ProjectName.display(launcher.session().project(trial).terms().name()))
+                        .map(trial -> ProjectName.display(
+                                launcher.session().project(trial).terms().name()))
                         .containsExactly(longest + ", trial 1", longest + ", trial 2");
             }
         }
@@ -112,7 +119,8 @@ class ProjectTitleTest {
                 NodeConfig.embedded(folder.resolve("node"), 0), genesis, DispatchingTrainer.withThreads(1))) {
             node.joined().toCompletableFuture().join();
             var runs = new TrainRuns(folder);
-            String gateway = "--gateway=127.0.0.1:" + node.gateway().orElseThrow().getPort();
+            String gateway =
+                    "--gateway=127.0.0.1:" + node.gateway().orElseThrow().getPort();
             List<Object> job = List.of(
                     List.of(TrainRuns.PENGUINS, "--label=species", "--rounds=2", "--steps=5", "--budget=20"),
                     List.of("--publish-data", "--wait-for-workers", "--detach", gateway),
@@ -125,7 +133,8 @@ class ProjectTitleTest {
             assertThat(runs.train("m", job, "--seed=7").get("project")).isEqualTo(named);
             assertThat(Printed.by("project", "show", unnamed.asText(), gateway, "--json"))
                     .containsPattern("\"train mlp [0-9a-f]{16}\"");
-            assertThat(Printed.by("project", "show", named.asText(), gateway, "--json")).contains("\"Penguins\"");
+            assertThat(Printed.by("project", "show", named.asText(), gateway, "--json"))
+                    .contains("\"Penguins\"");
         }
     }
 }

@@ -101,7 +101,8 @@ class PythonReleaseTest {
 
     @Test
     void pythonTrainsOnImagesAndChats() throws Exception {
-        PythonSdk.test("OtherModels", release.resolve("autonet"), "LANGUAGE_MODEL=" + TinyLlama.write(folder.resolve("base")));
+        PythonSdk.test(
+                "OtherModels", release.resolve("autonet"), "LANGUAGE_MODEL=" + TinyLlama.write(folder.resolve("base")));
     }
 
     @Test

@@ -89,7 +89,13 @@ abstract class Courtroom {
             allocations.put(key(i).identity(), Amount.ofTokens(1_000));
         }
         return FirstGenesis.of(
-                "court", law, 1_000_000, allocations, Tables.empty(), key(PEOPLE).identity(), List.of(key(0).identity()));
+                "court",
+                law,
+                1_000_000,
+                allocations,
+                Tables.empty(),
+                key(PEOPLE).identity(),
+                List.of(key(0).identity()));
     }
 
     @AfterEach

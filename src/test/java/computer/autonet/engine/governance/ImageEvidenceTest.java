@@ -136,7 +136,8 @@ class ImageEvidenceTest extends Courtroom {
         show(1, trial, Pictures.plain("jpeg", Pictures.BLUE), false);
         run(trial, judges, Stage.OVER);
         assertThat(trial(trial).ruling()).isEqualTo(2);
-        assertThat(endpoints.get(0).requests).anyMatch(request -> request.toString().contains("data:image/jpeg"));
+        assertThat(endpoints.get(0).requests)
+                .anyMatch(request -> request.toString().contains("data:image/jpeg"));
         assertThat(total(4)).isEqualTo(START);
     }
 
@@ -181,7 +182,8 @@ class ImageEvidenceTest extends Courtroom {
     void trial15AWithheldImageCannotPreventARuling() throws IOException {
         Runnable judges = bench(Sight.SEES, Sight.SEES, Sight.SEES);
         ProcessId trial = losingClaim();
-        network.forget(show(0, trial, Pictures.plain("png", Pictures.BLUE), true).hash());
+        network.forget(
+                show(0, trial, Pictures.plain("png", Pictures.BLUE), true).hash());
         run(trial, () -> {}, Stage.SEALING);
         judges.run();
         long sent = network.sent();

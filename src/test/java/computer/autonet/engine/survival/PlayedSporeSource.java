@@ -44,7 +44,9 @@ final class PlayedSporeSource implements SporeSource {
 
     void pay(long tokens) {
         network.submit(
-                OWNER, network.account(OWNER), new AccountCommand.Transfer(Hash.digest("bob"), Amount.ofTokens(tokens)));
+                OWNER,
+                network.account(OWNER),
+                new AccountCommand.Transfer(Hash.digest("bob"), Amount.ofTokens(tokens)));
         network.settle();
     }
 
@@ -112,7 +114,8 @@ final class PlayedSporeSource implements SporeSource {
 
     @Override
     public boolean isClaimed(BlobId id) {
-        return StoredBlobs.allowedIn(zone(), forms).stream().anyMatch(form -> idOf(form).equals(id));
+        return StoredBlobs.allowedIn(zone(), forms).stream()
+                .anyMatch(form -> idOf(form).equals(id));
     }
 
     @Override

@@ -52,7 +52,11 @@ class SporeKeeperTest {
 
     private SporeFolder folder(String node, int keep, long reserve) {
         return new SporeFolder(
-                folder, source.network.genesis.networkId(), KernelNetwork.key(node).identity(), keep, reserve);
+                folder,
+                source.network.genesis.networkId(),
+                KernelNetwork.key(node).identity(),
+                keep,
+                reserve);
     }
 
     private SporeKeeper keeper(String node, int keep, long reserve) {
@@ -195,7 +199,8 @@ class SporeKeeperTest {
         BlobId file = source.put(1_000);
         BlobId namedFile = source.put(2_000);
         source.found(Objects.requireNonNull(source.deliverable.get(namedFile)));
-        BlobId snapshot = source.found(new Image.Head(Hash.digest("program"), 1).bytes().toArray());
+        BlobId snapshot =
+                source.found(new Image.Head(Hash.digest("program"), 1).bytes().toArray());
         SporeKeeper keeper = keeper("own", 1, 0);
         pass(keeper, 1);
         List.of(file, namedFile, snapshot).forEach(source::delete);
@@ -213,7 +218,8 @@ class SporeKeeperTest {
         pass(keeper("own", 1, 0), 1);
 
         assertThat(source.requested).contains(local, alsoFree).doesNotContain(foreign);
-        assertThat(SporeArchive.describe(files().get(0)).note().getConfinedFiles()).isOne();
+        assertThat(SporeArchive.describe(files().get(0)).note().getConfinedFiles())
+                .isOne();
         assertThat(grown(files().get(0)).claimedFiles())
                 .flatExtracting(file -> file.claims())
                 .extracting(Claim::zones)

@@ -30,8 +30,8 @@ class SporeRetentionTest {
                     good.add(name);
                 }
             }
-            SporeRetention.expendable(spores, Map.of(), keep).forEach(name -> assertThat(spores.remove(name))
-                    .isNotEqualTo(Condition.IRREPLACEABLE));
+            SporeRetention.expendable(spores, Map.of(), keep)
+                    .forEach(name -> assertThat(spores.remove(name)).isNotEqualTo(Condition.IRREPLACEABLE));
             assertThat(spores.keySet().stream().filter(name -> spores.get(name) == Condition.GOOD))
                     .as("seed %d", seed)
                     .containsExactlyInAnyOrderElementsOf(good.subList(0, Math.min(keep, good.size())));

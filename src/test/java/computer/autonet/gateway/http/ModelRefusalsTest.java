@@ -54,7 +54,8 @@ class ModelRefusalsTest {
     private static ProcessId foundTableModel(NetworkClient client, int parameters, int frozenBlobs) {
         Map<String, BlobRef> frozen = IntStream.range(0, frozenBlobs)
                 .boxed()
-                .collect(Collectors.toMap(i -> "base-" + i, i -> new BlobRef(new BlobId(Hash.digest("" + i)), 32 << 20)));
+                .collect(Collectors.toMap(
+                        i -> "base-" + i, i -> new BlobRef(new BlobId(Hash.digest("" + i)), 32 << 20)));
         var schema = new ExampleSchema(new ExampleSchema.Features(2, List.of()), new ExampleSchema.Classes(2));
         var manifest = new ModelManifest("mlp", schema, Map.of(), frozen, Map.of(), parameters, 10);
         var terms = new ProjectTerms(
@@ -76,8 +77,10 @@ class ModelRefusalsTest {
                 .owned(Kind.ACCOUNT, ADA.identity().address());
         ProcessId project =
                 Local.await(client.submit(ADA, account, create), 60).created().get(0);
-        Patience.await("the project", 10, () -> Local.await(
-                client.project(project).handle((state, failure) -> failure == null), 60));
+        Patience.await(
+                "the project",
+                10,
+                () -> Local.await(client.project(project).handle((state, failure) -> failure == null), 60));
         return project;
     }
 

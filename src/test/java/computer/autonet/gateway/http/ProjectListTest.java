@@ -95,7 +95,8 @@ class ProjectListTest {
                 ListProjectsRequest.newBuilder().setFromRow(1),
                 ListProjectsRequest.newBuilder().setSearch(" cHURN "),
                 ListProjectsRequest.newBuilder().setSearch(first.brief()),
-                ListProjectsRequest.newBuilder().setSearch(ADA.identity().address().toHex()),
+                ListProjectsRequest.newBuilder()
+                        .setSearch(ADA.identity().address().toHex()),
                 ListProjectsRequest.newBuilder().addProjects(Ids.toProto(first)))) {
             assertThat(names(request)).as("%s", request).containsExactly("Churn, trial 2");
         }

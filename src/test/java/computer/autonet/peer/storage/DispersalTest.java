@@ -234,7 +234,8 @@ class DispersalTest {
             assertThat(Storers.done(storage.list(ADA.identity()))).isEmpty();
             assertThat(Storers.done(storage.isClaimed(id, ""))).isTrue();
 
-            Storers.done(storage.release(StorageCodec.signRelease(ADA, Storers.NETWORK, id, System.currentTimeMillis() + 1)));
+            Storers.done(storage.release(
+                    StorageCodec.signRelease(ADA, Storers.NETWORK, id, System.currentTimeMillis() + 1)));
             assertThat(Storers.done(storage.isClaimed(id, ""))).isFalse();
         }
     }

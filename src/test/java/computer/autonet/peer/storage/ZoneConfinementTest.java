@@ -230,7 +230,9 @@ class ZoneConfinementTest {
                         read("KeepBlob", withZones),
                         read("KeepBlobInZones", body),
                         read("KeepBlobInZones", body.toBuilder().addZones("").build()),
-                        read("KeepBlobInZones", withZones.toBuilder().clearData().clearParity().build())))
+                        read(
+                                "KeepBlobInZones",
+                                withZones.toBuilder().clearData().clearParity().build())))
                 .allMatch(Read.Refused.class::isInstance);
 
         try (var net = network("ab")) {
@@ -263,7 +265,9 @@ class ZoneConfinementTest {
             net.kill(net.all.get(3));
             net.awaitAllKnown();
             maintain(net);
-            assertThat(filesIn(net, "c")).as("only the stranger's claim is left").isZero();
+            assertThat(filesIn(net, "c"))
+                    .as("only the stranger's claim is left")
+                    .isZero();
 
             byte[] open = content(1_000);
             net.put(0, claim(ADA, open, "1+1", Zones.ANY), open);
@@ -335,7 +339,9 @@ class ZoneConfinementTest {
             release(net, ADA);
             net.put(0, claim(ADA, FILE, "1+1", AB), FILE);
             for (int node = 0; node < 3; node++) {
-                assertThat(net.start(node, "c").shards()).as("it missed the release").hasSize(1);
+                assertThat(net.start(node, "c").shards())
+                        .as("it missed the release")
+                        .hasSize(1);
             }
             net.awaitAllKnown();
 

@@ -158,13 +158,11 @@ class EarningsTest {
             assertThat(served.queried).containsExactlyInAnyOrder(world.account(solver.identity), project.id);
 
             served.unreachable.add(project.id);
-            assertThat(served.stakes(solver.identity))
-                    .matches(all -> all.getPartial() && all.getStakesCount() == 101);
+            assertThat(served.stakes(solver.identity)).matches(all -> all.getPartial() && all.getStakesCount() == 101);
 
             served.queried.clear();
             lockWithMadeUpProjects(world, solver, "solver");
-            assertThat(served.stakes(solver.identity))
-                    .matches(all -> all.getPartial() && all.getStakesCount() == 201);
+            assertThat(served.stakes(solver.identity)).matches(all -> all.getPartial() && all.getStakesCount() == 201);
             assertThat(served.queried).as("the account and 64 holders").hasSize(65);
         }
     }
@@ -295,7 +293,9 @@ class EarningsTest {
                     }
                 }
                 List<AccountPosting> postings = served.postings(who);
-                assertThat(net(postings.stream().filter(AccountPosting::getPenalty).toList()))
+                assertThat(net(postings.stream()
+                                .filter(AccountPosting::getPenalty)
+                                .toList()))
                         .isEqualTo(lost);
                 postings.forEach(posting -> reasons.add(posting.getReason()));
             }

@@ -147,7 +147,8 @@ final class ServedWorld implements AutoCloseable {
     private final class Logs implements ProcessAccess {
         @Override
         public synchronized CompletionStage<Boolean> hasBegun(ProcessId process) {
-            return CompletableFuture.completedFuture(!world.host(process).journal.isEmpty());
+            return CompletableFuture.completedFuture(
+                    !world.host(process).journal.isEmpty());
         }
 
         @Override
@@ -162,7 +163,8 @@ final class ServedWorld implements AutoCloseable {
 
         @Override
         public synchronized Source<Bytes, NotUsed> entries(ProcessId process, long fromSlot) {
-            return Source.from(world.host(process).journal.stream().skip(fromSlot).toList())
+            return Source.from(
+                            world.host(process).journal.stream().skip(fromSlot).toList())
                     .map(stored -> readable(process, stored));
         }
 

@@ -76,12 +76,15 @@ class WorkerConsoleTest {
                 "liarNet", profit(CHEAP).subtract(GRANT.units()).toString(),
                 "honest", identity(DEAR).toString(),
                 "honestNet",
-                        profit(DEAR).subtract(Amount.ofTokens(TRANSFERS).units()).toString(),
+                        profit(DEAR)
+                                .subtract(Amount.ofTokens(TRANSFERS).units())
+                                .toString(),
                 "forger", identity(3).toString(),
                 "forgerNet", profit(3).toString(),
                 "seller", identity(6).toString(),
                 "release", release.truncatedTo(ChronoUnit.SECONDS).toString().replace('T', ' '),
-                "updatePay", open.updatePay(workshop.world.genesis.law()).units().toString());
+                "updatePay",
+                        open.updatePay(workshop.world.genesis.law()).units().toString());
         try (var served = new ServedWorld(workshop.world, folder)) {
             assertThat(Browser.run(
                             "/console-worker.mjs",
@@ -108,7 +111,17 @@ class WorkerConsoleTest {
     private ProjectTerms terms(String name) {
         ProjectTerms like = workshop.state().terms();
         return ProjectTerms.withOwnerData(
-                        name, like.recipe(), like.initialModel(), 5, like.reward(), 3, 3, 2, like.phases(), 0, workshop.data())
+                        name,
+                        like.recipe(),
+                        like.initialModel(),
+                        5,
+                        like.reward(),
+                        3,
+                        3,
+                        2,
+                        like.phases(),
+                        0,
+                        workshop.data())
                 .with(workshop.safeguards);
     }
 

@@ -76,10 +76,13 @@ class ConfinedBlobsTest extends AtAShell {
 
     private void start(String name, Map<String, String> more) {
         var settings = ConfigFactory.parseMap(Map.of(
-                "autonet.overlay.zone", name.substring(0, 1),
+                "autonet.overlay.zone",
+                name.substring(0, 1),
                 // Nothing is handed over, as in a crash.
-                "autonet.overlay.leave-time", "0s",
-                "autonet.http.port", 0));
+                "autonet.overlay.leave-time",
+                "0s",
+                "autonet.http.port",
+                0));
         nodes.put(
                 name,
                 Node.start(
@@ -105,8 +108,11 @@ class ConfinedBlobsTest extends AtAShell {
     }
 
     private void awaitOverlay() {
-        Patience.await("all nodes know each other", SECONDS, () -> nodes.values().stream()
-                .allMatch(node -> node.overlay().surroundings().all().size() == nodes.size()));
+        Patience.await(
+                "all nodes know each other",
+                SECONDS,
+                () -> nodes.values().stream()
+                        .allMatch(node -> node.overlay().surroundings().all().size() == nodes.size()));
     }
 
     private Shell.Ran run(String node, String... arguments) {
@@ -215,7 +221,8 @@ class ConfinedBlobsTest extends AtAShell {
                         .err())
                 .startsWith("UNKNOWN_ZONE: ")
                 .contains("a has 2, b has 2, c has 2");
-        assertThat(run("c1", "blob", "put", large + "", "--as", "alice", "--zone=").err())
+        assertThat(run("c1", "blob", "put", large + "", "--as", "alice", "--zone=")
+                        .err())
                 .startsWith("ZONE_INVALID: ");
 
         JsonNode put = viaC("blob", "put", large + "", "--as", "alice", "--zone=b, a", "--json")
@@ -246,13 +253,14 @@ class ConfinedBlobsTest extends AtAShell {
 
         loseAHolderOf(blob);
         assertReadable(large);
-        Patience.await("the automatic repair", SECONDS, () -> stat(blob)
-                .get("shards")
-                .asText()
-                .equals("3 of 3"));
+        Patience.await(
+                "the automatic repair",
+                SECONDS,
+                () -> stat(blob).get("shards").asText().equals("3 of 3"));
         assertNothingInC(large, small);
 
-        // Without zones, the same steps leave bytes in the third zone. Confining the file afterwards removes its fragments.
+        // Without zones, the same steps leave bytes in the third zone. Confining the file afterwards removes its
+        // fragments.
         Path open = file("open", 2_000_000);
         viaC("blob", "put", open + "", "--as", "alice", "--policy=4+1");
         assertThat(tracesOf(open, "c1", "c2")).isNotEmpty();
@@ -295,10 +303,10 @@ class ConfinedBlobsTest extends AtAShell {
     }
 
     private void awaitSporeThatLeavesOut(int files, String node) {
-        Patience.await("an automatic spore", SECONDS, () -> node(node)
-                .metrics()
-                .scrape()
-                .contains("\nautonet_spore_confined_files " + files + ".0"));
+        Patience.await(
+                "an automatic spore",
+                SECONDS,
+                () -> node(node).metrics().scrape().contains("\nautonet_spore_confined_files " + files + ".0"));
     }
 
     private void assertSporesKeepTheZones(Path file) throws IOException {
@@ -327,7 +335,8 @@ class ConfinedBlobsTest extends AtAShell {
         JsonNode grown = run("b3", "blob", "stat", id(file), "--json").json();
         assertThat(grown.get("allowedZones").findValuesAsText("zone")).containsExactly("a", "b");
         Path copy = temp.resolve("grown-copy");
-        assertThat(run("b3", "blob", "get", id(file), "--out", copy + "").exit()).isZero();
+        assertThat(run("b3", "blob", "get", id(file), "--out", copy + "").exit())
+                .isZero();
         assertThat(copy).hasSameBinaryContentAs(file);
         awaitSporeThatLeavesOut(0, "b3");
     }

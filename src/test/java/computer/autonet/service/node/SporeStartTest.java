@@ -44,7 +44,8 @@ class SporeStartTest {
         authority.issue(folder.resolve("d.tls"), "d", List.of("d"), Duration.ofDays(1));
         Path withKey = Files.writeString(
                 folder.resolve("both.pem"),
-                Files.readString(folder.resolve("authority/ca.key")) + Files.readString(folder.resolve("authority/ca.crt")));
+                Files.readString(folder.resolve("authority/ca.key"))
+                        + Files.readString(folder.resolve("authority/ca.crt")));
         Config running = Settings.load(
                 null,
                 Map.of(
@@ -122,7 +123,9 @@ class SporeStartTest {
 
     @Test
     void node23ItServesNoPlaintextGatewayInANetworkThatHasTlsOnlyOnGateways() {
-        cluster = cluster.toBuilder().removeAuthorities(SharedSettings.CLUSTER_TLS).build();
+        cluster = cluster.toBuilder()
+                .removeAuthorities(SharedSettings.CLUSTER_TLS)
+                .build();
         assertThatThrownBy(() -> start(Map.of("cassandra.password-file", "password")))
                 .hasMessageContainingAll("NOT_ADMITTED: ", "--gateway-tls");
     }

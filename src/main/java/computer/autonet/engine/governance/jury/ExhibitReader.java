@@ -33,7 +33,8 @@ final class ExhibitReader {
 
     private static final String UNREAD = "(a file that cannot be read, or has more than " + MOST_BYTES + " bytes)";
     private static final String DAMAGED = "(an image that is damaged, too large or of another format)";
-    private static final String NOT_ADMITTED = "(an image that is not shown: the court admits none, or no more of this party)";
+    private static final String NOT_ADMITTED =
+            "(an image that is not shown: the court admits none, or no more of this party)";
 
     private final NetworkClient client;
     private final SigningKey key;

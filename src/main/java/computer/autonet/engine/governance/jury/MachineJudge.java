@@ -165,7 +165,8 @@ public final class MachineJudge {
             // Asking for the one file spares fetching and decoding all others again.
             if (last.missing().isPresent()
                     && isEarly(state)
-                    && new ExhibitReader(client, key, state).lacks(last.missing().getAsInt())) {
+                    && new ExhibitReader(client, key, state)
+                            .lacks(last.missing().getAsInt())) {
                 backoffs.put(trial, new Backoff(pause, turns + pause, true, last.missing()));
                 return;
             }

@@ -21,7 +21,8 @@ import java.util.function.Consumer;
 
 /** Checks a model review against its project, and regenerates its answers, before a judge's model sees any of it (TRIAL-16). */
 record ReviewVerifier(NetworkClient client, MarketModel.Loader loader, Consumer<String> log) {
-    private static final String QUESTION = "Do the language model's answers show that it meets the description in the text?";
+    private static final String QUESTION =
+            "Do the language model's answers show that it meets the description in the text?";
 
     Briefing verify(Matter matter) {
         if (!ModelReview.isAsked(matter)) {
@@ -37,7 +38,8 @@ record ReviewVerifier(NetworkClient client, MarketModel.Loader loader, Consumer<
                     : new Briefing.Abstention("this release cannot run the model (" + e.problem() + ")", false);
         } catch (RuntimeException | OutOfMemoryError e) {
             // Anybody can publish a model that fails to load, and a limit of this machine proves nothing.
-            log.accept("regenerating the answers of a review failed: " + Causes.of(e).getMessage());
+            log.accept("regenerating the answers of a review failed: "
+                    + Causes.of(e).getMessage());
             return new Briefing.Abstention("it cannot regenerate the answers", e instanceof CompletionException);
         }
     }
@@ -71,7 +73,10 @@ record ReviewVerifier(NetworkClient client, MarketModel.Loader loader, Consumer<
             }
         }
         return new Briefing.Ready(
-                new Judge.Brief(QUESTION, description, evidence, ModelReview.VERDICTS), List.of(), 0, OptionalInt.empty());
+                new Judge.Brief(QUESTION, description, evidence, ModelReview.VERDICTS),
+                List.of(),
+                0,
+                OptionalInt.empty());
     }
 
     /** The weights can have gigabytes, so their download counts against the time limit too. */

@@ -98,8 +98,8 @@ public final class ModelFolder {
         Map<String, Supplier<byte[]>> sources = sources(trained, card);
         if (report(folder).isPresent() || !Files.exists(folder.resolve(REPORT), LinkOption.NOFOLLOW_LINKS)) {
             card.html()
-                    .ifPresent(html ->
-                            sources.put(REPORT, () -> (REPORT_MARK + html).getBytes(StandardCharsets.UTF_8)));
+                    .ifPresent(
+                            html -> sources.put(REPORT, () -> (REPORT_MARK + html).getBytes(StandardCharsets.UTF_8)));
         }
         boolean exists = Files.isDirectory(folder);
         Path parent =

@@ -61,10 +61,7 @@ class ModelSourceTest {
         Map<String, byte[]> finder = renamed(name -> "model/" + name);
         finder.putAll(renamed(name -> "__MACOSX/model/._" + name));
         for (Map<String, byte[]> entries : List.of(
-                files,
-                finder,
-                renamed(name -> "./" + name),
-                renamed(name -> "Größe\\" + name.replace('/', '\\')))) {
+                files, finder, renamed(name -> "./" + name), renamed(name -> "Größe\\" + name.replace('/', '\\')))) {
             SavedModel read = ModelFolder.read(zip(entries));
 
             assertThat(read.id()).isEqualTo(model.id());
