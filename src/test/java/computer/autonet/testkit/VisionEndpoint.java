@@ -80,9 +80,12 @@ public final class VisionEndpoint implements AutoCloseable {
                 Math.log(1 - first));
     }
 
+    public URI address() {
+        return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/v1");
+    }
+
     public ChatEndpoint as(String model) {
-        URI address = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/v1");
-        return new ChatEndpoint(address, model, Optional.empty(), Duration.ofMinutes(1));
+        return new ChatEndpoint(address(), model, Optional.empty(), Duration.ofMinutes(1));
     }
 
     @Override

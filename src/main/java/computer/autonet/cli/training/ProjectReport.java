@@ -33,12 +33,12 @@ public final class ProjectReport {
         return new Report()
                 .with("project", id.toString())
                 .with("name", ProjectName.display(state.terms().name()))
-                .with("owner", state.owner())
                 .with("round", position(state))
                 .with("published", state.models().size())
                 .with("training", training(state.terms()))
                 .with("test sets", state.terms().truths())
-                .with("stage", stage(state, law));
+                .with("stage", stage(state, law))
+                .with("owner", state.owner());
     }
 
     static Report of(ProcessId id, ProjectState.Founded state, Amount escrow, Law law) {

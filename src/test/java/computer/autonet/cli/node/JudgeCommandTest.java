@@ -23,9 +23,14 @@ import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.InMemoryNetwork;
+import computer.autonet.testkit.VisionEndpoint;
+import computer.autonet.testkit.VisionEndpoint.Sight;
 import computer.autonet.v1.GatewayServiceHandlerFactory;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,12 +38,14 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.http.javadsl.Http;
@@ -59,8 +66,10 @@ class JudgeCommandTest {
                     .withFallback(ConfigFactory.defaultReference()));
     private final Genesis genesis = FirstGenesis.of(
             "judge",
+            Law.FIRST.with(Parameter.RULES_VERSION, RulesFeature.LATEST_VERSION),
             1_000_000,
             new TreeMap<Identity, Amount>(Map.of(JUDGE.identity(), Amount.ofTokens(100))),
+            Tables.empty(),
             Ed25519Key.ofSeed(Hash.digest("treasury").toArray()).identity(),
             List.of(JUDGE.identity()));
     private final InMemoryNetwork network =
@@ -71,10 +80,10 @@ class JudgeCommandTest {
         system.terminate();
     }
 
-    private ProcessId court() {
+    private ProcessId court(boolean images) {
         var client = new NetworkClient(
                 new NodeGateway(network, SystemMaterializer.get(system).materializer()));
-        var terms = new CourtTerms(3, Amount.ofTokens(1), Amount.ofTokens(2), 60_000, 60_000, 60_000, 60_000, 2);
+        var terms = new CourtTerms(3, Amount.ofTokens(1), Amount.ofTokens(2), 60_000, 60_000, 60_000, 60_000, 2, images);
         return client.submit(
                         JUDGE,
                         account(),
@@ -91,9 +100,8 @@ class JudgeCommandTest {
                 Kind.ACCOUNT, genesis.networkId(), JUDGE.identity().address());
     }
 
-    @Test
-    void trial11ItEnlistsOnlyWithAModelThatAnswersAndCanReadWhatIsPrivate(@TempDir Path temp) throws Exception {
-        ProcessId court = court();
+    /** Starts a gateway, and returns the command for a model and its endpoints. */
+    private BiFunction<String, List<String>, JudgeCommand> commands(ProcessId court, Path temp) throws Exception {
         Path password = Files.writeString(temp.resolve("password"), "a long password\n");
         new Pkcs12KeyFiles()
                 .create(temp.resolve("keys.p12"), "a long password".toCharArray())
@@ -106,26 +114,68 @@ class JudgeCommandTest {
                 .get(20, TimeUnit.SECONDS)
                 .localAddress()
                 .getPort();
+        return (model, endpoints) -> {
+            List<String> arguments = new ArrayList<>(List.of(
+                    "--court=" + court.hash(),
+                    "--as=judge",
+                    "--model=" + model,
+                    "--key-file=" + key,
+                    "--keystore=" + temp.resolve("keys.p12"),
+                    "--password-file=" + password,
+                    "--work-dir=" + temp.resolve("work"),
+                    "--gateway=127.0.0.1:" + port));
+            endpoints.forEach(endpoint -> arguments.add("--endpoint=" + endpoint));
+            return CommandLine.populateCommand(new JudgeCommand(), arguments.toArray(String[]::new));
+        };
+    }
+
+    private CountDownLatch enlistment(ProcessId court) {
         var enlisted = new CountDownLatch(1);
         network.onEntry(() -> {
             if (!((CourtState.Founded) network.state(court)).jurors().isEmpty()) {
                 enlisted.countDown();
             }
         });
+        return enlisted;
+    }
+
+    @Test
+    void trial15AtACourtThatAdmitsImagesItEnlistsOnlyWithAModelThatSees(@TempDir Path temp) throws Exception {
+        ProcessId court = court(true);
+        var commands = commands(court, temp);
+        CountDownLatch enlisted = enlistment(court);
+        long entries = network.entries();
+        for (Sight sight : List.of(Sight.DROPS, Sight.REFUSES)) {
+            try (var blind = new VisionEndpoint(sight)) {
+                assertThatThrownBy(commands.apply("small", List.of(blind.address().toString()))::call)
+                        .as(sight.name())
+                        .hasMessageStartingWith("CANNOT_SEE");
+            }
+        }
+        assertThat(network.entries()).as("nothing is locked").isEqualTo(entries);
+
+        try (var seeing = new VisionEndpoint(Sight.SEES)) {
+            var judging = new Thread(new FutureTask<>(
+                    commands.apply("small", List.of(seeing.address().toString()))));
+            judging.start();
+            try {
+                assertThat(enlisted.await(60, TimeUnit.SECONDS)).isTrue();
+            } finally {
+                judging.interrupt();
+                judging.join(TimeUnit.SECONDS.toMillis(20));
+            }
+        }
+    }
+
+    @Test
+    void trial11ItEnlistsOnlyWithAModelThatAnswersAndCanReadWhatIsPrivate(@TempDir Path temp) throws Exception {
+        ProcessId court = court(false);
+        var commands = commands(court, temp);
+        CountDownLatch enlisted = enlistment(court);
         HttpServer endpoint = endpoint();
         String address = "http://127.0.0.1:" + endpoint.getAddress().getPort();
-        Function<String, JudgeCommand> serve = model -> CommandLine.populateCommand(
-                new JudgeCommand(),
-                "--court=" + court.hash(),
-                "--as=judge",
-                "--endpoint=" + address + "/v1",
-                "--endpoint=" + address + "/missing",
-                "--model=" + model,
-                "--key-file=" + key,
-                "--keystore=" + temp.resolve("keys.p12"),
-                "--password-file=" + password,
-                "--work-dir=" + temp.resolve("work"),
-                "--gateway=127.0.0.1:" + port);
+        Function<String, JudgeCommand> serve =
+                model -> commands.apply(model, List.of(address + "/v1", address + "/missing"));
         var judging = new Thread(new FutureTask<>(serve.apply("small")));
         try {
             long entries = network.entries();
