@@ -119,7 +119,7 @@ public final class Problems {
                         Status.Code.FAILED_PRECONDITION,
                         "ZONES_TOO_SMALL",
                         detail,
-                        "choose a policy that fits, name more zones, or add nodes to these");
+                        "name more zones, add nodes to these, or choose another policy if one fits");
             case NO_QUOTA ->
                 Problem.of(
                         Status.Code.FAILED_PRECONDITION,

@@ -122,6 +122,7 @@ class SporeClusterTest {
                     "--out=" + folder.resolve("grown"),
                     "--config=" + ports)) {
                 grown.await("joined", SECONDS);
+                grown.awaitWords("the grown node writes no spores", SECONDS);
                 String again = grown.await("gateway", SECONDS).strip();
                 NetworkClient after =
                         stranger.client(stranger.gateway(HOST, Integer.parseInt(again.replaceFirst(".*:", ""))));

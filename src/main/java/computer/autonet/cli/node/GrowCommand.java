@@ -1,5 +1,6 @@
 package computer.autonet.cli.node;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import computer.autonet.audit.Backup;
 import computer.autonet.audit.ExportException;
@@ -126,14 +127,16 @@ public final class GrowCommand implements Callable<Integer> {
         Path node = write(folder);
         Backup backup = spore.backup();
         output.print(EmptyJournal.restore(output, folder, backup, node).with("settings", node));
-        requireAllFilesRestored(backup, node);
+        Config grown = Settings.load(Settings.parseFile(node), Map.of(), System.getenv());
+        requireAllFilesRestored(backup, node, grown.getString("autonet.overlay.zone"));
+        if (note.hasCluster() && grown.getString("autonet.spores.folder").isEmpty()) {
+            output.progress("warning: the grown node writes no spores; set autonet.spores.folder in --config");
+        }
         return onlyWrite ? 0 : NodeCommand.run(Settings.parseFile(node), Map::of, output);
     }
 
     /** STOR-25: once the node has started, the skipped files can no longer be added. */
-    private static void requireAllFilesRestored(Backup backup, Path node) {
-        String zone = Settings.load(Settings.parseFile(node), Map.of(), System.getenv())
-                .getString("autonet.overlay.zone");
+    private static void requireAllFilesRestored(Backup backup, Path node, String zone) {
         Optional<Zones> skipped = backup.claimedFiles().stream()
                 .map(file -> file.claims().get(0).zones())
                 .filter(zones -> !zones.allows(zone))
