@@ -11,6 +11,7 @@ import computer.autonet.codec.CodecException;
 import computer.autonet.codec.CorruptEntryException;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.SealedEntry;
+import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.v1.ExportManifest;
 import computer.autonet.v1.SporeNote;
@@ -178,7 +179,7 @@ public final class Spore {
 
     static ExportException unreadable(Path file, IOException cause) {
         return new ExportException(
-                file + " cannot be read: " + cause.getMessage() + "; name a file of autonet spore make", cause);
+                file + " cannot be read: " + IoFailure.reason(cause) + "; name a spore's file", cause);
     }
 
     /** Whoever made it may have written anything. */

@@ -11,6 +11,7 @@ import computer.autonet.codec.GenesisCodec;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.StorageCodec;
 import computer.autonet.codec.StorageCodec.Read;
+import computer.autonet.port.file.IoFailure;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.LawSchedule;
@@ -256,6 +257,6 @@ public final class StoredBlobs {
     }
 
     private ExportException unreadable(IOException cause) {
-        return new ExportException(folder + " cannot be read: " + cause.getMessage(), cause);
+        return new ExportException(folder + " cannot be read: " + IoFailure.reason(cause), cause);
     }
 }

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -24,6 +25,9 @@ class OperateTest {
 
     /** What the page says of these: they need a real cluster. KubernetesTest has one. */
     private static final Set<String> ELSEWHERE = Set.of("kubectl", "helm", "deploy/image/build");
+
+    /** These need a Cassandra cluster and its spores. SporeClusterTest runs them. */
+    private static final Pattern NEEDS_CLUSTER_SPORE = Pattern.compile("--from-spore|spore grow");
 
     @TempDir
     private Path folder;
@@ -44,6 +48,7 @@ class OperateTest {
     private String inFolder(String word) {
         return word.replaceFirst("^(network|network/.*|backups/.*|d[.]conf|new[.]password)$", folder + "/$1")
                 .replaceFirst("^a[.]conf$", folder + "/d.conf")
+                .replace("/mnt/spores", folder + "/spores")
                 .replace("HOST:9090", "127.0.0.1:" + gateway);
     }
 
@@ -100,6 +105,7 @@ class OperateTest {
         try {
             for (String line : Guide.commands().stream()
                     .filter(any -> any.startsWith(OURS))
+                    .filter(NEEDS_CLUSTER_SPORE.asPredicate().negate())
                     .toList()) {
                 String[] arguments = arguments(line);
                 if (arguments[0].equals("node")) {

@@ -7,9 +7,11 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.ProcessId;
+import computer.autonet.port.file.IoFailure;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -142,6 +144,8 @@ class SporeTest extends Exported {
         assertThatThrownBy(() -> Spore.open(file, temp.resolve("evil"))).hasMessageContaining("an invalid gateway");
         Files.writeString(file, "no zip");
         assertThatThrownBy(() -> Spore.open(file, temp.resolve("evil"))).hasMessageContaining("cannot be read");
+        assertThatThrownBy(() -> Spore.open(temp.resolve("absent"), temp.resolve("none")))
+                .hasMessageContaining("cannot be read: " + IoFailure.reason(new NoSuchFileException("absent")));
         Path used = Files.createDirectories(temp.resolve("used"));
         Files.writeString(used.resolve("mine"), "");
         assertThatThrownBy(() -> Spore.open(spore(true), used)).hasMessageContaining("is not empty");
