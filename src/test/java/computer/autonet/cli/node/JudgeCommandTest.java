@@ -83,7 +83,8 @@ class JudgeCommandTest {
     private ProcessId court(boolean images) {
         var client = new NetworkClient(
                 new NodeGateway(network, SystemMaterializer.get(system).materializer()));
-        var terms = new CourtTerms(3, Amount.ofTokens(1), Amount.ofTokens(2), 60_000, 60_000, 60_000, 60_000, 2, images);
+        var terms =
+                new CourtTerms(3, Amount.ofTokens(1), Amount.ofTokens(2), 60_000, 60_000, 60_000, 60_000, 2, images);
         return client.submit(
                         JUDGE,
                         account(),
@@ -147,7 +148,8 @@ class JudgeCommandTest {
         long entries = network.entries();
         for (Sight sight : List.of(Sight.DROPS, Sight.REFUSES)) {
             try (var blind = new VisionEndpoint(sight)) {
-                assertThatThrownBy(commands.apply("small", List.of(blind.address().toString()))::call)
+                assertThatThrownBy(
+                                commands.apply("small", List.of(blind.address().toString()))::call)
                         .as(sight.name())
                         .hasMessageStartingWith("CANNOT_SEE");
             }
