@@ -261,7 +261,7 @@ public final class InviteCommand implements Callable<Integer> {
                 .with("expires", Instant.ofEpochMilli(invitation.expiresMillis()))
                 .with("mandate", mandate));
         output.progress(
-                "send the file privately: whoever has it can claim the grant, which stays in your balance until then");
+                "send the file privately: its holder can claim the grant, which stays in your balance until then");
         mandate.ifPresent(number -> output.progress("to revoke it: " + Program.called() + " mandate revoke " + number));
     }
 }

@@ -12,7 +12,7 @@ final class DiskReserve {
     /** What even a small file occupies. */
     static final int BLOCK = 4_096;
 
-    /** The disk is asked again after so many bytes: others write to it too. */
+    /** Bytes between two checks of the free space, which other programs also use. */
     private static final long MIB = 1 << 20;
 
     private final Path folder;
