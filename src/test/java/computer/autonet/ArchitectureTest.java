@@ -90,7 +90,7 @@ class ArchitectureTest {
     static final ArchRule base = only("base");
 
     @ArchTest
-    static final ArchRule support = only("support", "com.fasterxml.jackson");
+    static final ArchRule support = only("support", "base", "com.fasterxml.jackson");
 
     @ArchTest
     static final ArchRule daemonThreadsComeFromOneFactory = noClasses()
@@ -370,7 +370,7 @@ class ArchitectureTest {
             ROOT + "cli.governance..",
             ROOT + "cli.program..",
             ROOT + "cli.storage..",
-            ROOT + "cli.training..");
+            ROOT + "cli.project..");
 
     /** The classes of higher layers that client commands share with the model server. They obey the same rules. */
     private static final DescribedPredicate<JavaClass> CLIENT_CODE =

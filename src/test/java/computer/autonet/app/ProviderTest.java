@@ -28,7 +28,7 @@ import computer.autonet.service.node.Node;
 import computer.autonet.service.node.NodeConfig;
 import computer.autonet.service.node.Provider;
 import computer.autonet.service.settings.Settings;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Local;

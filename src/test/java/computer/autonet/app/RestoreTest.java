@@ -29,7 +29,7 @@ import computer.autonet.protocol.message.Tag;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.service.node.Node;
 import computer.autonet.service.node.NodeConfig;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.Local;

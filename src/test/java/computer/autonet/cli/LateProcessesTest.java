@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.cli.training.VoidRoundsTest;
+import computer.autonet.cli.project.VoidRoundsTest;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.KindCodec;

@@ -1,5 +1,6 @@
 package computer.autonet.adapter.journal;
 
+import computer.autonet.support.UserError;
 import java.io.IOException;
 
 /** The reason why a journal was not opened, written or read, and what to do about it. */
@@ -34,5 +35,10 @@ public final class JournalException extends IOException {
 
     public Reason reason() {
         return reason;
+    }
+
+    /** This failure with a code that starts with {@code JOURNAL_}. */
+    public UserError toUserError() {
+        return new UserError("JOURNAL_" + reason, String.valueOf(getMessage()).split(": ", 2)[1], this);
     }
 }

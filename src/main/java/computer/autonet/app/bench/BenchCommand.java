@@ -3,7 +3,7 @@ package computer.autonet.app.bench;
 import static computer.autonet.support.JsonMappers.PRETTY_JSON;
 
 import computer.autonet.protocol.law.Unit;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.TimeConverters;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -7,7 +7,7 @@ import computer.autonet.ml.federation.StudyResult;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.federation.FederationTerms;
 import computer.autonet.service.node.SiblingJvm;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

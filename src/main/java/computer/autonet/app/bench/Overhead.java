@@ -7,7 +7,7 @@ import computer.autonet.base.Tables;
 import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.TrainingPlan;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package computer.autonet.app.demo;
 
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.protocol.role.Role;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.Program;
 import java.nio.file.Path;
 import java.util.ArrayList;

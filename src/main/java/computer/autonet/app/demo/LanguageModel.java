@@ -5,7 +5,7 @@ import computer.autonet.adapter.llm.ChatJudge;
 import computer.autonet.adapter.llm.ChatWriter;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.Writer;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.cli.training.CommitteeSecurity;
+import computer.autonet.cli.project.CommitteeSecurity;
 import computer.autonet.terminal.Program;
 import java.io.PrintStream;
 import java.util.Locale;

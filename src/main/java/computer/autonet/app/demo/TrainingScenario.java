@@ -28,8 +28,8 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Safeguards;
 import computer.autonet.service.node.Node;
-import computer.autonet.service.settings.UserError;
 import computer.autonet.service.work.PartitionedHoldout;
+import computer.autonet.support.UserError;
 import java.math.BigInteger;
 import java.util.List;
 

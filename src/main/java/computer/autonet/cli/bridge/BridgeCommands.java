@@ -15,6 +15,7 @@ import computer.autonet.protocol.bridge.BridgeState;
 import computer.autonet.protocol.bridge.BridgeWithdrawal;
 import computer.autonet.protocol.bridge.EvmWords;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.service.bridge.BridgeProofs;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.KeystoreOptions;

@@ -5,6 +5,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Kind;
 import computer.autonet.protocol.bridge.EvmWords;
+import computer.autonet.service.bridge.ProjectPublisher;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Parse;

@@ -6,6 +6,7 @@ import computer.autonet.audit.bridge.BridgeLog;
 import computer.autonet.engine.bridge.BridgeLoop;
 import computer.autonet.engine.bridge.BridgeRelayer;
 import computer.autonet.protocol.bridge.EvmWords;
+import computer.autonet.service.bridge.BridgeService;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;

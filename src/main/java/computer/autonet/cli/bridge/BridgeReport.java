@@ -16,6 +16,7 @@ import computer.autonet.protocol.bridge.BridgeWithdrawal;
 import computer.autonet.protocol.bridge.ChainEvent;
 import computer.autonet.protocol.bridge.EvmWords;
 import computer.autonet.protocol.bridge.VoteTopic;
+import computer.autonet.service.bridge.BridgeService;
 import computer.autonet.terminal.Program;
 import computer.autonet.terminal.Report;
 import java.time.Instant;
@@ -46,11 +47,6 @@ final class BridgeReport {
                 .toList();
     }
 
-    /** How long the next checkpoint has been due. */
-    static long lagSeconds(BridgeState state, long nowMillis) {
-        return state.closed() ? 0 : Math.max(0, nowMillis - state.dueMillis()) / 1_000;
-    }
-
     Report report(Optional<Hash> owner, long nowMillis) {
         Predicate<Hash> shown = who -> owner.map(who::equals).orElse(true);
         Optional<Amount> held = link.map(open -> new BridgeFunds(open).held());
@@ -64,7 +60,7 @@ final class BridgeReport {
                 .with("last checkpoint", state.lastEpoch())
                 .with("last final checkpoint", count(AnchorStatus.FINAL))
                 .with("open challenges", count(AnchorStatus.CHALLENGED))
-                .with("lag seconds", lagSeconds(state, nowMillis))
+                .with("lag seconds", BridgeService.lagSeconds(state, nowMillis))
                 .with("final rounds", state.rounds().size())
                 .with("reserve", state.reserve())
                 .with("locked on chain", held)

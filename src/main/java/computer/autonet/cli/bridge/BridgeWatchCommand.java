@@ -15,6 +15,7 @@ import computer.autonet.engine.bridge.ConfirmedEvents;
 import computer.autonet.protocol.bridge.EvmWords;
 import computer.autonet.protocol.bridge.RefereeVerdict;
 import computer.autonet.protocol.crypto.Secp256k1Key;
+import computer.autonet.service.bridge.BridgeService;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GivenFlags;

@@ -6,9 +6,9 @@ import computer.autonet.audit.bridge.BridgeLog;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.protocol.bridge.SignerSet;
+import computer.autonet.service.bridge.WalletOpener;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Parse;
-import computer.autonet.terminal.Password;
 import computer.autonet.terminal.Topic;
 import java.net.URI;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 /** Flags that name the chain's endpoint and the wallet. */
 @Topic("Chain")
 public final class ChainOptions {
-    static final String PASSWORD = "AUTONET_WALLET_PASSWORD";
+    static final String PASSWORD = WalletOpener.PASSWORD;
 
     @Option(
             names = "--rpc",
@@ -73,16 +73,9 @@ public final class ChainOptions {
                     "give --wallet FILE; bridge wallet creates one");
         }
         if (opened == null) {
-            opened = open(wallet, passwordFile, "--wallet-password-file", dataDir);
+            opened = WalletOpener.open(wallet, passwordFile, "--wallet-password-file", dataDir);
         }
         return opened;
-    }
-
-    static ChainWallet open(Path file, @Nullable Path passwordFile, String flag, Path folder) {
-        return ChainWallet.open(
-                file,
-                new String(Password.find(passwordFile, flag, PASSWORD, "the wallet's", "Password of " + file + ": ")),
-                folder);
     }
 
     BridgeConnection read(BridgeLog log) {

@@ -2,6 +2,7 @@ package computer.autonet.cli.bridge;
 
 import com.sun.net.httpserver.HttpServer;
 import computer.autonet.adapter.metrics.Metrics;
+import computer.autonet.service.bridge.BridgeService;
 import computer.autonet.terminal.CliException;
 import java.io.IOException;
 import java.net.InetSocketAddress;

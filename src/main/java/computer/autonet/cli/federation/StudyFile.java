@@ -8,7 +8,7 @@ import computer.autonet.engine.federation.Study;
 import computer.autonet.port.federation.StudySettings;
 import computer.autonet.protocol.federation.FederationTerms;
 import computer.autonet.protocol.program.ProgramState;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.Program;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package computer.autonet.cli.federation;
 
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.file.FileFormat;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.TextFile;
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -8,7 +8,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.TerminalText;
-import computer.autonet.cli.training.InferenceSource;
+import computer.autonet.cli.project.InferenceSource;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.client.market.PaidAnswer;
 import computer.autonet.codec.Ids;

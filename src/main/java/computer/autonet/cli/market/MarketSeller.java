@@ -1,7 +1,7 @@
 package computer.autonet.cli.market;
 
 import computer.autonet.base.Amount;
-import computer.autonet.cli.training.InferenceSource;
+import computer.autonet.cli.project.InferenceSource;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.service.serve.PaidPredictions;
 import computer.autonet.v1.Sample;

@@ -3,7 +3,7 @@ package computer.autonet.cli.node;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Identity;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -1,7 +1,7 @@
 package computer.autonet.cli.node;
 
 import computer.autonet.adapter.cassandra.CassandraServer;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;

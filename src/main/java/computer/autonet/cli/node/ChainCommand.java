@@ -4,7 +4,7 @@ import computer.autonet.adapter.chain.AnvilSettings;
 import computer.autonet.adapter.chain.LocalNetwork;
 import computer.autonet.port.ChainException;
 import computer.autonet.port.keys.KeysException;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.OutputOptions;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;

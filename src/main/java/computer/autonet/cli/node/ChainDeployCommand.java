@@ -13,7 +13,7 @@ import computer.autonet.port.ChainException.Reason;
 import computer.autonet.port.keys.KeysException;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.role.Role;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Password;

@@ -7,7 +7,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.client.Failures;
 import computer.autonet.client.RemoteOperator;
 import computer.autonet.service.settings.Settings;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;

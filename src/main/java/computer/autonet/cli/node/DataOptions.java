@@ -1,7 +1,7 @@
 package computer.autonet.cli.node;
 
-import computer.autonet.service.settings.UserError;
 import computer.autonet.service.work.ParticipantConfig;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.Topic;
 import java.util.Optional;
 import java.util.regex.Matcher;

@@ -5,7 +5,7 @@ import computer.autonet.audit.Backup;
 import computer.autonet.base.Hash;
 import computer.autonet.service.node.Restore;
 import computer.autonet.service.settings.Settings;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.role.Role;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 

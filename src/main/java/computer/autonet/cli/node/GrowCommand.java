@@ -13,7 +13,7 @@ import computer.autonet.client.UnreachableException;
 import computer.autonet.protocol.storage.Zones;
 import computer.autonet.service.node.Listeners;
 import computer.autonet.service.settings.Settings;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.GatewayLogSource;

@@ -3,7 +3,7 @@ package computer.autonet.cli.node;
 import computer.autonet.base.Hash;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.file.WholeFile;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.Profile;
 import java.io.IOException;

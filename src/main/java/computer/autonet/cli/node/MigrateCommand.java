@@ -6,7 +6,7 @@ import computer.autonet.service.migrate.LegacyEntry;
 import computer.autonet.service.migrate.LegacyHistory;
 import computer.autonet.service.migrate.LegacySource;
 import computer.autonet.service.migrate.Migration;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Program;
@@ -85,7 +85,7 @@ public final class MigrateCommand implements Callable<Integer> {
             }
             return 0;
         } catch (JournalException e) {
-            throw new UserError(e);
+            throw e.toUserError();
         } catch (IllegalArgumentException | CodecException e) {
             throw CliException.ours(
                     "DOES_NOT_HOLD",

@@ -22,7 +22,7 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.service.migrate.EarlierRelease;
 import computer.autonet.service.node.NodeKeystore;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Program;
 import computer.autonet.terminal.Report;

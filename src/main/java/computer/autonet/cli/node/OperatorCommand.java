@@ -5,7 +5,7 @@ import computer.autonet.adapter.kubernetes.KubernetesException;
 import computer.autonet.client.Trust;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.service.kubernetes.ClusterKeeper;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package computer.autonet.cli.node;
 
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.OutputOptions;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import computer.autonet.service.serve.ApiAccess;
 import computer.autonet.service.serve.ModelServer;
 import computer.autonet.service.serve.RequestQueue;
 import computer.autonet.service.serve.ServedModel;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.TextFile;

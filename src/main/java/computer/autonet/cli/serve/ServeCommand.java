@@ -4,7 +4,7 @@ import computer.autonet.service.serve.ModelServer;
 import computer.autonet.service.serve.RemoteModel;
 import computer.autonet.service.serve.ServedModel;
 import computer.autonet.service.serve.ServedModelLoader;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.GrpcConnector;

@@ -10,7 +10,7 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.service.serve.MarketBackend;
 import computer.autonet.service.serve.RemoteModel;
 import computer.autonet.service.serve.ServedModel;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.GrpcConnector;
 import computer.autonet.terminal.KeystoreOptions;

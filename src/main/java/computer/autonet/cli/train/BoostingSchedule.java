@@ -3,7 +3,7 @@ package computer.autonet.cli.train;
 import computer.autonet.engine.work.training.BoostingTime;
 import computer.autonet.ml.model.trees.TreesFamily;
 import computer.autonet.port.training.SavedModel;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.util.Locale;
 
 /** Sizes a tree model for its project. The parameter vector has a fixed length, so it needs room for every solver's steps. */

@@ -5,7 +5,7 @@ import computer.autonet.ml.model.ClassWeights;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.SavedModel;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.util.function.UnaryOperator;
 
 /** The values of {@code --class-weight}. */

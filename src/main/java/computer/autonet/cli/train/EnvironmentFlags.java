@@ -4,7 +4,7 @@ import computer.autonet.ml.data.tasks.TaskSplit;
 import computer.autonet.ml.model.llama.grpo.GrpoSettings;
 import computer.autonet.port.environment.Environment;
 import computer.autonet.protocol.project.TaskProposers;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.Topic;
 import java.nio.file.Path;
 import java.util.Collection;

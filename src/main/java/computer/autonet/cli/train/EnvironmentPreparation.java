@@ -18,7 +18,7 @@ import computer.autonet.port.environment.EnvironmentException;
 import computer.autonet.port.environment.EnvironmentRuntime;
 import computer.autonet.port.training.ModelDesigner;
 import computer.autonet.port.training.SavedModel;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.Report;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.ml.model.trees.TreesFamily;
 import computer.autonet.ml.model.vision.VisionFamily;
 import computer.autonet.port.training.ModelDesigner;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.stream.Collectors;

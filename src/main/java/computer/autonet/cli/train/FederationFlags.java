@@ -6,7 +6,7 @@ import computer.autonet.cli.federation.StudyFile;
 import computer.autonet.cli.progress.Screen;
 import computer.autonet.engine.federation.Study;
 import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.GrpcConnector;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;

@@ -5,7 +5,7 @@ import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.model.onnx.UserGraph;
 import computer.autonet.port.training.ModelDesigner;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -19,7 +19,7 @@ import computer.autonet.port.training.ModelDesigner;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.Parameters;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

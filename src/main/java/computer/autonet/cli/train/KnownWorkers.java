@@ -10,7 +10,7 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.solver.SolverState;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
 import java.util.ArrayList;

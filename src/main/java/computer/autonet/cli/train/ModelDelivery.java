@@ -23,7 +23,7 @@ import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.task.RoundReport;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.terminal.Session;
 import java.io.IOException;

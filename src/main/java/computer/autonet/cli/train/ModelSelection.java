@@ -9,7 +9,7 @@ import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelDesigner;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainingException;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package computer.autonet.cli.train;
 
 import computer.autonet.base.Amount;
 import computer.autonet.protocol.project.PhaseTimes;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.TimeConverters;
 import computer.autonet.terminal.Topic;

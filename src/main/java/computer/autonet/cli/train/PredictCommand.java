@@ -1,6 +1,6 @@
 package computer.autonet.cli.train;
 
-import computer.autonet.cli.training.PredictionOptions;
+import computer.autonet.cli.project.PredictionOptions;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.training.ComputeEngine;
 import computer.autonet.port.training.SavedModel;

@@ -4,7 +4,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.progress.Screen;
-import computer.autonet.cli.training.ProjectReport;
+import computer.autonet.cli.project.ProjectReport;
 import computer.autonet.client.Observed;
 import computer.autonet.client.Subscription;
 import computer.autonet.client.UnreachableException;

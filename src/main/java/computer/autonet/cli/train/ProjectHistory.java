@@ -10,7 +10,7 @@ import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.project.WithdrawnModel;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

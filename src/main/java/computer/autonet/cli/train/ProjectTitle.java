@@ -2,7 +2,7 @@ package computer.autonet.cli.train;
 
 import computer.autonet.base.TerminalText;
 import computer.autonet.port.training.ProjectName;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 
 /** Checks {@code --name}, the readable part of a project's name. */
 final class ProjectTitle {

@@ -1,7 +1,7 @@
 package computer.autonet.cli.train;
 
-import computer.autonet.cli.training.SafeguardOptions;
-import computer.autonet.cli.training.TrainingOptions;
+import computer.autonet.cli.project.SafeguardOptions;
+import computer.autonet.cli.project.TrainingOptions;
 import computer.autonet.engine.work.training.OpenedTrace;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.model.ClassWeights;
@@ -15,7 +15,7 @@ import computer.autonet.protocol.learning.Optimization;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.project.Sampling;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.Topic;
 import java.util.Objects;
 import java.util.Optional;

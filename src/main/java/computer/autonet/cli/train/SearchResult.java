@@ -6,7 +6,7 @@ import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.task.RoundReport;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.Report;
 import java.math.BigDecimal;
 import java.util.List;

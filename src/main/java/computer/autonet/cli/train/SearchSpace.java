@@ -4,7 +4,7 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.project.Recipe;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.Report;
 import java.math.BigDecimal;
 import java.math.MathContext;

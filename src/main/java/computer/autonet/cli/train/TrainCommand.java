@@ -12,7 +12,7 @@ import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.service.local.EmbeddedHost;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.GrpcConnector;
 import computer.autonet.terminal.KeystoreOptions;

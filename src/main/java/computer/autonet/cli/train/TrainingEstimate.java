@@ -5,7 +5,7 @@ import computer.autonet.cli.progress.Screen;
 import computer.autonet.engine.work.training.TaskScreening;
 import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.project.TaskProposers;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.Report;
 import java.util.Locale;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package computer.autonet.cli.train;
 
 import computer.autonet.base.Identity;
 import computer.autonet.cli.progress.Screen;
-import computer.autonet.cli.training.ProjectReport;
+import computer.autonet.cli.project.ProjectReport;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.port.training.ModelDefinition;
@@ -12,7 +12,7 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Locale;

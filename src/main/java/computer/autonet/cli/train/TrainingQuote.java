@@ -13,7 +13,7 @@ import computer.autonet.protocol.project.ProjectBudget;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.TaskProposers;
 import computer.autonet.protocol.role.Role;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.Report;
 import java.util.Comparator;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package computer.autonet.service.local;
 
 import computer.autonet.base.Bytes;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -9,7 +9,7 @@ import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import com.typesafe.config.Config;
 import computer.autonet.process.host.MessageLog;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import org.slf4j.LoggerFactory;
 
 /**

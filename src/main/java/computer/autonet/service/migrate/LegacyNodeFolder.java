@@ -2,7 +2,7 @@ package computer.autonet.service.migrate;
 
 import computer.autonet.adapter.journal.JournalScan;
 import computer.autonet.base.Hash;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.TextFile;
 import computer.autonet.v1.ExportManifest;
 import java.io.IOException;

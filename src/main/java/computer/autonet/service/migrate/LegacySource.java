@@ -1,7 +1,7 @@
 package computer.autonet.service.migrate;
 
 import computer.autonet.base.Hash;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.v1.ExportManifest;
 import java.io.IOException;
 import java.nio.file.Files;

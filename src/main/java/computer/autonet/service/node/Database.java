@@ -13,7 +13,7 @@ import computer.autonet.adapter.journal.JournalException;
 import computer.autonet.base.Causes;
 import computer.autonet.base.HostPort;
 import computer.autonet.client.Trust;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;

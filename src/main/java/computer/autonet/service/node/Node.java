@@ -42,9 +42,9 @@ import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.service.log.LogFile;
 import computer.autonet.service.log.LogOptions;
-import computer.autonet.service.settings.UserError;
 import computer.autonet.service.work.ParticipantConfig;
 import computer.autonet.support.DaemonThreads;
+import computer.autonet.support.UserError;
 import computer.autonet.v1.NodeMember;
 import computer.autonet.wire.NetworkCheck;
 import java.io.IOException;
@@ -267,7 +267,7 @@ public final class Node implements AutoCloseable {
             return node;
         } catch (JournalException e) {
             stop(system, threads, log);
-            throw new UserError(e);
+            throw e.toUserError();
         } catch (IOException e) {
             stop(system, threads, log);
             throw NodeFiles.unusable(e);

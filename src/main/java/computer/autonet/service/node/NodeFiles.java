@@ -9,7 +9,7 @@ import computer.autonet.gateway.TransportSettings;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.file.OwnedFile;
 import computer.autonet.service.migrate.EarlierRelease;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.Program;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,7 +47,7 @@ record NodeFiles(Path data, Path keystore, Path password, List<TlsFolder> certif
             }
             return files;
         } catch (JournalException e) {
-            throw new UserError(e);
+            throw e.toUserError();
         } catch (IOException e) {
             throw unusable(e);
         }

@@ -5,7 +5,7 @@ import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.keys.KeysException;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.Password;
 import computer.autonet.terminal.TextFile;
 import java.io.IOException;

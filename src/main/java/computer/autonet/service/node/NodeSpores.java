@@ -7,7 +7,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.engine.survival.SporeFolder;
 import computer.autonet.engine.survival.SporeKeeper;
 import computer.autonet.engine.survival.SporeSource;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.v1.SporeNote;
 import java.nio.file.Path;
 import java.time.Duration;

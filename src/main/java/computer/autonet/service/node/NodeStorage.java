@@ -30,7 +30,7 @@ import computer.autonet.port.storage.ShardFiles;
 import computer.autonet.port.storage.Storage;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import computer.autonet.adapter.keystore.Pkcs12Keys;
 import computer.autonet.adapter.lease.IdentityLeases;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

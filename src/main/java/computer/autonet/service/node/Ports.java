@@ -2,7 +2,7 @@ package computer.autonet.service.node;
 
 import com.typesafe.config.Config;
 import computer.autonet.service.settings.Setting;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
 import java.io.IOException;
 import java.net.BindException;

@@ -22,7 +22,7 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.service.log.LogFile;
 import computer.autonet.service.log.LogOptions;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.Program;
 import computer.autonet.v1.GetOverlayRequest;
 import java.io.IOException;

@@ -19,7 +19,7 @@ import computer.autonet.process.host.ProcessRegions;
 import computer.autonet.protocol.storage.Zones;
 import computer.autonet.service.log.LogFile;
 import computer.autonet.service.log.LogOptions;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -93,7 +93,7 @@ public final class Restore {
             NodeFiles.own(data, system);
             return new Restore(config, backup, system).run(data, progress);
         } catch (JournalException e) {
-            throw new UserError(e);
+            throw e.toUserError();
         } catch (IOException e) {
             throw NodeFiles.unusable(e);
         } catch (CompletionException e) {

@@ -2,7 +2,7 @@ package computer.autonet.service.node;
 
 import com.typesafe.config.Config;
 import computer.autonet.base.HostPort;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.util.List;
 import org.apache.pekko.actor.Address;
 

@@ -7,7 +7,7 @@ import computer.autonet.audit.SporeArchive;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.port.file.WholeFile;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.Program;
 import computer.autonet.v1.SporeNote;
 import java.io.ByteArrayInputStream;

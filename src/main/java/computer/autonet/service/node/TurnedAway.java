@@ -1,7 +1,7 @@
 package computer.autonet.service.node;
 
 import computer.autonet.codec.UnknownVersionException;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.util.Optional;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;

@@ -3,7 +3,7 @@ package computer.autonet.service.serve;
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.HostPort;
 import computer.autonet.gateway.http.PromptRequests;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;

@@ -5,13 +5,13 @@ import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.support.Notice;
 import computer.autonet.terminal.CliException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** A manifest's model that answers batches of inputs, on this machine or through a gateway. */
 public record Predictor(
@@ -57,10 +57,7 @@ public record Predictor(
 
     /** The text of a progress line that is a note or a warning about the data. */
     public static Optional<String> warning(String line) {
-        return Stream.of("note: ", "warning: ")
-                .filter(line::startsWith)
-                .findAny()
-                .map(prefix -> line.substring(prefix.length()));
+        return Notice.in(line).map(Notice::message);
     }
 
     /** Gives a reader's error the code that {@code infer} and {@code predict} use for it. */

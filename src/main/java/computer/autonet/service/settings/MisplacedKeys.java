@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
+import computer.autonet.support.UserError;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

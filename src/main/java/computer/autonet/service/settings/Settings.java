@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigValue;
 import computer.autonet.base.HostPort;
 import computer.autonet.port.file.IoFailure;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.Program;
 import computer.autonet.terminal.TextFile;
 import java.io.IOException;

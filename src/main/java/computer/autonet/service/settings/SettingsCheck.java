@@ -3,6 +3,7 @@ package computer.autonet.service.settings;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.Program;
 import java.util.ArrayList;
 import java.util.List;

@@ -11,7 +11,7 @@ import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.project.OpenProjects;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.role.Role;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.Parse;
 import java.util.ArrayList;
 import java.util.Comparator;

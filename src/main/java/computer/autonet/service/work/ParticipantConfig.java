@@ -12,7 +12,7 @@ import computer.autonet.ml.data.Split;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.port.training.Examples;
 import computer.autonet.protocol.role.Role;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

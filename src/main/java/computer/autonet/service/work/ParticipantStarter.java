@@ -15,7 +15,7 @@ import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectStaffing;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.util.Optional;
 
 /** Starts one participant for one project, after checking its data and its consent to share them (JOIN-01, JOIN-02). */

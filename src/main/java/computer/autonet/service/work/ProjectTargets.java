@@ -3,7 +3,7 @@ package computer.autonet.service.work;
 import com.typesafe.config.Config;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Parse;
 import java.util.List;

@@ -16,6 +16,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.bridge.FinalRound;
+import computer.autonet.service.bridge.BridgeProofs;
 import computer.autonet.terminal.BridgeOption;
 import computer.autonet.testkit.Forked;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.AtAShell;
-import computer.autonet.cli.training.ModelCommandsTest;
+import computer.autonet.cli.project.ModelCommandsTest;
 import computer.autonet.ml.data.DataSets;
 import computer.autonet.port.training.GreyImages;
 import computer.autonet.protocol.problem.ProblemState;

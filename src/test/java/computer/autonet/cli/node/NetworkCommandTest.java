@@ -13,7 +13,7 @@ import computer.autonet.codec.KnownVersions;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.service.settings.Settings;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.testkit.SingleNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.AtAShell;
 import computer.autonet.cli.Shell;
-import computer.autonet.cli.training.ModelCommandsTest;
+import computer.autonet.cli.project.ModelCommandsTest;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.protocol.crypto.Ed25519Key;

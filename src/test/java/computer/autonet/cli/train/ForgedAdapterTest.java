@@ -7,7 +7,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.progress.Screen;
-import computer.autonet.cli.training.ProjectReport;
+import computer.autonet.cli.project.ProjectReport;
 import computer.autonet.client.Subscription;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.WorkEngine;

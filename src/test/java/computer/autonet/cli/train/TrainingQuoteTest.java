@@ -10,7 +10,7 @@ import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.project.ProjectBudget;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.task.ScalingTerms;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

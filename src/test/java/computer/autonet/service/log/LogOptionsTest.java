@@ -17,7 +17,7 @@ import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.service.node.Node;
 import computer.autonet.service.node.NodeConfig;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.Local;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.keystore.Pkcs12Keys;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.service.settings.Settings;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

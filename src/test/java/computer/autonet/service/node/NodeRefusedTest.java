@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import computer.autonet.app.Main;
 import computer.autonet.port.file.OwnedFile;
 import computer.autonet.service.settings.Settings;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.testkit.SingleNode;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -11,7 +11,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.service.log.LogFile;
 import computer.autonet.service.log.LogOptions;
 import computer.autonet.service.settings.Settings;
-import computer.autonet.service.settings.UserError;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

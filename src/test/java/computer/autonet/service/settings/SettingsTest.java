@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import computer.autonet.cli.node.NodeCommand;
 import computer.autonet.service.work.ParticipantConfig;
+import computer.autonet.support.UserError;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

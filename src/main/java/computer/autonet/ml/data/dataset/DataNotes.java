@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.support.Notice;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,8 +17,8 @@ final class DataNotes implements Consumer<String> {
 
     @Override
     public void accept(String line) {
-        boolean isNote = line.startsWith("note: ") || line.startsWith("warning: ");
-        if (!isNote || notes.add(line)) {
+
+        if (Notice.in(line).isEmpty() || notes.add(line)) {
             progress.accept(line);
         }
     }

@@ -8,6 +8,7 @@ import computer.autonet.ml.data.table.DecimalMark;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.TableColumns;
 import computer.autonet.port.training.TableColumns.Column;
+import computer.autonet.support.Notice;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -94,7 +95,7 @@ public final class TableForm {
                     ReadOptions.DEFAULTS,
                     files,
                     line -> {
-                        if (line.startsWith("note: ") || line.startsWith("warning: ")) {
+                        if (Notice.in(line).isPresent()) {
                             notes.accept(anonymous.apply(line.substring(line.indexOf(' ') + 1)));
                         }
                     },

@@ -1,0 +1,153 @@
+package computer.autonet.cli.project;
+
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.Metric;
+import computer.autonet.port.training.TrainableModel;
+import computer.autonet.service.serve.Predictor;
+import computer.autonet.terminal.Report;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** Turns a model's outputs into result rows, and scores them against the labels that the input has. */
+final class PredictionTable {
+    static final String PROBABILITY_PREFIX = "probability_";
+
+    /** Marks a kept column whose own name is taken. */
+    private static final String KEPT_PREFIX = "input_";
+
+    private final List<String> labels;
+    private final Function<Float, Number> values;
+    private final String originColumn;
+    private final boolean embeddings;
+    private final boolean probabilities;
+    private final Consumer<String> progress;
+    private final Set<String> warnings = new LinkedHashSet<>();
+    private final Map<String, String> keptNames = new HashMap<>();
+    private long count;
+    private long labelled;
+    private long right;
+    private double squaredError;
+
+    /** With {@code probabilities}, text and CSV have a column for each class. */
+    PredictionTable(Predictor model, boolean probabilities, Consumer<String> progress) {
+        ExampleSchema schema = model.manifest().schema();
+        this.labels = model.labels();
+        this.values = model.values();
+        this.probabilities = probabilities;
+        this.progress = progress;
+        this.embeddings = schema.learnsEmbeddings();
+        this.originColumn = schema.input() instanceof ExampleSchema.Pixels ? "file" : "line";
+    }
+
+    static String rounded(float probability) {
+        return String.format(Locale.ROOT, "%.4f", probability);
+    }
+
+    /** Scores the next prediction and returns its JSON object, in which vectors and kept cells are nested. */
+    Report addJson(Predictor.Result result) {
+        float[] output = result.output();
+        var row = new Report();
+        score(result.origin(), result.truth(), embeddings ? new float[0] : output)
+                .forEach((column, cell) -> row.with(column, Optional.of(cell).filter(each -> !each.equals(""))));
+        if (output.length > 1) {
+            row.with(embeddings ? "embedding" : "probabilities", (Object)
+                    IntStream.range(0, output.length).mapToObj(i -> output[i]).toList());
+        }
+        return row.withObject("kept", result.kept());
+    }
+
+    /** Scores the next prediction and returns its row for a terminal. */
+    Report addText(Predictor.Result result) {
+        Map<String, Object> cells = addCells(result, PredictionTable::rounded);
+        cells.remove("truth", "");
+        var row = new Report();
+        cells.forEach(row::with);
+        return row;
+    }
+
+    /** Scores the next prediction and returns its cells by column, the kept ones last. Every row has the same columns. */
+    Map<String, Object> addCells(Predictor.Result result, Function<Float, String> probabilityFormat) {
+        Map<String, Object> row = score(result.origin(), result.truth(), result.output());
+        for (int i = 0; probabilities && i < labels.size(); i++) {
+            row.put(PROBABILITY_PREFIX + labels.get(i), probabilityFormat.apply(result.output()[i]));
+        }
+        result.kept()
+                .forEach((column, cell) -> row.put(
+                        keptNames.computeIfAbsent(
+                                column,
+                                key -> freeName(
+                                        column, row.keySet(), result.kept().keySet())),
+                        cell));
+        return row;
+    }
+
+    private String freeName(String column, Set<String> taken, Set<String> kept) {
+        if (!taken.contains(column)) {
+            return column;
+        }
+        String name = KEPT_PREFIX + column;
+        while (taken.contains(name) || kept.contains(name)) {
+            name = KEPT_PREFIX + name;
+        }
+        progress("note: the result has its own column '" + column + "', so the kept one is called '" + name + "'");
+        return name;
+    }
+
+    private Map<String, Object> score(String origin, String truth, float[] output) {
+        Map<String, Object> row = new LinkedHashMap<>();
+        row.put("input", count++);
+        row.put(originColumn, originColumn.equals("line") ? Long.valueOf(origin) : origin);
+        if (embeddings) {
+            for (int i = 0; i < output.length; i++) {
+                row.put("e" + i, output[i]);
+            }
+        } else if (labels.isEmpty()) {
+            row.put("value", values.apply(output[0]));
+            row.put("truth", truth.isEmpty() ? "" : values.apply(Float.valueOf(truth)));
+            labelled += truth.isEmpty() ? 0 : 1;
+            squaredError += truth.isEmpty() ? 0 : Math.pow(Double.parseDouble(truth) - output[0], 2);
+        } else {
+            int best = TrainableModel.mostProbable(output);
+            // A folder of new images need not be named after a class.
+            String known = originColumn.equals("file") && !labels.contains(truth) ? "" : truth;
+            row.put("class", labels.get(best));
+            row.put("probability", rounded(output[best]));
+            row.put("truth", known);
+            labelled += known.isEmpty() ? 0 : 1;
+            right += labels.get(best).equals(known) ? 1 : 0;
+        }
+        return row;
+    }
+
+    /** Prints a line of progress, and keeps it for the summary if it is a note or a warning. */
+    void progress(String line) {
+        progress.accept(line);
+        Predictor.warning(line).ifPresent(warnings::add);
+    }
+
+    /** Adds the number of inputs and, if any had a label, the metric. */
+    void summarize(Report report, boolean json) {
+        report.with("inputs", count);
+        if (json && !labels.isEmpty()) {
+            report.with("labels", (Object) labels);
+        }
+        if (json && !warnings.isEmpty()) {
+            report.with("warnings", (Object) List.copyOf(warnings));
+        }
+        if (labelled > 0) {
+            Metric metric = labels.isEmpty() ? Metric.RMSE : Metric.ACCURACY;
+            double value = labels.isEmpty() ? Math.sqrt(squaredError / labelled) : (double) right / labelled;
+            report.with("right", Optional.of(right + " of " + labelled).filter(text -> !labels.isEmpty()));
+            report.with(metric.label(), json ? (Object) value : metric.format(value));
+        }
+    }
+}

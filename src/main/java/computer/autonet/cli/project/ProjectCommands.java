@@ -1,0 +1,363 @@
+package computer.autonet.cli.project;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.audit.CommitteeCommands;
+import computer.autonet.cli.governance.ModelReviewReport;
+import computer.autonet.codec.Ids;
+import computer.autonet.codec.RefusalWording;
+import computer.autonet.codec.SealedEntry;
+import computer.autonet.codec.StorageCodec.Wish;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.ProjectName;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.AccountEvent;
+import computer.autonet.protocol.committee.CommitteeState;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.process.Receipt;
+import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.Safeguards;
+import computer.autonet.terminal.CliContext;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.EntryReport;
+import computer.autonet.terminal.GatewayOptions;
+import computer.autonet.terminal.MandateOptions;
+import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.Parse;
+import computer.autonet.terminal.Report;
+import computer.autonet.terminal.Reports;
+import computer.autonet.terminal.Session;
+import computer.autonet.terminal.SignerOptions;
+import computer.autonet.v1.ListProcessesRequest;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code autonet project}: creates, funds, inspects and closes training projects. */
+@Command(
+        name = "project",
+        addMethodSubcommands = false,
+        mixinStandardHelpOptions = true,
+        description = "Create, fund, show and watch AI projects.")
+public final class ProjectCommands implements Runnable {
+    private final CliContext equipment;
+
+    @Spec
+    CommandSpec spec;
+
+    public ProjectCommands(CliContext equipment) {
+        this.equipment = equipment;
+        this.spec = CommandSpec.create();
+    }
+
+    @Override
+    public void run() {
+        throw new ParameterException(
+                spec.commandLine(), "give a command: create, list, fund, show, watch, leave, resume or close");
+    }
+
+    @Command(
+            name = "create",
+            mixinStandardHelpOptions = true,
+            description = "Create a project that trains a model in rounds.",
+            footer = {
+                "Example: autonet project create --as alice --name digits --dataset digits --rounds 5 --fund 500",
+                "The project starts when enough participants have staked: one aggregator, and as many proposers,",
+                "solvers and coordinators as it draws."
+            })
+    int create(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Mixin MandateOptions mandate,
+            @Mixin NewProjectOptions options,
+            @Mixin SafeguardOptions safeguards) {
+        mandate.check();
+        NewProjectOptions.StartingPoint start = options.startingPoint(equipment, output::progress);
+        ModelDefinition model = start.plan().model();
+        Amount funds = options.funds();
+        SigningKey key = signer.key(equipment.keyFiles());
+        Hash owner = mandate.owner(signer, equipment.keyFiles());
+
+        List<Identity> named = options.proposers.stream()
+                .map(who -> new Identity(signer.owner(equipment.keyFiles(), who)))
+                .toList();
+        Amount reward = options.reward();
+        List<Identity> members = options.members.stream()
+                .map(who -> new Identity(signer.owner(equipment.keyFiles(), who)))
+                .distinct()
+                .toList();
+        Consumer<String> warn = text -> output.progress("warning: " + text);
+        try (Session session = gateway.open(equipment.connector())) {
+            Law law = session.await(session.client().law());
+            ProjectTerms plain = options.terms(start, named, reward, law, output::progress);
+            ProjectTerms terms = plain.with(new Safeguards(
+                    safeguards.forcedErrors()
+                            && Safeguards.usual(law, plain.privateData()).forcedErrors(),
+                    safeguards.aggregation(),
+                    safeguards.challenges(session, options.openData, warn),
+                    members));
+            requireFit(terms, law);
+            if (model instanceof ModelSpec) {
+                options.requireTruth(equipment.images());
+            }
+            requireBalance(session, owner, funds);
+            ProcessId account = session.account(owner);
+            for (byte[] blob : start.blobs()) {
+                output.progress("storing " + blob.length + " bytes");
+                session.await(session.client().putBlob(key, Wish.of(blob).forAccount(owner), blob));
+            }
+            for (byte[] blob : start.blobs()) {
+                session.client()
+                        .dispersal()
+                        .spread(key, owner, blob, () -> start.tensorSizes().apply(blob), output::progress)
+                        .toCompletableFuture()
+                        .join();
+            }
+            var founding = new ProjectCommand.Found(new Identity(owner), terms);
+            Receipt receipt = session.submit(key, account, mandate.create(founding, funds));
+            ProcessId project = founded(session, receipt);
+            output.progress("founded " + project);
+            SafeguardOptions.stakeWarning(terms, law).ifPresent(warn);
+            options.heldOutWarning(terms, law, equipment.images()).ifPresent(warn);
+            BigInteger paid = funds.units().divide(terms.reward().units().max(BigInteger.ONE));
+            if (paid.compareTo(BigInteger.valueOf(terms.rounds())) < 0) {
+                output.progress("the escrow pays for " + paid + " of " + terms.rounds()
+                        + " rounds; send it more with project fund");
+            }
+            output.print(new Report()
+                    .with("project", project)
+                    .with("name", terms.name())
+                    .with("model", model)
+                    .with("rounds", terms.rounds())
+                    .with("reward", terms.reward())
+                    .with("funded", funds)
+                    .with("truth", ProjectReport.truth(terms))
+                    .with("initial model", terms.initialModel()));
+        }
+        return 0;
+    }
+
+    private static void requireFit(ProjectTerms terms, Law law) {
+        terms.unfit(law).ifPresent(unfit -> {
+            throw CliException.users(
+                    unfit.code().name(), RefusalWording.plain(unfit.detail()), RefusalWording.plain(unfit.remedy()));
+        });
+    }
+
+    /** Before the initial parameters are stored for nothing. */
+    private static void requireBalance(Session session, Hash owner, Amount funds) {
+        Amount balance = session.await(session.client().account(owner)).state().balance();
+        if (!balance.covers(funds)) {
+            throw CliException.users(
+                    "INSUFFICIENT_FUNDS",
+                    "balance " + balance + " ATN, --fund " + funds,
+                    "fund it with less, or receive " + funds.minus(balance) + " ATN first; no project was created");
+        }
+    }
+
+    /** The entry of the receipt says which project it founded. */
+    private static ProcessId founded(Session session, Receipt receipt) {
+        SealedEntry entry = session.entries(receipt.process(), receipt.slot()).get(0);
+        return entry.draft().events().stream()
+                .filter(AccountEvent.Created.class::isInstance)
+                .map(event -> ((AccountEvent.Created) event).process())
+                .findFirst()
+                .orElseThrow(() -> CliException.ours(
+                        "NODE_WRONG",
+                        "entry " + receipt.slot() + " of " + receipt.process() + " does not create a project",
+                        "ask another node with --gateway"));
+    }
+
+    @Command(
+            name = "list",
+            mixinStandardHelpOptions = true,
+            description = "List the network's projects with their stages.",
+            footer = "Example: autonet project list --limit 20")
+    int list(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Option(
+                            names = "--limit",
+                            paramLabel = "N",
+                            defaultValue = "100",
+                            description =
+                                    "Maximum number of projects; each takes one query (default: ${DEFAULT-VALUE}).")
+                    int limit) {
+        if (limit < 1) {
+            throw CliException.users("LIMIT_INVALID", "--limit is " + limit, "give 1 or more");
+        }
+        try (Session session = gateway.open(equipment.connector())) {
+            List<ProcessId> all =
+                    session.all(session.gateway().listProcesses(ListProcessesRequest.getDefaultInstance())).stream()
+                            .map(response -> Ids.fromProto(response.getProcess()))
+                            .filter(process -> process.kind() == Kind.PROJECT)
+                            .toList();
+            Law law = session.await(session.client().law());
+            List<Report> rows = all.stream()
+                    .limit(limit)
+                    .map(id -> ProjectReport.line(id, session.project(id), law))
+                    .toList();
+            if (all.size() > limit) {
+                output.progress((all.size() - limit) + " more are there; raise --limit");
+            }
+            output.print(new Report().with("projects", rows));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "fund",
+            mixinStandardHelpOptions = true,
+            description = "Send ATN to a project's escrow, from which its rounds pay.",
+            footer = "Example: autonet project fund --as alice HEX 500")
+    int fund(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Parameters(paramLabel = "ID", description = "The project.") String project,
+            @Parameters(paramLabel = "AMOUNT", description = "In ATN.") String amount) {
+        Amount sum = Parse.amount(amount);
+        SigningKey key = signer.key(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(Kind.PROJECT, project);
+            if (session.await(session.client().project(id)).state() instanceof ProjectState.Founded founded
+                    && founded.stage() instanceof Stage.Complete) {
+                throw CliException.users(
+                        "PROJECT_COMPLETE",
+                        "the project has ended and makes no more payments",
+                        "fund a project with rounds left; project close refunds the remaining escrow");
+            }
+            Receipt receipt = session.submit(key, new AccountCommand.Transfer(id.hash(), sum));
+            output.print(Reports.applied(receipt).with("project", id).with("funded", sum));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "show",
+            mixinStandardHelpOptions = true,
+            description = "Show a project's stage, members and rounds.",
+            footer = "Example: autonet project show HEX")
+    int show(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Parameters(paramLabel = "ID", description = "The project.") String project) {
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(Kind.PROJECT, project);
+            ProjectState.Founded state = session.project(id);
+            Amount escrow =
+                    session.await(session.client().account(id.hash())).state().balance();
+            Law law = session.await(session.client().law());
+            Report report = ProjectReport.of(id, state, escrow, law);
+            if (state.stage().seeded().isPresent()) {
+                CommitteeState committee =
+                        session.await(session.client().committee()).state();
+                report.with("committee", CommitteeCommands.doing(committee, law));
+            }
+            output.print(ModelReviewReport.add(report, session, id, round -> true));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "watch",
+            mixinStandardHelpOptions = true,
+            description = "Print each entry of a project's log; ends when the project is complete.",
+            footer = "Example: autonet project watch HEX --from 0")
+    int watch(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Option(names = "--from", paramLabel = "SLOT", defaultValue = "0", description = "The first slot.")
+                    long from,
+            @Option(names = "--no-follow", description = "Print the existing entries and exit.") boolean once,
+            @Parameters(paramLabel = "ID", description = "The project.") String project) {
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(Kind.PROJECT, project);
+            ProjectState.Founded state = session.project(id);
+            // Of one that is complete nothing is waited for: its last round may be before the first slot asked for.
+            if (once || state.stage() instanceof Stage.Complete) {
+                session.entries(id, from).forEach(entry -> EntryReport.print(output, entry));
+            } else {
+                output.progress("watching " + ProjectName.display(state.terms().name()) + ", Ctrl-C ends");
+                EntryReport.follow(output, session, id, from);
+            }
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "leave",
+            mixinStandardHelpOptions = true,
+            description = "Leave a role; the stake is released when the round is over.",
+            footer = "Example: autonet project leave --as alice --role solver HEX")
+    int leave(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Option(
+                            names = "--role",
+                            paramLabel = "ROLE",
+                            required = true,
+                            description = "proposer, solver, coordinator or aggregator.")
+                    Role role,
+            @Parameters(paramLabel = "ID", description = "The project.") String project) {
+        return act(output, gateway, signer, project, new ProjectCommand.Leave(role));
+    }
+
+    @Command(
+            name = "resume",
+            mixinStandardHelpOptions = true,
+            description = "Resume a paused project; only the owner can.",
+            footer = "Example: autonet project resume --as alice HEX")
+    int resume(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Parameters(paramLabel = "ID", description = "The project.") String project) {
+        return act(output, gateway, signer, project, new ProjectCommand.Resume());
+    }
+
+    @Command(
+            name = "close",
+            mixinStandardHelpOptions = true,
+            description = "End the project early; the rest of its escrow returns to the owner.",
+            footer = "Example: autonet project close --as alice HEX")
+    int close(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Mixin SignerOptions signer,
+            @Parameters(paramLabel = "ID", description = "The project.") String project) {
+        return act(output, gateway, signer, project, new ProjectCommand.Close());
+    }
+
+    private int act(
+            OutputOptions output,
+            GatewayOptions gateway,
+            SignerOptions signer,
+            String project,
+            ProjectCommand command) {
+        SigningKey key = signer.key(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(Kind.PROJECT, project);
+            output.print(Reports.applied(session.submit(key, id, command)));
+        }
+        return 0;
+    }
+}

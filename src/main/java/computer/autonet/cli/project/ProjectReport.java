@@ -1,0 +1,277 @@
+package computer.autonet.cli.project;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.codec.RefusalWording;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ProjectName;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.protocol.challenge.ChallengeTerms;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Unit;
+import computer.autonet.protocol.project.OwnerData;
+import computer.autonet.protocol.project.ProjectStaffing;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.Recipe;
+import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.task.VoidReason;
+import computer.autonet.terminal.Report;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Formats a project's state for display. */
+public final class ProjectReport {
+    private ProjectReport() {}
+
+    /** A project as one of many; its id is whole, since a worker wants it so. */
+    static Report line(ProcessId id, ProjectState.Founded state, Law law) {
+        return new Report()
+                .with("project", id.toString())
+                .with("name", ProjectName.display(state.terms().name()))
+                .with("round", position(state))
+                .with("published", state.models().size())
+                .with("training", training(state.terms()))
+                .with("test sets", state.terms().truths())
+                .with("stage", stage(state, law))
+                .with("owner", state.owner());
+    }
+
+    static Report of(ProcessId id, ProjectState.Founded state, Amount escrow, Law law) {
+        var terms = state.terms();
+        var recipe = terms.recipe();
+        List<Report> members = new ArrayList<>();
+        state.roster()
+                .forEach((key, member) -> members.add(new Report()
+                        .with("role", key.role().label())
+                        .with("identity", key.identity())
+                        .with("stake", member.stake())
+                        .with("earned", member.earned())
+                        .with("charged", member.charged())
+                        .with("leaving", member.leaving())));
+        Report report = new Report()
+                .with("project", id)
+                .with("name", ProjectName.display(terms.name()))
+                .with("owner", state.owner())
+                .with("stage", stage(state, law))
+                .with("round", position(state))
+                .with("stopped early", state.hasStoppedEarly())
+                .with("attempt", state.attempt())
+                .with("published", state.models().size())
+                .with("result round", Optional.of(state.ranking().best()).filter(round -> round > 0))
+                .with("reward", terms.reward())
+                .with("pay", pay(terms))
+                .with("escrow", escrow)
+                .with("model", model(recipe))
+                .with("data", data(state))
+                .with("truth", truth(terms))
+                .with("committee", CommitteeSecurity.of(terms.coordinators()))
+                .with("members", members)
+                .with(
+                        "rounds",
+                        state.summaries().stream()
+                                .map(summary -> round(summary).with("status", status(state, summary)))
+                                .toList());
+        return SafeguardReport.add(report, state);
+    }
+
+    private static String position(ProjectState.Founded state) {
+        return (state.hasRoundsLeft() ? state.round() : state.models().size()) + " of " + lastRound(state);
+    }
+
+    /** The number of the project's last round. Each round that a check withdraws adds one. */
+    public static int lastRound(ProjectState.Founded state) {
+        return state.terms().rounds() + state.models().size() - state.countedRounds();
+    }
+
+    /** Why a round was withdrawn, given the court's trial or the task that failed its check. */
+    public static String withdrawal(ProcessId cause) {
+        return cause.kind() == Kind.TASK
+                ? "withdrawn and repeated: " + cause.brief() + " failed its check"
+                : "withdrawn by " + cause.brief();
+    }
+
+    private static Optional<String> status(ProjectState.Founded state, RoundSummary summary) {
+        if (summary.model().isEmpty() || state.finality().isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                state.isWithdrawn(summary.round())
+                        ? "withdrawn"
+                        : state.isPending(summary.round()) ? "pending" : "final");
+    }
+
+    /** Anybody can create a project, so its manifest may be malformed. */
+    static String model(Recipe recipe) {
+        try {
+            return ModelDefinition.of(recipe).toString();
+        } catch (TrainingException e) {
+            return recipe.model() + " (unreadable manifest)";
+        }
+    }
+
+    /** REWARD-05, SCORE-09. */
+    private static String pay(ProjectTerms terms) {
+        if (terms.ownerData().isPresent()) {
+            return "in full for each update that replays"
+                    + terms.taskProposers()
+                            .map(hidden -> "; up to " + Report.count(hidden.proposers(), "proposer")
+                                    + " by the reward variance of their hidden tasks")
+                            .orElse("");
+        }
+        if (terms.isConsortium()) {
+            return "a fixed share for each accepted update of "
+                    + Report.count(terms.safeguardsOrNone().consortium().size(), "member");
+        }
+        return (terms.privateData() ? "at most " : Unit.SHARE.write(terms.workPay()) + " for work, ")
+                + Unit.SHARE.write(terms.usefulnessPay())
+                + " for what an update improves; that falls as the model converges, and the rest returns to the escrow";
+    }
+
+    /** {@link #data} in a word. */
+    private static String training(ProjectTerms terms) {
+        if (terms.privateData()) {
+            return "unchecked";
+        }
+        return terms.samples() == 0 ? "checked" : "spot-checked";
+    }
+
+    private static String data(ProjectState.Founded state) {
+        ProjectTerms terms = state.terms();
+        if (terms.ownerData().isPresent()) {
+            OwnerData data = terms.ownerData().get();
+            return "supplied by the owner in " + Report.count(data.shards().size(), "shard")
+                    + data.membership()
+                            .map(named -> ", encrypted to "
+                                    + Report.count(named.members().size(), "member"))
+                            .orElse(", public")
+                    + (data.isConfidential() ? ", as are the models and updates" : "")
+                    + (terms.scalingOrNone().checkers() ? "; checkers replay " : "; committees replay ")
+                    + (terms.samples() == 0 ? "all" : Report.count(terms.samples(), "segment"))
+                    + " of each training";
+        }
+        if (terms.isConsortium()) {
+            return "private, so nobody checks the training: it counts " + Unit.SHARE.write(terms.weight());
+        }
+        if (terms.safeguardsOrNone().openData()) {
+            return "open to everyone; training is " + training(terms);
+        }
+        return data(terms.privateData(), terms.weight(), terms.samples());
+    }
+
+    /** Whether committees can repeat what solvers did. */
+    static String data(boolean isPrivate, long weight, int samples) {
+        if (isPrivate) {
+            return "private, so nobody checks the training: it counts and earns " + Unit.SHARE.write(weight);
+        }
+        return samples == 0
+                ? "public to committees, which repeat each training"
+                : "public to committees, which repeat " + Report.count(samples, "segment") + " of each training";
+    }
+
+    static String truth(ProjectTerms terms) {
+        return truth(terms.truths());
+    }
+
+    /** Who says what a good model is. */
+    static String truth(int truths) {
+        if (truths == 0) {
+            return "the owner's validation set measures each round";
+        }
+        return truths == 1
+                ? "one party's held-out set judges each round"
+                : "held-out sets of " + truths + " proposers judge each round";
+    }
+
+    static Report round(RoundSummary summary) {
+        return new Report()
+                .with("round", summary.round())
+                .with("attempt", summary.attempt())
+                .with("result", summary.voided().map(VoidReason::outcome).orElse("published"))
+                .withCode("void", summary.voided())
+                .with("accepted", summary.accepted().size())
+                .with("not averaged", summary.unaveraged().size())
+                .with("rejected", summary.rejected().size())
+                .with("silent", summary.silent().size())
+                .with("forged", summary.wrong().size())
+                .with("earned", summary.earned())
+                .with("task", summary.task())
+                .with("model", summary.model())
+                .with(
+                        "metric",
+                        summary.report()
+                                .map(report -> new Report()
+                                        .with("name", report.metric())
+                                        .with("value", report.value())));
+    }
+
+    /** What the project is doing or waiting for. */
+    public static String stage(ProjectState.Founded state, Law law) {
+        Stage stage = state.stage();
+        if (stage instanceof Stage.Proposing proposing) {
+            return "waiting for proposer "
+                    + String.join(
+                            ", ",
+                            proposing.proposers().stream()
+                                    .filter(proposing::awaits)
+                                    .map(Identity::brief)
+                                    .toList());
+        }
+        if (stage instanceof Stage.Seeding) {
+            return "waiting for the beacon that draws solvers";
+        }
+        if (stage instanceof Stage.Drawing drawing) {
+            var invitation = drawing.invitation();
+            return "drawing solvers, " + invitation.accepted().size() + " of " + invitation.wanted() + " accepted";
+        }
+        if (stage instanceof Stage.Running running) {
+            if (running.vacancy().isPresent()) {
+                return "waiting for the beacon that draws coordinators";
+            }
+            return "task " + running.task() + " under way";
+        }
+        if (stage instanceof Stage.Averaging averaging) {
+            return "averaging the updates of " + averaging.task().task();
+        }
+        if (stage instanceof Stage.Paused paused) {
+            return "paused: " + RefusalWording.plain(paused.reason())
+                    + "; once that is fixed, the owner continues it with project resume, or ends it with "
+                    + "project close";
+        }
+        int pending = state.nonFinal().pending().size();
+        if (stage instanceof Stage.Gathering && state.awaitsChecks()) {
+            return (state.terms().challenges().isPresent()
+                            ? "waiting for challenges of "
+                            : "waiting for the checks of ")
+                    + Report.count(pending, "pending round");
+        }
+        if (stage instanceof Stage.Gathering && pending >= ChallengeTerms.MAX_PENDING_ROUNDS) {
+            return "waiting for the oldest of " + pending + " pending rounds to be settled";
+        }
+        if (stage instanceof Stage.Gathering gathering) {
+            return gathering.turns().isPresent()
+                    ? "waiting for the beacon that says who proposes when"
+                    : "waiting for " + missing(state, law)
+                            + state.terms()
+                                    .challenges()
+                                    .map(terms -> "; their operators must accept "
+                                            + terms.court().brief())
+                                    .orElse("");
+        }
+        if (stage instanceof Stage.Funding) {
+            return "setting the reward aside";
+        }
+        return (state.hasRoundsLeft() ? "closed by its owner" : "complete")
+                + (pending == 0 ? "" : "; waiting for challenges of " + Report.count(pending, "round"));
+    }
+
+    /** Whom an attempt needs and the project does not have. */
+    private static String missing(ProjectState.Founded state, Law law) {
+        List<String> missing = new ProjectStaffing(state).missing(law);
+        return missing.isEmpty() ? "participants" : String.join(", ", missing);
+    }
+}

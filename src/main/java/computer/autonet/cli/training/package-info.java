@@ -1,5 +1,0 @@
-/** Commands for training projects, their rounds and their models. */
-@NullMarked
-package computer.autonet.cli.training;
-
-import org.jspecify.annotations.NullMarked;
