@@ -403,6 +403,23 @@ class ArchitectureTest {
             .because("a command in cli passes values to its service");
 
     @ArchTest
+    static final ArchRule commandsKnowNoModelFamily = LibraryRules.NO_FAMILIES_IN_COMMANDS;
+
+    @ArchTest
+    static final ArchRule frontEndsTrainThroughTheLibrary = LibraryRules.ONE_WAY_TO_TRAIN;
+
+    @ArchTest
+    static final ArchRule theLibraryNeitherPrintsNorExits = LibraryRules.NO_PRINTING;
+
+    @ArchTest
+    static final ArchRule aTrainingWaitsInterruptibly = LibraryRules.NO_JOIN;
+
+    @ArchTest
+    static void theLibraryExposesNoInternalType(JavaClasses classes) {
+        LibraryRules.checkSignatures(classes);
+    }
+
+    @ArchTest
     static final ArchRule productCommandsAreInCli = classes()
             .that()
             .areAnnotatedWith(Command.class)
@@ -510,7 +527,7 @@ class ArchitectureTest {
             "com.fasterxml.jackson");
 
     @ArchTest
-    static final ArchRule evaluation = only("ml.evaluation", "port");
+    static final ArchRule evaluation = only("ml.evaluation", "port", ROOT + "ml.data", ROOT + "protocol.learning");
 
     @ArchTest
     static final ArchRule report = only("ml.report", "port", "base", ROOT + "ml.data", ROOT + "ml.evaluation");

@@ -36,11 +36,16 @@ public final class GatewayOptions {
     }
 
     public Session open(Connector connector) {
+        return connector.connect(gateway, checkedTimeout());
+    }
+
+    /** The timeout; refuses one that is out of range. */
+    public Duration checkedTimeout() {
         if (timeoutSeconds < 1 || timeoutSeconds > MOST_SECONDS) {
             throw CliException.users(
                     "TIMEOUT_INVALID", "--timeout is " + timeoutSeconds, "give --timeout 1 to " + MOST_SECONDS);
         }
-        return connector.connect(gateway, Duration.ofSeconds(timeoutSeconds));
+        return timeout();
     }
 
     /** The program with this id. Only a short id needs a connection, to look it up (CLI-12). */

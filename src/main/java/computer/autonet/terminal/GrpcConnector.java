@@ -26,8 +26,13 @@ public final class GrpcConnector implements Connector {
 
     @Override
     public Session connect(GatewayAddress place, Duration timeout) {
-        RemoteGateway gateway = open(place, timeout.plus(MARGIN));
+        RemoteGateway gateway = forSession(place, timeout);
         return new Session(gateway, place.address(), timeout, gateway::close);
+    }
+
+    /** A gateway for a session with that timeout. */
+    public static RemoteGateway forSession(GatewayAddress place, Duration timeout) {
+        return open(place, timeout.plus(MARGIN));
     }
 
     /**

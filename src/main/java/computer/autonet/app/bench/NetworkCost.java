@@ -1,6 +1,5 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.cli.train.BenchmarkProject;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.training.DispatchingTrainer;
@@ -16,6 +15,9 @@ import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.service.train.BenchmarkProject;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -54,7 +56,7 @@ final class NetworkCost {
                 .withBlobs(BlobSource.of(design.frozen().values()));
         var initial = new SavedModel(
                 design.manifest(), design.frozen(), Map.of(), Parameters.of(shared.initial(design.manifest(), 1)));
-        var project = new BenchmarkProject(initial, data, "--samples=2");
+        var project = new BenchmarkProject(initial, data, TrainSettings.DEFAULTS.with(TrainOption.SAMPLES, 2));
         project.run(folder, role -> new ParticipantTrainer(shared), this::published);
         return figures(project);
     }

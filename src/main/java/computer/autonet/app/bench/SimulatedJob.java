@@ -1,20 +1,20 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.cli.train.BenchmarkProject;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.Parameters;
-import java.util.List;
+import computer.autonet.service.train.BenchmarkProject;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * A job of {@code train} for a simulated network.
  *
  * @param solverMachines twice the solvers lets every check run beside the next round
- * @param flags further options of {@code train}
+ * @param options further options of {@code train}
  */
 record SimulatedJob(
         LoraCosts costs,
@@ -22,12 +22,12 @@ record SimulatedJob(
         ModelFamily.Hyperparameters recipe,
         int solvers,
         int solverMachines,
-        List<String> flags) {
+        TrainSettings options) {
     /** The length of rounds in jobs that only measure time. */
     static final int TIMED_STEPS = 64;
 
     static SimulatedJob of(LoraCosts costs, ProxyModel proxy, ModelFamily.Hyperparameters recipe, int solvers) {
-        return new SimulatedJob(costs, proxy, recipe, solvers, 2 * solvers, List.of());
+        return new SimulatedJob(costs, proxy, recipe, solvers, 2 * solvers, TrainSettings.DEFAULTS);
     }
 
     /** Rounds of {@value #TIMED_STEPS} steps with LoRA's default optimiser. */
@@ -55,7 +55,7 @@ record SimulatedJob(
                 recipe,
                 solvers,
                 solvers,
-                List.of("--samples=2"));
+                TrainSettings.DEFAULTS.with(TrainOption.SAMPLES, 2));
     }
 
     BenchmarkProject project(Parameters initial, ImportedData data) {
@@ -63,12 +63,8 @@ record SimulatedJob(
                 new SavedModel(costs.manifest(), Map.of(), Map.of(), initial),
                 data,
                 recipe,
-                Stream.concat(
-                                Stream.of(
-                                        "--solvers=" + solvers,
-                                        "--steps=" + recipe.steps(),
-                                        "--batch=" + LoraCosts.BATCH),
-                                flags.stream())
-                        .toArray(String[]::new));
+                options.with(TrainOption.SOLVERS, solvers)
+                        .with(TrainOption.STEPS, recipe.steps())
+                        .with(TrainOption.BATCH, LoraCosts.BATCH));
     }
 }

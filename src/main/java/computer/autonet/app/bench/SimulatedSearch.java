@@ -2,9 +2,9 @@ package computer.autonet.app.bench;
 
 import computer.autonet.app.bench.sim.ProtocolCosts;
 import computer.autonet.base.ProcessId;
-import computer.autonet.cli.train.SuccessiveHalving;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.service.train.SuccessiveHalving;
 import java.util.List;
 
 /**

@@ -64,7 +64,7 @@ public final class DemoCommand implements Callable<Integer> {
             EarlierRelease.refuseDataFolder(options.dataDir);
         }
         if (options.selfPlay) {
-            return new SelfPlayDemo(options, folder("self-play"), output.json()).run();
+            return new SelfPlayDemo(options, folder("self-play"), output).run();
         }
         quieten();
         PrintStream out = output.json() ? System.err : System.out;

@@ -1,7 +1,6 @@
 package computer.autonet.app.demo;
 
 import computer.autonet.base.Hash;
-import computer.autonet.cli.federation.ScreenListener;
 import computer.autonet.cli.progress.Screen;
 import computer.autonet.engine.federation.FederationListener;
 import computer.autonet.engine.federation.Study;
@@ -15,6 +14,7 @@ import computer.autonet.port.training.GreyImages;
 import computer.autonet.process.host.Request;
 import computer.autonet.protocol.task.Quorum;
 import computer.autonet.service.local.LocalFederation;
+import computer.autonet.service.train.MemberProgress;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Program;
 import java.io.IOException;
@@ -159,7 +159,11 @@ final class FederationDemo {
         try (var learner = FederatedLearner.open(
                         study.settings(), table(index), ReadOptions.DEFAULTS, ledger, 1, line -> {});
                 var member = network.member(
-                        index, study, index == 0 ? new ScreenListener(screen) : FederationListener.NONE)) {
+                        index,
+                        study,
+                        index == 0
+                                ? new MemberProgress(screen::note, text -> screen.status("%s", text))
+                                : FederationListener.NONE)) {
             if (index == 0) {
                 learner.disclosure(member.quorum()).forEach(screen::note);
             }

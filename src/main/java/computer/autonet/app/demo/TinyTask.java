@@ -15,8 +15,18 @@ import java.util.Objects;
 
 /** A language model with random weights and twelve tokens, and an environment that it learns in seconds: counting. */
 public final class TinyTask {
+    static final int STEPS = 16;
+    static final int BATCH = 8;
+    static final double LEARNING_RATE = 0.01;
+
     /** The options of {@code train} that suit it. */
-    public static final List<String> OPTIONS = List.of("--steps", "16", "--batch", "8", "--learning-rate", "0.01");
+    public static final List<String> OPTIONS = List.of(
+            "--steps",
+            String.valueOf(STEPS),
+            "--batch",
+            String.valueOf(BATCH),
+            "--learning-rate",
+            String.valueOf(LEARNING_RATE));
 
     private static final DecoderShape SHAPE = new DecoderShape(2, 64, 4, 4, 16, 64, 12, 32, 1e-5f, false, false);
 

@@ -5,12 +5,9 @@ import static computer.autonet.support.JsonMappers.JSON;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.terminal.OutputOptions;
 import java.io.PrintStream;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Progress for a program that drives the command: one JSON object per line, with a type and a text (CLI-20). */
 final class JsonProgress {
-    private static final Pattern WARNING = Pattern.compile("(?s)warning(?:: | {2,})(.*)");
 
     private JsonProgress() {}
 
@@ -19,8 +16,11 @@ final class JsonProgress {
     }
 
     static void line(PrintStream out, String text) {
-        Matcher warning = WARNING.matcher(text);
-        out.println(warning.matches() ? event("warning", warning.group(1)) : event("line", text));
+        out.println(event("line", text));
+    }
+
+    static void warning(PrintStream out, String text) {
+        out.println(event("warning", text));
     }
 
     static void status(PrintStream out, String text) {

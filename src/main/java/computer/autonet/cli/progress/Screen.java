@@ -1,9 +1,8 @@
 package computer.autonet.cli.progress;
 
+import computer.autonet.api.Progress;
 import computer.autonet.base.TerminalText;
-import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 
 /** What a demo shows while it runs: on a terminal a line that lives below the others, elsewhere a line per round. */
@@ -58,10 +57,20 @@ public final class Screen {
         return new Screen(out, false, true, unread, COLUMNS);
     }
 
-    /** A screen that shows nothing. */
-    public static Screen silent() {
-        return new Screen(
-                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8), false, () -> {});
+    /** Shows an event of the library. */
+    public synchronized void show(Progress event) {
+        if (event instanceof Progress.Status) {
+            if (event.text().isEmpty()) {
+                endStatus();
+            } else {
+                status("%s", event.text());
+            }
+        } else if (json && !closed && event instanceof Progress.Warning warning) {
+            JsonProgress.warning(out, TerminalText.escape(warning.message()));
+            checkReader();
+        } else {
+            note(event.text());
+        }
     }
 
     /** A line that stays. */

@@ -1,22 +1,17 @@
 package computer.autonet.cli.project;
 
 import computer.autonet.base.Amount;
-import computer.autonet.base.Kind;
-import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.challenge.ChallengeTerms;
-import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
-import computer.autonet.protocol.trial.CourtTerms;
-import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.CourtChoice;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.Session;
 import computer.autonet.terminal.Topic;
+import java.time.Duration;
 import java.util.Arrays;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -43,8 +38,7 @@ public final class SafeguardOptions {
             names = "--court",
             paramLabel = "ID",
             description = "Let anyone challenge a published round at this court. Its pay is held meanwhile.")
-    @Nullable
-    String court;
+    public @Nullable String court;
 
     @Option(
             names = "--challenge-window",
@@ -73,10 +67,6 @@ public final class SafeguardOptions {
         return !noForcedErrors;
     }
 
-    public boolean namesCourt() {
-        return court != null;
-    }
-
     public Aggregation aggregation() {
         return aggregation;
     }
@@ -92,38 +82,11 @@ public final class SafeguardOptions {
                         + (terms.challenges().isEmpty() ? " or pass --no-forced-errors" : ""));
     }
 
-    /** The challenge terms, after checking that the court can try challenges. */
-    public Optional<ChallengeTerms> challenges(Session session, boolean openData, Consumer<String> warnings) {
-        if (court == null) {
-            if (window != null || openData) {
-                throw CliException.users(
-                        "OPTIONS_INVALID",
-                        (openData ? "--open-data" : "--challenge-window") + " needs a court",
-                        "add --court ID; see court list");
-            }
-            return Optional.empty();
-        }
-        long millis = Parse.time("--challenge-window", Objects.requireNonNullElse(window, "1h"))
-                .toMillis();
-        ProcessId id = session.process(Kind.COURT, court);
-        CourtState.Founded state = session.created(id, CourtState.Founded.class)
-                .orElseThrow(() -> CliException.users("NO_SUCH_PROCESS", "there is no " + id, "see court list"));
-        CourtTerms terms = state.terms();
-        if (terms.models() > 0) {
-            throw CliException.users(
-                    "COURT_UNFIT", "language models judge at " + id.brief(), "name a court created without --models");
-        }
-        if (terms.longestMillis() - terms.evidenceMillis() > ChallengeTerms.MAX_TRIAL_MILLIS) {
-            throw CliException.users(
-                    "COURT_UNFIT",
-                    "a trial at " + id.brief() + " can outlast the stakes",
-                    "name a court whose votes and appeals take at most "
-                            + Unit.TIME.write(ChallengeTerms.MAX_TRIAL_MILLIS) + " in all");
-        }
-        if (state.jurors().size() < terms.seats()) {
-            warnings.accept("the court has " + state.jurors().size() + " of the " + terms.seats()
-                    + " jurors that a panel needs, and only those who enlist before a round is published can try it");
-        }
-        return Optional.of(new ChallengeTerms(id, millis, openData));
+    public Optional<Duration> window() {
+        return Optional.ofNullable(window).map(text -> Parse.time("--challenge-window", text));
+    }
+
+    Optional<ChallengeTerms> challenges(Session session, boolean openData, Consumer<String> warnings) {
+        return new CourtChoice(Optional.ofNullable(court), window()).terms(session, openData, warnings);
     }
 }

@@ -3,6 +3,7 @@ package computer.autonet.cli.train;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.DataInspection;
 import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.ml.selection.ModelSelection;
 import computer.autonet.port.training.ModelDesigner;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;

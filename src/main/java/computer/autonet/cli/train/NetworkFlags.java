@@ -1,15 +1,9 @@
 package computer.autonet.cli.train;
 
-import computer.autonet.base.Amount;
-import computer.autonet.protocol.project.PhaseTimes;
-import computer.autonet.support.UserError;
-import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.TimeConverters;
 import computer.autonet.terminal.Topic;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -70,44 +64,4 @@ final class NetworkFlags {
                     "Follow an existing project and save its model. Needs no data, and --as only if the project is confidential.")
     @Nullable
     String resume;
-
-    void checkConfidential() {
-        if (confidential && members.isEmpty()) {
-            throw new UserError(
-                    "FLAG_INVALID",
-                    "--confidential encrypts to named workers, and none is named",
-                    "add --member ID..., and leave out --publish-data; a local run uploads nothing and needs neither");
-        }
-    }
-
-    /** Refuses to create a project without an owner, a budget and consent to share the data. */
-    void checkNewProject() {
-        if (publishData && !members.isEmpty()) {
-            throw new UserError(
-                    "FLAG_INVALID", "--publish-data and --member contradict each other", "give one of them");
-        }
-        if (!publishData && members.isEmpty()) {
-            throw new UserError(
-                    "CONSENT_MISSING",
-                    "the participants of a network must read your data to train on it",
-                    "add --publish-data to let anyone read it, or --member ID... to encrypt it to named participants");
-        }
-        if (owner == null || budget == null) {
-            throw new UserError(
-                    "FLAG_MISSING",
-                    "a network is paid for training",
-                    "name your identity with --as and the most to spend with --budget");
-        }
-        if (budget().isZero()) {
-            throw new UserError("FLAG_INVALID", "--budget 0 pays nobody", "give a positive amount of ATN");
-        }
-    }
-
-    Optional<PhaseTimes> phases() {
-        return Optional.ofNullable(phaseSeconds).map(seconds -> PhaseTimes.each(seconds * 1_000L));
-    }
-
-    Amount budget() {
-        return Parse.amount(Objects.requireNonNull(budget));
-    }
 }

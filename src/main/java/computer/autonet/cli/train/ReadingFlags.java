@@ -1,16 +1,11 @@
 package computer.autonet.cli.train;
 
-import computer.autonet.ml.data.DataException;
-import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.FileOptions;
 import computer.autonet.ml.data.column.DateOrder;
 import computer.autonet.ml.data.dataset.LearningTask;
 import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.image.PixelGrid;
 import computer.autonet.ml.data.table.DecimalMark;
-import computer.autonet.ml.data.text.TextTokenizer;
-import computer.autonet.port.training.ExampleSchema;
-import computer.autonet.port.training.ModelDesigner;
+import computer.autonet.ml.selection.InputSizes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -112,43 +107,21 @@ public final class ReadingFlags {
     Integer maxTokens;
 
     public ReadOptions options() {
-        return new ReadOptions(
+        return InputSizes.checked(new ReadOptions(
                 Optional.ofNullable(label),
                 Optional.ofNullable(text),
                 Optional.ofNullable(task),
                 columns(ignored),
                 columns(categorical),
                 Optional.ofNullable(decimal),
-                inRange("--image-size", imageSize, PixelGrid.MIN_TRAINING_SIDE, PixelGrid.MAX_SIDE),
-                inRange(
-                        "--max-tokens",
-                        maxTokens,
-                        TextTokenizer.MIN_TOKENS,
-                        label == null ? ExampleSchema.MAX_TOKENS : TextTokenizer.MAX_TOKENS),
+                Optional.ofNullable(imageSize),
+                Optional.ofNullable(maxTokens),
                 FileOptions.of(Optional.ofNullable(encoding), Optional.ofNullable(sheet)),
                 columns(numeric),
-                Optional.ofNullable(dateOrder));
+                Optional.ofNullable(dateOrder)));
     }
 
-    private static List<String> columns(List<String> escaped) {
+    static List<String> columns(List<String> escaped) {
         return escaped.stream().map(name -> name.replace("\\,", ",")).toList();
-    }
-
-    /** The options for a new project's sample, with the same checks. */
-    public static ReadOptions optionsFor(ModelDesigner.SampleData sample) {
-        var flags = new ReadingFlags();
-        flags.label = sample.label().orElse(null);
-        flags.text = sample.text().orElse(null);
-        flags.imageSize = sample.imageSize().orElse(null);
-        flags.maxTokens = sample.maxTokens().orElse(null);
-        return flags.options();
-    }
-
-    private static Optional<Integer> inRange(String flag, @Nullable Integer value, int min, int max) {
-        if (value != null && (value < min || value > max)) {
-            throw new DataException(
-                    Reason.OPTIONS_INVALID, flag + " " + value + " is out of range", "give " + min + " to " + max);
-        }
-        return Optional.ofNullable(value);
     }
 }

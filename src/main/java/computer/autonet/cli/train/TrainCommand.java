@@ -1,36 +1,22 @@
 package computer.autonet.cli.train;
 
-import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
-import computer.autonet.base.Identity;
-import computer.autonet.base.Kind;
-import computer.autonet.base.ProcessId;
-import computer.autonet.cli.progress.ProgressTicker;
-import computer.autonet.cli.progress.Screen;
-import computer.autonet.cli.progress.Stopping;
-import computer.autonet.ml.data.dataset.DataImporter;
-import computer.autonet.ml.data.folder.ModelFolder;
-import computer.autonet.ml.training.DispatchingTrainer;
-import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.service.local.EmbeddedHost;
-import computer.autonet.support.UserError;
+import computer.autonet.api.Autonet;
+import computer.autonet.api.Progress;
+import computer.autonet.api.TrainOptions;
+import computer.autonet.cli.progress.TrainingScreen;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
 import computer.autonet.terminal.GatewayOptions;
-import computer.autonet.terminal.GrpcConnector;
 import computer.autonet.terminal.KeystoreOptions;
 import computer.autonet.terminal.LocalByDefault;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.ProfileOption;
 import computer.autonet.terminal.Program;
-import computer.autonet.terminal.Report;
-import computer.autonet.terminal.Session;
-import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -60,20 +46,6 @@ import picocli.CommandLine.Spec;
             "         autonet train data.csv --label y --profile alice --budget 500 --publish-data"
         })
 public final class TrainCommand implements Callable<Integer>, LocalByDefault {
-    private static final int INTERRUPTED = 130;
-    private static final int MAX_THREADS = 64;
-    private static final int MAX_DEFAULT_THREADS = 8;
-    private static final List<String> NETWORK_ONLY = List.of(
-            "--as",
-            "--budget",
-            "--member",
-            "--confidential",
-            "--detach",
-            "--resume",
-            "--phase-seconds",
-            "--court",
-            "--challenge-window",
-            "--wait-for-workers");
 
     @Spec
     CommandSpec spec = CommandSpec.create();
@@ -106,7 +78,7 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
             arity = "0..1",
             paramLabel = "DATA",
             description =
-                    "A text, CSV, TSV or JSON Lines file, a folder with one folder of images per class, or a folder of IDX files.")
+                    "A table (CSV, TSV, JSON Lines, xlsx or Parquet), a text file, a folder with one folder of images per class, a folder of IDX files, or an archive of these.")
     @Nullable
     Path data;
 
@@ -127,7 +99,7 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
     Path probe;
 
     @Option(names = "--out", paramLabel = "DIR", description = "The model folder to write (default: ${DEFAULT-VALUE}).")
-    Path out = Path.of("model");
+    Path out = TrainSettings.DEFAULTS.get(TrainOption.OUT);
 
     @Option(
             names = "--data-dir",
@@ -140,7 +112,7 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
             names = "--threads",
             paramLabel = "N",
             description = "Threads for training; the model does not depend on them. Default: one per core, at most 8.")
-    int threads = Math.min(MAX_DEFAULT_THREADS, Runtime.getRuntime().availableProcessors());
+    int threads = TrainSettings.DEFAULTS.get(TrainOption.THREADS);
 
     @Option(
             names = "--estimate",
@@ -149,80 +121,34 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
     boolean estimate;
 
     @Override
-    public Integer call() throws Exception {
-        network.owner = keystore.identity(network.owner).orElse(null);
-        check();
-        System.setProperty("autonet.terminal.level", "ERROR");
-        Screen screen = Screen.forCommand(output.json() ? System.err : System.out);
-        PrintStream errors = System.err;
-        try (var ticker = new ProgressTicker(screen, errors);
-                var stopping = new Stopping(errors, () -> {
-                    screen.close();
-                    return "stopped; run the same command to continue"
-                            + (isRemote() && !federation.isGiven() ? ". A funded project keeps running meanwhile" : "");
-                })) {
-            try (var importer = new DataImporter(reading.options(), splitting.options(), screen::note)) {
-                var workflow = new TrainWorkflow(
-                        screen,
-                        importer,
-                        DispatchingTrainer.withThreads(threads),
-                        new TrainWorkflow.Locations(
-                                out,
-                                Optional.ofNullable(test),
-                                Optional.ofNullable(dataDir),
-                                Optional.ofNullable(probe)));
-                Report result = federation.isGiven() ? federation.train(this, screen) : run(workflow);
-                if (output.json()) {
-                    output.print(federation.isGiven() ? result : result.with("notes", (Object) importer.notes()));
-                }
-                return 0;
-            } catch (Exception e) { // Includes checked exceptions that Scala code throws undeclared.
-                if (stopping.begun()) {
-                    return INTERRUPTED;
-                }
-                throw e;
-            } finally {
-                screen.close();
-            }
-        }
+    public Integer call() {
+        String advice = isRemote() && !federation.isGiven() ? ". A funded project keeps running meanwhile" : "";
+        return TrainingScreen.show(output, advice, this::run);
     }
 
-    private Report run(TrainWorkflow workflow) throws IOException, InterruptedException {
-        if (network.resume != null) {
-            try (Session session = gateway.open(new GrpcConnector())) {
-                return workflow.resume(session, session.process(Kind.PROJECT, network.resume), this::reader);
-            }
-        }
-        if (!isRemote() && !estimate) {
-            EmbeddedHost.preload();
-            return workflow.embedded(source(), recipe);
-        }
-        var keyFiles = new Pkcs12KeyFiles();
-        List<Identity> members = network.members.stream()
-                .map(member -> new Identity(keystore.owner(keyFiles, member)))
-                .distinct()
-                .sorted()
-                .toList();
-        var training = new NetworkTraining(workflow, source(), recipe, network, members);
-        if (!estimate) {
-            SigningKey owner = keystore.signer(keyFiles, Objects.requireNonNull(network.owner));
-            try (Session session = gateway.open(new GrpcConnector())) {
-                return training.run(session, owner, this::resumeCommand);
-            }
-        }
-        if (!isRemote() || !hasGateway()) {
-            return training.estimate(Optional.empty());
-        }
-        try (Session session = gateway.open(new GrpcConnector())) {
-            return training.estimate(Optional.of(session));
-        }
+    /** The options that the parsed flags stand for. */
+    public TrainOptions options() {
+        return FlagBinding.of(this);
     }
 
-    private Optional<SigningKey> reader() {
-        return Optional.ofNullable(network.owner).map(name -> keystore.signer(new Pkcs12KeyFiles(), name));
+    /** Runs the parsed command without printing, and returns its JSON result. An interrupt cancels it. */
+    public String run(Consumer<Progress> listener) {
+        Consumer<Progress> withHint = event -> {
+            listener.accept(event);
+            if (event instanceof Progress.Funded funded) {
+                listener.accept(new Progress.Info("resume     " + resumeCommand(funded.project())));
+            }
+        };
+        // A detached search is refused, so there is nothing to estimate.
+        if (network.detach && (!estimate || recipe.trials > 1)) {
+            return Autonet.submit(options(), withHint).json();
+        }
+        return estimate
+                ? Autonet.estimate(options(), withHint).json()
+                : Autonet.train(options(), withHint).json();
     }
 
-    private String resumeCommand(ProcessId project) {
+    private String resumeCommand(String project) {
         var command = new StringBuilder(Program.called() + " train --resume " + project);
         var flags = new ArrayList<>(
                 List.of("--profile", "--gateway", "--ca", "--client-certificate", "--test", "--probe", "--out"));
@@ -241,11 +167,7 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
         return command.toString();
     }
 
-    private Path source() {
-        return Objects.requireNonNull(recipe.rewards.source(data));
-    }
-
-    private boolean isGiven(String flag) {
+    boolean isGiven(String flag) {
         return spec.commandLine().getParseResult().hasMatchedOption(flag);
     }
 
@@ -258,75 +180,12 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
     private boolean isRemote() {
         return isGiven("--gateway")
                 || ProfileOption.isNamed(spec)
-                || NETWORK_ONLY.stream().anyMatch(this::isGiven);
+                || TrainSettings.NETWORK_ONLY.stream().map(TrainOption::flag).anyMatch(this::isGiven);
     }
 
-    private boolean hasGateway() {
+    boolean hasGateway() {
         return isGiven("--gateway")
                 || ProfileOption.isNamed(spec)
                 || ProfileOption.variable("AUTONET_GATEWAY").isPresent();
-    }
-
-    private void check() {
-        if (federation.isGiven()) {
-            FederationFlags.check(
-                    spec.commandLine().getParseResult(), data != null, hasGateway(), network.owner != null);
-            RecipeFlags.requireRange("--threads", threads, 1, MAX_THREADS);
-            ModelFolder.requireWritable(out);
-            return;
-        }
-        if (network.detach && recipe.trials > 1) {
-            throw new UserError(
-                    "FLAG_INVALID",
-                    "--search needs this command to choose and fund the trials that go on",
-                    "leave out --detach; after Ctrl-C the trials wait, and the same command continues");
-        }
-        if (recipe.rewards.source(data) == null && network.resume == null) {
-            throw new UserError(
-                    "DATA_MISSING",
-                    "no training data is named",
-                    "give a file or folder, as in train examples/penguins.csv --label species");
-        }
-        if (network.resume == null) {
-            network.checkConfidential();
-        }
-        if (isRemote() && !hasGateway() && !estimate) {
-            throw new UserError(
-                    "FLAG_INVALID",
-                    NETWORK_ONLY.stream().filter(this::isGiven).findFirst().orElseThrow() + " needs a network",
-                    "add --gateway HOST:PORT or --profile NAME; a local run needs no such flag, and continues when its command is repeated");
-        }
-        if (network.resume != null) {
-            boolean changesProject = data != null
-                    || estimate
-                    || network.detach
-                    || network.budget != null
-                    || !network.members.isEmpty()
-                    || network.confidential
-                    || network.phaseSeconds != null
-                    || Stream.of(new RecipeFlags(), new SplitFlags())
-                            .flatMap(flags -> CommandSpec.forAnnotatedObject(flags).options().stream())
-                            .anyMatch(option -> isGiven(option.longestName()));
-            if (changesProject) {
-                throw new UserError(
-                        "FLAG_INVALID",
-                        "--resume follows a project whose data and options are fixed",
-                        "give only --gateway, --profile, --as, --out, --test and --probe with it");
-            }
-        } else if (isRemote() && !estimate) {
-            network.checkNewProject();
-        }
-        if (network.publishData && !isRemote() && !estimate) {
-            throw new UserError(
-                    "FLAG_INVALID",
-                    "--publish-data has no effect on a local run",
-                    "add --gateway HOST:PORT or --profile NAME, or remove it");
-        }
-        recipe.check();
-        recipe.rewards.check(spec.commandLine().getParseResult(), data != null);
-        RecipeFlags.requireRange("--threads", threads, 1, MAX_THREADS);
-        if (!network.detach && !estimate) {
-            ModelFolder.requireWritable(out);
-        }
     }
 }

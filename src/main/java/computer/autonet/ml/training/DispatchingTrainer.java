@@ -47,9 +47,22 @@ public final class DispatchingTrainer implements Trainer {
         return new DispatchingTrainer(none, new OpenModels(threads, ComputeEngine.DJL), BlobSource.of(List.of()));
     }
 
-    /** With PyTorch's libraries in the user's cache folder. */
+    /** With PyTorch's libraries in the user's cache folder. Fails at once if the environment does not pin PyTorch. */
     public static DispatchingTrainer withThreads(int threads) {
         return new DispatchingTrainer(new PyTorchTrainer(PyTorchTrainer.defaultCache()), threads);
+    }
+
+    /** For a caller without a stake: the environment is checked only when a built-in network is used. */
+    public static DispatchingTrainer withLazyPyTorch(int threads) {
+        return new DispatchingTrainer(
+                () -> new PyTorchTrainer(PyTorchTrainer.defaultCache()),
+                new OpenModels(threads, ComputeEngine.CPU),
+                BlobSource.of(List.of()));
+    }
+
+    /** Drops the waiting work on manifests, and stops a running training after its segment.  */
+    public void shutDown() {
+        models.shutDown();
     }
 
     @Override

@@ -47,6 +47,11 @@ final class OpenModels {
         return model(manifest, blobs).thenCompose(model -> submit(() -> work.apply(model)));
     }
 
+    synchronized void shutDown() {
+        executor.shutdownNow();
+        models.clear();
+    }
+
     private synchronized CompletableFuture<TrainableModel> model(ModelManifest manifest, BlobSource blobs) {
         if (frozenBytes(manifest) > MAX_FROZEN_BYTES) {
             return CompletableFuture.failedFuture(new TrainingException(

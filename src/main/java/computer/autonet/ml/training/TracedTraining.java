@@ -37,7 +37,8 @@ record TracedTraining(TrainableModel model, TrainingPlan plan, EncodedExamples e
             System.arraycopy(segment.losses(), 0, losses, point.step(), segment.losses().length);
             point = segment.end();
             roots.add(point.root());
-            if (!watcher.reached(point, plan.steps(), losses[point.step() - 1])) {
+            if (Thread.currentThread().isInterrupted()
+                    || !watcher.reached(point, plan.steps(), losses[point.step() - 1])) {
                 throw new TrainingException(
                         TrainingException.Reason.CANCELLED,
                         "training stopped after step " + point.step(),

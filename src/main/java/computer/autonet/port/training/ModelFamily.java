@@ -122,6 +122,11 @@ public interface ModelFamily {
         return tokens -> manifest.costPerExample();
     }
 
+    /** Whether the model trains a head on a frozen encoder, whose output is computed only once for each example. */
+    default boolean cachesEmbeddings(ModelManifest manifest) {
+        return false;
+    }
+
     /** All families on the class path. Autonet's own come first, so that no other can take over their names. */
     static List<ModelFamily> installed() {
         return FamilyProviders.all().stream().map(ServiceLoader.Provider::get).toList();

@@ -24,7 +24,7 @@ public final class NodeHost implements EmbeddedHost {
 
     public NodeHost(Path folder, Genesis genesis) {
         this.folder = folder;
-        node = Node.start(config(folder), genesis, DispatchingTrainer.withThreads(1));
+        node = Node.start(config(folder), genesis, DispatchingTrainer.withLazyPyTorch(1));
         node.joined().toCompletableFuture().join();
     }
 

@@ -12,6 +12,7 @@ import computer.autonet.ml.federation.StudyResult;
 import computer.autonet.protocol.federation.FederationEvent;
 import computer.autonet.protocol.federation.FederationRules;
 import computer.autonet.service.local.LocalFederation;
+import computer.autonet.service.train.StudyFile;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.TestData;

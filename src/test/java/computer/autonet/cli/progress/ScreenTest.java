@@ -2,6 +2,7 @@ package computer.autonet.cli.progress;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.api.Progress;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -63,8 +64,8 @@ class ScreenTest {
         var unread = new AtomicInteger();
         Screen screen = Screen.json(out, unread::incrementAndGet);
         screen.note("label      \"warning: no\"");
-        screen.note("warning    training diverged");
-        screen.note("warning: a column leaks");
+        screen.show(new Progress.Warning("training diverged", "warning    training diverged"));
+        screen.show(new Progress.Warning("a column leaks", "warning: a column leaks"));
         screen.status("round %d", 2);
         screen.tick(out);
         assertThat(bytes.toString(StandardCharsets.UTF_8).lines())

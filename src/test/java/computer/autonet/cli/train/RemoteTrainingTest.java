@@ -4,6 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import computer.autonet.api.Autonet;
+import computer.autonet.api.Keyring;
+import computer.autonet.api.Progress;
+import computer.autonet.api.RemoteNetwork;
+import computer.autonet.api.TrainOptions;
+import computer.autonet.api.TrainResult;
 import computer.autonet.app.Main;
 import computer.autonet.app.demo.TinyTask;
 import computer.autonet.base.Identity;
@@ -22,6 +28,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -121,6 +128,40 @@ class RemoteTrainingTest {
             JsonNode encrypted = runs.train("members", job, "--from", folder.resolve("model"), "--member", members);
             assertThat(encrypted.get("participants").findValuesAsText("identity"))
                     .containsExactlyInAnyOrderElementsOf(members);
+        }
+    }
+
+    @Test
+    void aJavaProgramFundsAProjectOnceAndFetchesItsModelLater() throws Exception {
+        try (Forked node = node("--auto")) {
+            RemoteNetwork gateway = RemoteNetwork.at(gateway(node).get(1));
+            char[] password = Files.readString(network().resolve("owner.password"))
+                    .strip()
+                    .toCharArray();
+            TrainOptions job = TrainOptions.of(Path.of(TrainRuns.PENGUINS))
+                    .label("species")
+                    .model("auto")
+                    .rounds(2)
+                    .gateway(gateway)
+                    .keystore(Keyring.open(network().resolve("owner.p12"), password))
+                    .as("owner")
+                    .budget("100")
+                    .publishData(true)
+                    .waitForWorkers(true);
+            List<Progress> events = new ArrayList<>();
+
+            String project = Autonet.submit(job, events::add).id();
+
+            assertThat(events)
+                    .anyMatch(event -> event instanceof Progress.Funded funded
+                            && funded.project().equals(project));
+            assertThat(Autonet.submit(job, event -> {}).id()).isEqualTo(project);
+            TrainResult result = Autonet.train(TrainOptions.withoutData()
+                    .resume(project)
+                    .gateway(gateway)
+                    .out(folder.resolve("model"))
+                    .dataDir(folder.resolve("run")));
+            assertThat(result.metrics().get("accuracy")).isGreaterThan(0.9);
         }
     }
 

@@ -9,6 +9,7 @@ import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.TextUse;
 import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.selection.InitialModel;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelDesigner;

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /** Runs commands with all their files in one folder. */
 public record TrainRuns(Path folder) {
-    static final String PENGUINS = "examples/penguins.csv";
+    public static final String PENGUINS = "examples/penguins.csv";
 
     /** The JSON result of {@code train}, which writes the model folder {@code name}. */
     public JsonNode train(String name, Object... arguments) throws IOException {
@@ -37,7 +37,7 @@ public record TrainRuns(Path folder) {
         return new ObjectMapper().readTree(result.toFile());
     }
 
-    String[] command(String name, Object... arguments) {
+    public String[] command(String name, Object... arguments) {
         return words(
                 "train",
                 List.of(arguments),
@@ -48,7 +48,7 @@ public record TrainRuns(Path folder) {
     }
 
     /** Flattens lists. */
-    static String[] words(Object... arguments) {
+    public static String[] words(Object... arguments) {
         return Stream.of(arguments)
                 .flatMap(argument -> argument instanceof List<?> list
                         ? Stream.of(words(list.toArray()))
@@ -56,7 +56,7 @@ public record TrainRuns(Path folder) {
                 .toArray(String[]::new);
     }
 
-    static List<Object> identity(Path network, String keystore, String name) {
+    public static List<Object> identity(Path network, String keystore, String name) {
         return List.of(
                 "--keystore",
                 network.resolve(keystore + ".p12"),
@@ -67,7 +67,7 @@ public record TrainRuns(Path folder) {
     }
 
     /** The penguins whose row number passes the filter. */
-    Path penguins(String name, IntPredicate rows) throws IOException {
+    public Path penguins(String name, IntPredicate rows) throws IOException {
         List<String> lines = Files.readAllLines(Path.of(PENGUINS));
         return Files.write(
                 folder.resolve(name),

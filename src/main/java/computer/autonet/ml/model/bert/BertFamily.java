@@ -13,6 +13,7 @@ import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingException.Reason;
+import computer.autonet.process.host.Request;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -108,14 +109,14 @@ public final class BertFamily extends CpuFamily {
         });
     }
 
-    /** Whether a model of this family trains LoRA adapters, so that its embeddings cannot be cached. */
-    public static boolean adaptsEncoder(ModelManifest manifest) {
-        return !"0".equals(manifest.settings().get(LORA_RANK));
+    @Override
+    public boolean cachesEmbeddings(ModelManifest manifest) {
+        return "0".equals(manifest.settings().get(LORA_RANK));
     }
 
     @Override
     public Hyperparameters defaults(ModelManifest manifest, long exampleCount, int solvers) {
-        if (adaptsEncoder(manifest)) {
+        if (!cachesEmbeddings(manifest)) {
             return schedule(3, exampleCount / solvers, 16, 12, 500, 5_000);
         }
         return hasColumns(manifest.schema())

@@ -111,4 +111,9 @@ public final class VisionFamily extends CpuFamily {
                 examples,
                 "aff65ebd08ba314eea201365f81100bf75564ef9e1b9b19de089d082875b351a");
     }
+
+    @Override
+    public boolean cachesEmbeddings(ModelManifest manifest) {
+        return true;
+    }
 }

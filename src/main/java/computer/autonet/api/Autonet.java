@@ -1,0 +1,70 @@
+package computer.autonet.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.support.JsonMappers;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Trains and loads models. Calls block, print nothing, and may run side by side if their folders differ.
+ *
+ * <p>An expected failure is an {@link AutonetException}. To cancel a call, interrupt its thread: it then fails with the code
+ * {@code INTERRUPTED}, and the same call continues the training later.
+ *
+ * <p>A listener gets one event at a time, on any thread, and none after the call has ended. If it throws, the call ends with its exception.
+ */
+public final class Autonet {
+    private Autonet() {}
+
+    /** Trains a model and saves it. */
+    public static TrainResult train(TrainOptions options) {
+        return train(options, event -> {});
+    }
+
+    /** Trains a model and saves it, reporting progress. */
+    public static TrainResult train(TrainOptions options, Consumer<? super Progress> listener) {
+        var call = new TrainingCall(listener);
+        String json = call.run(options.settings);
+        JsonNode result = parse(json);
+        Map<String, Double> metrics = new LinkedHashMap<>();
+        result.path("metrics").forEachEntry((name, value) -> {
+            if (value.isNumber()) {
+                metrics.put(name, value.doubleValue());
+            }
+        });
+        return new TrainResult(
+                result.required("model").asText(),
+                options.settings.get(TrainOption.OUT),
+                metrics,
+                call.warnings(),
+                json);
+    }
+
+    /** Reads the data and times this machine. It spends and uploads nothing. */
+    public static TrainEstimate estimate(TrainOptions options, Consumer<? super Progress> listener) {
+        String json = new TrainingCall(listener).run(options.settings.with(TrainOption.ESTIMATE, true));
+        JsonNode result = parse(json);
+        return new TrainEstimate(
+                Duration.ofSeconds(result.required("localSeconds").asLong()),
+                Duration.ofSeconds(result.required("networkSeconds").asLong()),
+                new BigDecimal(result.required("cost").asText()),
+                result.required("uploadBytes").asLong(),
+                Optional.ofNullable(result.path("refusal").textValue()),
+                json);
+    }
+
+    /** Creates and funds a project on a network, without waiting for its model. A repeated call pays nothing again. */
+    public static FundedProject submit(TrainOptions options, Consumer<? super Progress> listener) {
+        String json = new TrainingCall(listener).run(options.settings.with(TrainOption.DETACH, true));
+        return new FundedProject(parse(json).required("project").asText(), json);
+    }
+
+    private static JsonNode parse(String json) {
+        return AutonetException.guard(() -> JsonMappers.JSON.readTree(json));
+    }
+}

@@ -1,0 +1,9 @@
+package computer.autonet.api;
+
+/**
+ * A project that a network trains without its owner.
+ *
+ * @param id for {@link TrainOptions#resume}
+ * @param json the output of {@code train --detach --json}
+ */
+public record FundedProject(String id, String json) {}

@@ -1,0 +1,55 @@
+package computer.autonet.api;
+
+import computer.autonet.base.HostPort;
+import computer.autonet.client.RemoteGateway;
+import computer.autonet.support.UserError;
+import computer.autonet.terminal.GatewayAddress;
+import computer.autonet.terminal.GrpcConnector;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** How to reach a network's gateway. Implement it for mutual TLS, or to choose among several gateways. */
+public interface RemoteNetwork {
+    /** A gateway without TLS, at {@code HOST:PORT}. */
+    static RemoteNetwork at(String address) {
+        return at(address, "");
+    }
+
+    /** A gateway with TLS, whose certificate is signed by a CA in this PEM file. */
+    static RemoteNetwork at(String address, Path ca) {
+        return at(address, ca.toAbsolutePath().toString());
+    }
+
+    private static RemoteNetwork at(String address, String ca) {
+        HostPort parsed = AutonetException.guard(() -> {
+            List<HostPort> named = GatewayAddress.parse(address, "");
+            if (named.size() != 1) {
+                throw new UserError("GATEWAY_INVALID", "'" + address + "' is a list", "name one gateway");
+            }
+            return named.get(0);
+        });
+        return new RemoteNetwork() {
+            @Override
+            public RemoteGateway connect() {
+                return AutonetException.guard(() -> GrpcConnector.forSession(GatewayAddress.of(parsed, ca), timeout()));
+            }
+
+            @Override
+            public HostPort address() {
+                return parsed;
+            }
+        };
+    }
+
+    /** Opens a new connection, which the caller closes. */
+    RemoteGateway connect();
+
+    /** The address of the latest connection, for error messages. */
+    HostPort address();
+
+    /** How long one request may take. */
+    default Duration timeout() {
+        return Duration.ofMinutes(1);
+    }
+}

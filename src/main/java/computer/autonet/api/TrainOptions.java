@@ -1,0 +1,376 @@
+package computer.autonet.api;
+
+import computer.autonet.client.RemoteGateway;
+import computer.autonet.ml.data.column.DateOrder;
+import computer.autonet.ml.data.dataset.LearningTask;
+import computer.autonet.ml.data.table.DecimalMark;
+import computer.autonet.ml.selection.ClassWeighting;
+import computer.autonet.protocol.learning.Aggregation;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
+import computer.autonet.support.UserError;
+import computer.autonet.terminal.Session;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The immutable options of a training. Each method returns a changed copy, and has the meaning, default and limits of the flag of
+ * {@code autonet train} with the same name. Ranges and combinations are checked when the training starts.
+ */
+public final class TrainOptions {
+    final TrainSettings settings;
+
+    private TrainOptions(TrainSettings settings) {
+        this.settings = settings;
+    }
+
+    /** Trains on a table, a text file, a folder of images or an archive. */
+    public static TrainOptions of(Path data) {
+        return withoutData().with(TrainOption.DATA, data);
+    }
+
+    /** For {@link #environment} and {@link #resume}. */
+    public static TrainOptions withoutData() {
+        return new TrainOptions(TrainSettings.DEFAULTS);
+    }
+
+    /** The model folder to write; {@code model} by default. */
+    public TrainOptions out(Path value) {
+        return with(TrainOption.OUT, value);
+    }
+
+    /** Data on which the final model is measured. It is never uploaded. */
+    public TrainOptions test(Path value) {
+        return with(TrainOption.TEST, value);
+    }
+
+    /** Labelled images that test a JEPA encoder's embeddings. */
+    public TrainOptions probe(Path value) {
+        return with(TrainOption.PROBE, value);
+    }
+
+    /** Holds the run's journal and exported logs; a folder in {@code .autonet} by default. */
+    public TrainOptions dataDir(Path value) {
+        return with(TrainOption.DATA_DIR, value);
+    }
+
+    /** Threads for training. The model does not depend on them. */
+    public TrainOptions threads(int value) {
+        return with(TrainOption.THREADS, value);
+    }
+
+    /** The column to predict. */
+    public TrainOptions label(String value) {
+        return with(TrainOption.LABEL, value);
+    }
+
+    /** A column of free text to learn from. */
+    public TrainOptions text(String value) {
+        return with(TrainOption.TEXT, value);
+    }
+
+    /** {@code classification}, {@code regression} or {@code generation}. */
+    public TrainOptions task(String name) {
+        return with(TrainOption.TASK, choose(TrainOption.TASK, name, EnumSet.allOf(LearningTask.class)));
+    }
+
+    /** Columns to leave out. */
+    public TrainOptions ignore(String... names) {
+        return with(TrainOption.IGNORE, List.of(names));
+    }
+
+    /** Columns to read as categories. */
+    public TrainOptions categorical(String... names) {
+        return with(TrainOption.CATEGORICAL, List.of(names));
+    }
+
+    /** Columns whose numbers are used as they are. */
+    public TrainOptions numeric(String... names) {
+        return with(TrainOption.NUMERIC, List.of(names));
+    }
+
+    /** {@code dmy}, {@code mdy} or {@code ymd}. */
+    public TrainOptions dateOrder(String name) {
+        return with(TrainOption.DATE_ORDER, choose(TrainOption.DATE_ORDER, name, EnumSet.allOf(DateOrder.class)));
+    }
+
+    /** The decimal mark: {@code point} or {@code comma}. */
+    public TrainOptions decimal(String name) {
+        return with(TrainOption.DECIMAL, choose(TrainOption.DECIMAL, name, EnumSet.allOf(DecimalMark.class)));
+    }
+
+    /** The encoding of a text file, such as {@code windows-1251}. */
+    public TrainOptions encoding(String value) {
+        return with(TrainOption.ENCODING, value);
+    }
+
+    /** The sheet of a workbook, by name or number. */
+    public TrainOptions sheet(String value) {
+        return with(TrainOption.SHEET, value);
+    }
+
+    /** The side to which images are scaled, in pixels. */
+    public TrainOptions imageSize(int value) {
+        return with(TrainOption.IMAGE_SIZE, value);
+    }
+
+    /** The most tokens of one example. */
+    public TrainOptions maxTokens(int value) {
+        return with(TrainOption.MAX_TOKENS, value);
+    }
+
+    /** Validation data, in place of a part of the training data. */
+    public TrainOptions validation(Path value) {
+        return with(TrainOption.VALIDATION, value);
+    }
+
+    /** Keeps rows with the same value in this column on one side of the split. */
+    public TrainOptions splitBy(String value) {
+        return with(TrainOption.SPLIT_BY, value);
+    }
+
+    /** Validates on the latest rows by this column. */
+    public TrainOptions splitTime(String value) {
+        return with(TrainOption.SPLIT_TIME, value);
+    }
+
+    /** {@code auto}, a family such as {@code trees}, an ONNX file, or a pretrained model's name or folder. */
+    public TrainOptions model(String value) {
+        return with(TrainOption.MODEL, value);
+    }
+
+    /** The rank of LoRA adapters. */
+    public TrainOptions lora(int value) {
+        return with(TrainOption.LORA, value);
+    }
+
+    /** The layers that LoRA adapts, named as in peft. */
+    public TrainOptions loraTargets(String... names) {
+        return with(TrainOption.LORA_TARGETS, List.of(names));
+    }
+
+    /** A model folder to continue from. */
+    public TrainOptions from(Path value) {
+        return with(TrainOption.FROM, value);
+    }
+
+    /** The tensors of an ONNX model to train; {@code *} stands for any text. */
+    public TrainOptions train(String... names) {
+        return with(TrainOption.TRAIN, List.of(names));
+    }
+
+    /** Seeds the initial weights, the order of examples and the split. */
+    public TrainOptions seed(long value) {
+        return with(TrainOption.SEED, value);
+    }
+
+    /** The steps of each solver in a round. */
+    public TrainOptions steps(int value) {
+        return with(TrainOption.STEPS, value);
+    }
+
+    /** Examples per step. */
+    public TrainOptions batch(int value) {
+        return with(TrainOption.BATCH, value);
+    }
+
+    /** Solvers that train in each round. */
+    public TrainOptions solvers(int value) {
+        return with(TrainOption.SOLVERS, value);
+    }
+
+    /** Coordinators that verify each round. */
+    public TrainOptions coordinators(int value) {
+        return with(TrainOption.COORDINATORS, value);
+    }
+
+    /** The project's public name. */
+    public TrainOptions name(String value) {
+        return with(TrainOption.NAME, value);
+    }
+
+    /** Runs exactly this many rounds, without early stopping. */
+    public TrainOptions rounds(int value) {
+        return with(TrainOption.ROUNDS, value);
+    }
+
+    /** Passes over the data, in place of rounds and steps. */
+    public TrainOptions epochs(int value) {
+        return with(TrainOption.EPOCHS, value);
+    }
+
+    /** The first round's learning rate. */
+    public TrainOptions learningRate(double value) {
+        return with(TrainOption.LEARNING_RATE, value);
+    }
+
+    /** Segments of each training that coordinators replay; 0 for all. */
+    public TrainOptions samples(int value) {
+        return with(TrainOption.SAMPLES, value);
+    }
+
+    /** Tries this many settings, and saves the best model. */
+    public TrainOptions search(int value) {
+        return with(TrainOption.SEARCH, value);
+    }
+
+    /** {@code balanced} or {@code none}. */
+    public TrainOptions classWeight(String name) {
+        return with(
+                TrainOption.CLASS_WEIGHT, choose(TrainOption.CLASS_WEIGHT, name, EnumSet.allOf(ClassWeighting.class)));
+    }
+
+    /** Coordinators need not prove their replay. */
+    public TrainOptions noForcedErrors(boolean value) {
+        return with(TrainOption.NO_FORCED_ERRORS, value);
+    }
+
+    /** {@code fedavg}, {@code median}, {@code trimmed-mean} or {@code multi-krum}. */
+    public TrainOptions aggregation(String name) {
+        return with(
+                TrainOption.AGGREGATION,
+                choose(TrainOption.AGGREGATION, name, EnumSet.complementOf(EnumSet.of(Aggregation.APPEND))));
+    }
+
+    /** The id of a court at which anyone can challenge a round. */
+    public TrainOptions court(String value) {
+        return with(TrainOption.COURT, value);
+    }
+
+    /** How long a round can be challenged. */
+    public TrainOptions challengeWindow(Duration value) {
+        return with(TrainOption.CHALLENGE_WINDOW, value);
+    }
+
+    /** A Lua file or WebAssembly module that makes tasks and scores answers, in place of data. */
+    public TrainOptions environment(Path value) {
+        return with(TrainOption.ENVIRONMENT, value);
+    }
+
+    /** Scores answers to the data's prompts: {@code exact}, {@code number} or the path of a Lua file. */
+    public TrainOptions reward(String value) {
+        return with(TrainOption.REWARD, value);
+    }
+
+    /** Prefers the levels that the model solves only some of the time. */
+    public TrainOptions curriculum(boolean value) {
+        return with(TrainOption.CURRICULUM, value);
+    }
+
+    /** The most proposers of hidden tasks in a round. */
+    public TrainOptions proposers(int value) {
+        return with(TrainOption.PROPOSERS, value);
+    }
+
+    /** Answers sampled for each task. */
+    public TrainOptions groupSize(int value) {
+        return with(TrainOption.GROUP_SIZE, value);
+    }
+
+    /** The most tokens of an answer. */
+    public TrainOptions answerTokens(int value) {
+        return with(TrainOption.ANSWER_TOKENS, value);
+    }
+
+    /** The weight of the KL divergence from the base model. */
+    public TrainOptions kl(double value) {
+        return with(TrainOption.KL, value);
+    }
+
+    /** The share of an answer's probability that is subtracted from its reward. */
+    public TrainOptions exploration(double value) {
+        return with(TrainOption.EXPLORATION, value);
+    }
+
+    /** The gas for scoring one answer. */
+    public TrainOptions gas(int value) {
+        return with(TrainOption.GAS, value);
+    }
+
+    /** Training tasks to ask of the environment. */
+    public TrainOptions tasks(int value) {
+        return with(TrainOption.TASKS, value);
+    }
+
+    /** The name, in the keystore, of the identity that signs and pays. */
+    public TrainOptions as(String value) {
+        return with(TrainOption.AS, value);
+    }
+
+    /** The most ATN to spend, as a decimal number. */
+    public TrainOptions budget(String value) {
+        return with(TrainOption.BUDGET, value);
+    }
+
+    /** Uploads the data unencrypted, so that anyone on the network can read it. */
+    public TrainOptions publishData(boolean value) {
+        return with(TrainOption.PUBLISH_DATA, value);
+    }
+
+    /** Encrypts the data to these addresses or keystore names, and admits only them. */
+    public TrainOptions members(String... names) {
+        return with(TrainOption.MEMBER, List.of(names));
+    }
+
+    /** Also encrypts models, updates, column names and labels to the members. */
+    public TrainOptions confidential(boolean value) {
+        return with(TrainOption.CONFIDENTIAL, value);
+    }
+
+    /** The deadline of each phase of a round. */
+    public TrainOptions phaseSeconds(long value) {
+        return with(TrainOption.PHASE_SECONDS, value);
+    }
+
+    /** Creates the project even if the network has too few workers now. */
+    public TrainOptions waitForWorkers(boolean value) {
+        return with(TrainOption.WAIT_FOR_WORKERS, value);
+    }
+
+    /** The id of a project to follow and save, in place of data. */
+    public TrainOptions resume(String value) {
+        return with(TrainOption.RESUME, value);
+    }
+
+    /** The study file of a federation to train in. */
+    public TrainOptions federation(Path value) {
+        return with(TrainOption.FEDERATION, value);
+    }
+
+    /** Trains on this network. Without it, no data leaves the machine. */
+    public TrainOptions gateway(RemoteNetwork network) {
+        Objects.requireNonNull(network);
+        return with(TrainOption.GATEWAY, () -> {
+            RemoteGateway gateway = network.connect();
+            return new Session(gateway, network.address(), network.timeout(), gateway::close);
+        });
+    }
+
+    /** Holds the identities that {@link #as} and {@link #members} name. */
+    public TrainOptions keystore(Keyring keys) {
+        return with(TrainOption.KEYSTORE, new TrainOption.OwnerKeys(keys.file(), keys::signer, keys::identity));
+    }
+
+    private <T> TrainOptions with(TrainOption<T> option, T value) {
+        return new TrainOptions(settings.with(option, value));
+    }
+
+    private static <E extends Enum<E>> E choose(TrainOption<E> option, String name, Set<E> choices) {
+        Map<String, E> byName = new LinkedHashMap<>();
+        choices.forEach(
+                choice -> byName.put(choice.name().toLowerCase(Locale.ROOT).replace('_', '-'), choice));
+        return AutonetException.guard(() -> Optional.ofNullable(byName.get(name.toLowerCase(Locale.ROOT)))
+                .orElseThrow(() -> new UserError(
+                        "FLAG_INVALID",
+                        option.flag() + " is '" + name + "'",
+                        "give one of " + String.join(", ", byName.keySet()))));
+    }
+}

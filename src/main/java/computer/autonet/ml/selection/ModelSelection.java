@@ -1,0 +1,131 @@
+package computer.autonet.ml.selection;
+
+import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.dataset.DataAnalysis;
+import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.dataset.DataKind;
+import computer.autonet.ml.data.dataset.TextUse;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ModelDesigner;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.support.UserError;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Reads data for the model that a user asks for: resolves {@code auto}, and refuses options that do not apply to the family. */
+public final class ModelSelection {
+    /** The kinds of project, of which only one can train trees. */
+    public enum ProjectKind {
+        OWNER_DATA(""),
+        OLDER_RULES("trees need a network with rules version 3"),
+        SOLVER_DATA("trees cannot be trained on the solvers' own data");
+
+        private final String obstacle;
+
+        ProjectKind(String obstacle) {
+            this.obstacle = obstacle;
+        }
+    }
+
+    private final ModelDesigner.Choice choice;
+    private final Set<FamilyOption> options;
+    private final ProjectKind project;
+    private final Consumer<String> progress;
+    private InitialModel model;
+
+    public ModelSelection(
+            ModelDesigner.Choice choice, Set<FamilyOption> options, ProjectKind project, Consumer<String> progress) {
+        if (choice.from().isPresent() && (choice.model().isPresent() || choice.loraRank() != 0)) {
+            throw new UserError("FLAG_INVALID", "--from already fixes the model", "leave out --model and --lora");
+        }
+        if (choice.from().isPresent() && !choice.trainable().isEmpty()) {
+            throw new UserError("FLAG_INVALID", "--from already fixes the tensors to train", "leave out --train");
+        }
+        if (choice.from().isPresent() && !choice.loraTargets().isEmpty()) {
+            throw new UserError("FLAG_INVALID", "--from already fixes the adapted layers", "leave out --lora-targets");
+        }
+        this.choice = LocalModelName.resolve(choice, Path.of("."));
+        this.options = options;
+        this.project = project;
+        this.progress = progress;
+        this.model = new InitialModel(
+                AutoModel.isChosen(this.choice) ? choice.withModel(Optional.empty()) : this.choice,
+                TextUse.ALONE,
+                progress);
+    }
+
+    public DataAnalysis analyze(DataImporter importer, Path data) {
+        if (!AutoModel.isChosen(choice)) {
+            return analyzeChecked(importer, data);
+        }
+        DataKind kind = importer.kind(data);
+        AutoModel auto = excludesTrees(kind) ? AutoModel.insteadOfTrees(project.obstacle) : AutoModel.of(kind);
+        use(auto);
+        try {
+            return analyzeChecked(importer, data);
+        } catch (DataException e) {
+            throw auto.explain(e);
+        }
+    }
+
+    private boolean excludesTrees(DataKind kind) {
+        return kind == DataKind.TABLE && project != ProjectKind.OWNER_DATA;
+    }
+
+    private void use(AutoModel auto) {
+        progress.accept("auto       " + auto.description());
+        model = new InitialModel(choice.withModel(Optional.of(auto.model())), TextUse.WITH_COLUMNS, progress);
+    }
+
+    /** Checks the options as soon as the family is known, which is often before any data is read or downloaded. */
+    private DataAnalysis analyzeChecked(DataImporter importer, Path data) {
+        if (project == ProjectKind.SOLVER_DATA && model.growsTrees()) {
+            throw new UserError(
+                    "MODEL_UNSUPPORTED",
+                    project.obstacle,
+                    "use --model mlp, or supply the data yourself with train --gateway");
+        }
+        model.knownFamily().ifPresent(family -> FamilyOption.check(options, family));
+        DataAnalysis analysis = model.analyze(importer, data);
+        if (model.knownFamily().isEmpty() && !options.isEmpty()) {
+            FamilyOption.check(options, model.family(analysis.schema()).name());
+        }
+        return analysis;
+    }
+
+    public boolean growsTrees() {
+        return model.growsTrees();
+    }
+
+    /** The model for the result of {@link #analyze}. Only now does it show whether a table is within the limits of trees. */
+    public SavedModel create(DataAnalysis analysis, EncodedExamples sample, long exampleCount) {
+        try {
+            return model.create(analysis, sample, exampleCount);
+        } catch (TrainingException e) {
+            if (!AutoModel.isChosen(choice) || !growsTrees() || e.reason() != TrainingException.Reason.RECIPE_INVALID) {
+                throw e;
+            }
+            use(AutoModel.insteadOfTrees(e.problem()));
+            return model.create(analysis, sample, exampleCount);
+        }
+    }
+
+    public List<SavedModel> variants(DataAnalysis analysis, EncodedExamples sample, long exampleCount) {
+        return model.variants(analysis, sample, exampleCount);
+    }
+
+    /** Recommends {@code auto} to a user who named no model, if it would train another one. */
+    public void suggestAuto(DataImporter importer, Path data, DataAnalysis analysis) {
+        if (choice.model().isEmpty() && choice.from().isEmpty()) {
+            DataKind kind = importer.kind(data);
+            if (!excludesTrees(kind)) {
+                AutoModel.suggestion(kind, analysis.summary().columns().size() > 2)
+                        .ifPresent(progress);
+            }
+        }
+    }
+}

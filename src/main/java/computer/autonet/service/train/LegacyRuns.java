@@ -1,0 +1,102 @@
+package computer.autonet.service.train;
+
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Identity;
+import computer.autonet.client.RefusedException;
+import computer.autonet.codec.SealedEntry;
+import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.ProjectName;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.process.Input;
+import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.task.ScalingTerms;
+import computer.autonet.terminal.Session;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Finds the preprocessing of runs that release aea9c0ea may have started, for {@link DataImporter#legacy}. */
+final class LegacyRuns {
+    static final String NOTE =
+            "note: an earlier version started this run, so it keeps that version's reading and split of the data;"
+                    + " another --seed starts a new run";
+
+    private static final Pattern MARKER = Pattern.compile("job-\\p{XDigit}+");
+    private static final byte[] PREPROCESSING_START = "{\"input\":{\"type\":".getBytes(StandardCharsets.US_ASCII);
+
+    private LegacyRuns() {}
+
+    /** Looks in {@code --data-dir}, or else in the default run folders. It reads their blobs, because a journal needs a node. */
+    static List<byte[]> inFolders(Optional<Path> dataDir) {
+        return dataDir.map(List::of).orElseGet(() -> entries(Path.of(".autonet"))).stream()
+                .filter(run -> entries(run).stream()
+                        .anyMatch(file -> MARKER.matcher(String.valueOf(file.getFileName()))
+                                .matches()))
+                .flatMap(run -> entries(run.resolve("blobs")).stream())
+                .flatMap(folder -> entries(folder).stream())
+                .flatMap(blob -> preprocessing(blob).stream())
+                .distinct()
+                .map(Bytes::toArray)
+                .toList();
+    }
+
+    /** Looks at the projects that {@code train} has created for the owner. */
+    static List<byte[]> onNetwork(Session session, Identity owner) {
+        Set<BlobRef> found = new LinkedHashSet<>();
+        for (SealedEntry entry : session.entries(session.account(owner.address()), 0)) {
+            if (entry.draft().input() instanceof Input.Signed signed
+                    && signed.command() instanceof AccountCommand.Create create
+                    && create.founding() instanceof ProjectCommand.Found project
+                    && ProjectName.parse(project.terms().name()).key().startsWith("train ")
+                    && project.terms().scalingOrNone().equals(ScalingTerms.NONE)
+                    && ModelDefinition.of(project.terms().recipe()) instanceof ModelManifest manifest) {
+                Optional.ofNullable(manifest.preprocessing().get(Preprocessing.FILE))
+                        .ifPresent(found::add);
+            }
+        }
+        return found.stream().flatMap(blob -> download(session, blob).stream()).toList();
+    }
+
+    /** A lost blob of an old project must not block new ones. Any other failure ends the command, which could otherwise pay twice. */
+    private static Optional<byte[]> download(Session session, BlobRef blob) {
+        try {
+            return Optional.of(session.await(session.client().getBlob(blob.id(), blob.size())));
+        } catch (RefusedException e) {
+            if (List.of("NO_SUCH_BLOB", "BLOB_DAMAGED").contains(e.code())) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private static Optional<Bytes> preprocessing(Path blob) {
+        try (InputStream in = Files.newInputStream(blob)) {
+            return Arrays.equals(in.readNBytes(PREPROCESSING_START.length), PREPROCESSING_START)
+                    ? Optional.of(Bytes.of(Files.readAllBytes(blob)))
+                    : Optional.empty();
+        } catch (IOException unreadable) {
+            return Optional.empty();
+        }
+    }
+
+    /** Empty unless {@code folder} is a readable folder: no other can hold a run to resume. */
+    private static List<Path> entries(Path folder) {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.sorted().toList();
+        } catch (IOException unreadable) {
+            return List.of();
+        }
+    }
+}

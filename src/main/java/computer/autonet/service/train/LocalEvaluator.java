@@ -1,0 +1,73 @@
+package computer.autonet.service.train;
+
+import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.evaluation.HeldOutMetrics;
+import computer.autonet.ml.evaluation.PermutationImportance;
+import computer.autonet.ml.evaluation.PermutationImportance.ColumnEffect;
+import computer.autonet.ml.model.ClassWeights;
+import computer.autonet.ml.report.ModelEvaluation;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.support.Interruptibly;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Measures a model on the owner's machine. A local run shares its trainer, and so the cached features of a frozen encoder. */
+final class LocalEvaluator {
+    private final Trainer trainer;
+    private final ModelManifest manifest;
+    private final Preprocessing preprocessing;
+    private final float[] parameters;
+
+    LocalEvaluator(Trainer trainer, SavedModel model) {
+        this.trainer = trainer.withBlobs(model.frozenSource());
+        this.manifest = model.manifest();
+        this.preprocessing = Preprocessing.from(model.preprocessing());
+        this.parameters = model.parameters().toArray();
+    }
+
+    /** The schema's metric over all examples. */
+    double metric(List<EncodedExamples> sets) {
+        return manifest.schema().metric().over(sets.stream().map(this::measure).toList());
+    }
+
+    /** Empty unless the model is supervised and this machine has held-out data. */
+    Optional<ModelEvaluation> evaluate(ModelDelivery.LocalInputs inputs) {
+        // Users choose columns by their importance, which should not use up the test set.
+        List<EncodedExamples> shuffled = inputs.validation().isEmpty() ? inputs.test() : inputs.validation();
+        return HeldOutMetrics.measure(
+                        manifest.schema(),
+                        inputs.heldOut(),
+                        part -> Interruptibly.join(trainer.predict(manifest, parameters, part)))
+                .map(metrics -> new ModelEvaluation(
+                        metrics,
+                        inputs.heldOutName(),
+                        preprocessing.target(),
+                        ClassWeights.of(manifest).isBalanced(),
+                        importance(shuffled.get(0))));
+    }
+
+    private List<ColumnEffect> importance(EncodedExamples examples) {
+        Optional<Preprocessing.TableInput> table = preprocessing.input().tablePart();
+        Optional<Preprocessing.TextInput> text = preprocessing.input().textPart();
+        if (table.isEmpty()
+                || (text.isPresent() && !ModelFamily.named(manifest.family()).cachesEmbeddings(manifest))) {
+            return List.of();
+        }
+        List<String> sources = new ArrayList<>(table.get().sources());
+        text.ifPresent(input -> sources.add(input.column()));
+        return PermutationImportance.measure(
+                examples,
+                sources,
+                manifest.costPerExample(),
+                part -> measure(part).losses());
+    }
+
+    private Trainer.Measured measure(EncodedExamples examples) {
+        return Interruptibly.join(trainer.measure(manifest, parameters, examples));
+    }
+}

@@ -1,0 +1,150 @@
+package computer.autonet.service.train;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.protocol.challenge.ChallengeTerms;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.support.Interruptibly;
+import computer.autonet.support.UserError;
+import computer.autonet.terminal.CourtChoice;
+import computer.autonet.terminal.Report;
+import computer.autonet.terminal.Session;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Orders a training from a network that others run, or estimates it. */
+record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings, List<Identity> members) {
+
+    Report run(Session session, SigningKey owner) throws IOException, InterruptedException {
+        TrainingListener listener = workflow.listener();
+        var offer = new TrainingOffer(
+                settings.budget(),
+                members,
+                settings.phases(),
+                Optional.of(stepTimer()),
+                challenges(session),
+                settings.has(TrainOption.CONFIDENTIAL));
+        var launcher = new ProjectLauncher(session, owner, listener);
+        TrainWorkflow.Prepared plain = workflow.earlierRun(
+                        data,
+                        new JobPlanner(settings),
+                        LegacyRuns.onNetwork(session, owner.identity()),
+                        order -> launcher.isLaunched(order, offer))
+                .orElseGet(() -> prepare(launcher, offer));
+        List<ProcessId> projects =
+                launcher.launch(plain.order(), offer, settings.title(), settings.has(TrainOption.WAIT_FOR_WORKERS));
+        ProcessId project = projects.get(0);
+        var prepared = new TrainWorkflow.Prepared(plain.order(), plain.inputs().with(launcher.modelCipher(project)));
+        if (offer.confidential()) {
+            listener.info(
+                    "encrypted  models, updates, frozen weights, column names and labels; you and the members can read them");
+            listener.info(
+                    "public     the name, who takes part, pay, metrics, sizes, hashes, the model's shape and settings,"
+                            + " class counts if weighted, and a numeric label's mean and scale");
+        }
+        String access = members.isEmpty() ? "public" : "encrypted to " + Report.count(members.size(), "member");
+        if (prepared.order().isSearch()) {
+            listener.line("funded     rung by rung, with at most %s ATN; the data is %s", offer.budget(), access);
+            return workflow.search(
+                    launcher,
+                    prepared,
+                    projects,
+                    new TrainingProgress(listener, System::currentTimeMillis),
+                    workflow.locations().runFolder(project.hash()));
+        }
+        listener.funded(
+                project,
+                "funded     " + new OwnerPayments(session, owner.identity()).paid(project) + " ATN; the data is "
+                        + access);
+        return settings.has(TrainOption.DETACH)
+                ? workflow.detach(session, project)
+                : workflow.follow(session, project, prepared.inputs());
+    }
+
+    /** A project that was launched before the network enacted rules version 3 keeps its terms. */
+    private TrainWorkflow.Prepared prepare(ProjectLauncher launcher, TrainingOffer offer) {
+        Session session = launcher.session();
+        TrainWorkflow.Prepared prepared = workflow.prepare(
+                data,
+                new JobPlanner(settings),
+                scaling(session.await(session.client().law())));
+        TrainingJob job = prepared.order().first();
+        var earlier =
+                new TrainingOrder(new JobPlanner(settings).job(job.initial(), job.data(), JobPlanner.Scaling.OFF));
+        return !prepared.order().isSearch() && launcher.isLaunched(earlier, offer)
+                ? new TrainWorkflow.Prepared(earlier, prepared.inputs())
+                : prepared;
+    }
+
+    private JobPlanner.Scaling scaling(Law law) {
+        if (settings.has(TrainOption.CONFIDENTIAL)) {
+            require(RulesFeature.CONFIDENTIAL_PROJECTS, law, "--confidential");
+        }
+        if (settings.has(TrainOption.PROPOSERS)) {
+            require(RulesFeature.TASK_PROPOSERS, law, "--proposers");
+        }
+        if (settings.isSearch()) {
+            require(RulesFeature.SCALING, law, "--search");
+        }
+        return RulesFeature.SCALING.isEnacted(law) ? JobPlanner.Scaling.ON : JobPlanner.Scaling.OFF;
+    }
+
+    private static void require(RulesFeature feature, Law law, String option) {
+        feature.unlessEnacted(law, option).ifPresent(refusal -> {
+            throw new UserError(refusal.code().name(), refusal.detail(), refusal.remedy());
+        });
+    }
+
+    private Optional<ChallengeTerms> challenges(Session session) {
+        return new CourtChoice(settings.find(TrainOption.COURT), settings.find(TrainOption.CHALLENGE_WINDOW))
+                .terms(session, false, warning -> workflow.listener().warning("%s", warning));
+    }
+
+    /** Times each combination of model and batch size once. */
+    private Function<TrainingPlan, Duration> stepTimer() {
+        Map<List<Object>, Duration> known = new HashMap<>();
+        return plan -> known.computeIfAbsent(List.of(plan.model(), plan.batch()), absent -> {
+            workflow.listener().status("timing a training step");
+            return Interruptibly.join(workflow.trainer().stepTime(plan));
+        });
+    }
+
+    /** Only reads from the network. Without one, it assumes default protocol parameters and enough workers. */
+    Report estimate(Optional<Session> session) {
+        Law law = session.map(open -> open.await(open.client().law())).orElseGet(EmbeddedNetwork::defaultLaw);
+        TrainingOrder order =
+                workflow.prepare(data, new JobPlanner(settings), scaling(law)).order();
+        workflow.listener().status("timing this machine");
+        MachineSpeed speed = MachineSpeed.measure(order.first(), workflow.trainer());
+        Amount budget = settings.has(TrainOption.BUDGET)
+                ? settings.budget()
+                : Amount.ofTokens(
+                        (order.schedule().totalRounds() + 1L) * order.first().solvers());
+        var quote = new TrainingQuote(
+                order,
+                new TrainingOffer(
+                        budget,
+                        members,
+                        settings.phases(),
+                        Optional.of(plan -> speed.step()),
+                        session.flatMap(this::challenges),
+                        settings.has(TrainOption.CONFIDENTIAL)),
+                session.map(KnownWorkers::on).orElse(KnownWorkers.NONE),
+                law);
+        return new TrainingEstimate(quote, speed)
+                .report(
+                        workflow.listener(),
+                        settings.has(TrainOption.BUDGET),
+                        quote.refusal(settings.has(TrainOption.WAIT_FOR_WORKERS)));
+    }
+}

@@ -1,0 +1,98 @@
+package computer.autonet.service.train;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.process.Event;
+import computer.autonet.protocol.project.Earning;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.ProjectEvent;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.project.WithdrawnModel;
+import computer.autonet.support.UserError;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** A project's state, published rounds and pay, folded from its events. The state alone keeps only the latest rounds. */
+final class ProjectHistory {
+    private final ProcessId project;
+    private final List<RoundSummary> published = new ArrayList<>();
+    private final SortedMap<MemberKey, Amount> pay = new TreeMap<>();
+    private ProjectState state = new ProjectState.Unfounded();
+
+    ProjectHistory(ProcessId project) {
+        this.project = project;
+    }
+
+    void add(Event event) {
+        if (event instanceof ProjectEvent change) {
+            state = change.evolve(state);
+        }
+        if (event instanceof ProjectEvent.RoundSettled settled) {
+            addPay(settled.earnings());
+        } else if (event instanceof ProjectEvent.RewardSpent spent) {
+            state().summaries().stream()
+                    .filter(summary -> summary.task().equals(Optional.of(spent.task())))
+                    .forEach(summary -> published.set(summary.round() - 1, summary));
+        } else if (event instanceof ProjectEvent.AttemptEnded ended) {
+            addPay(ended.earnings());
+            if (ended.summary().model().isPresent()) {
+                published.add(ended.summary());
+            }
+        }
+    }
+
+    private void addPay(List<Earning> earnings) {
+        earnings.forEach(earning -> pay.merge(earning.member(), earning.amount(), Amount::plus));
+    }
+
+    /** Valid after the first event. */
+    ProjectState.Founded state() {
+        return (ProjectState.Founded) state;
+    }
+
+    /** The published rounds that are not withdrawn, in order. */
+    List<RoundSummary> rounds() {
+        return published.stream()
+                .filter(round -> !state().isWithdrawn(round.round()))
+                .toList();
+    }
+
+    /** BEST-04: the best of these rounds. */
+    Optional<RoundSummary> best(List<RoundSummary> rounds) {
+        int best = state().ranking().best(number -> rounds.stream().anyMatch(round -> round.round() == number));
+        return rounds.stream().filter(round -> round.round() == best).findFirst();
+    }
+
+    Amount totalPay() {
+        return pay.values().stream().reduce(Amount.ZERO, Amount::plus);
+    }
+
+    /** Whether the project has ended, and none of its models can still be withdrawn. */
+    boolean isSettled() {
+        return state instanceof ProjectState.Founded founded
+                && founded.stage() instanceof Stage.Complete
+                && founded.nonFinal().pending().isEmpty();
+    }
+
+    /** The result of a settled project, whose model is that of the best of {@code rounds}. */
+    ProjectFollower.Finished finished(List<RoundSummary> rounds, Optional<EncoderMonitor> encoder) {
+        if (!isSettled()) {
+            throw new IllegalStateException(project + " is not settled");
+        }
+        List<Integer> withdrawn = state().nonFinal().withdrawn().stream()
+                .map(WithdrawnModel::round)
+                .toList();
+        RoundSummary result = best(rounds)
+                .orElseThrow(() -> new UserError(
+                        "NO_SUCH_MODEL",
+                        "the project was closed before it published a model, or all its models were withdrawn",
+                        "train again"));
+        return new ProjectFollower.Finished(
+                project, state().terms(), rounds, result, state().hasStoppedEarly(), withdrawn, pay, encoder);
+    }
+}

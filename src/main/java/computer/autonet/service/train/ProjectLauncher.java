@@ -1,0 +1,235 @@
+package computer.autonet.service.train;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Asset;
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.BlobCipher;
+import computer.autonet.client.ProjectCiphers;
+import computer.autonet.engine.work.training.DatasetUpload;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ProjectName;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.project.OwnerData;
+import computer.autonet.protocol.project.ProjectAccess;
+import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.project.Stage;
+import computer.autonet.support.Interruptibly;
+import computer.autonet.support.UserError;
+import computer.autonet.terminal.Report;
+import computer.autonet.terminal.Session;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
+
+/** Uploads an order and creates its funded projects, exactly once. The trials of a search are funded for their first rung. */
+record ProjectLauncher(Session session, SigningKey owner, TrainingListener listener) {
+    private static final long POLL_MILLIS = 500;
+    private static final long RECOUNT_MILLIS = 3_000;
+
+    /** Whether the same order and offer were launched before, and can be continued. */
+    boolean isLaunched(TrainingOrder order, TrainingOffer offer) {
+        return !find(order, order.names(offer)).isEmpty();
+    }
+
+    /** Returns the project of each job. Projects that exist keep their titles. */
+    List<ProcessId> launch(TrainingOrder order, TrainingOffer offer, Optional<String> title, boolean waitsForWorkers) {
+        List<String> names = order.names(offer);
+        List<ProcessId> projects = new ArrayList<>(find(order, names));
+        Optional<String> used = projects.isEmpty()
+                ? title
+                : ProjectName.parse(awaitCreation(projects.get(0)).terms().name())
+                        .title();
+        if (title.isPresent() && !title.equals(used)) {
+            listener.note("--name is ignored: the project exists, and its name cannot change");
+        }
+        if (!projects.isEmpty()) {
+            listener.line(
+                    "resuming   the %s with the same data and options; nothing is paid twice",
+                    order.isSearch() ? "search" : "project");
+        }
+        if (projects.size() < names.size()) {
+            listener.status("checking the terms");
+            TrainingQuote quote = quote(order, offer, waitsForWorkers || !projects.isEmpty());
+            if (projects.isEmpty()) {
+                accept(quote, waitsForWorkers);
+            }
+            OwnerData data = projects.isEmpty()
+                    ? uploadData(order, offer)
+                    : awaitCreation(projects.get(0)).terms().ownerData().orElseThrow();
+            BlobCipher cipher = modelCipher(data.access(owner.identity()));
+            if (projects.isEmpty()) {
+                uploadModels(order, cipher);
+            }
+            for (int index = projects.size(); index < names.size(); index++) {
+                String name = new ProjectName(used, names.get(index)).stored();
+                projects.add(create(quote, quote.terms(name, order.jobs().get(index), data, cipher)));
+            }
+        }
+        projects.forEach(this::awaitCreation);
+        return projects;
+    }
+
+    /** A starting node announces its workers one by one, so a shortage is recounted until their number stops growing. */
+    private TrainingQuote quote(TrainingOrder order, TrainingOffer offer, boolean acceptsShortage) {
+        Law law = session.await(session.client().law());
+        var quote =
+                new TrainingQuote(order, offer, offer.isLocal() ? KnownWorkers.NONE : KnownWorkers.on(session), law);
+        int counted = 0;
+        while (!acceptsShortage && quote.workers().count() > counted && quote.lacksOnlyWorkers()) {
+            counted = quote.workers().count();
+            sleep(RECOUNT_MILLIS);
+            quote = new TrainingQuote(order, offer, KnownWorkers.on(session), law);
+        }
+        return quote;
+    }
+
+    private void sleep(long millis) {
+        Interruptibly.join(
+                CompletableFuture.runAsync(() -> {}, session.client().timer().after(millis)));
+    }
+
+    private ProcessId create(TrainingQuote quote, ProjectTerms terms) {
+        listener.status("creating and funding the project");
+        Amount funds = quote.order().isSearch()
+                ? terms.reward().share(quote.order().schedule().rungs().get(0).lastRound(), 1)
+                : quote.cost();
+        var founding = new ProjectCommand.Found(owner.identity(), terms);
+        return session.submit(owner, new AccountCommand.Create(founding, funds, Asset.ATN))
+                .created()
+                .get(0);
+    }
+
+    /** The account has paid, so its message will create the project, however busy the network is. */
+    private ProjectState.Founded awaitCreation(ProcessId project) {
+        listener.status("the budget is paid; waiting for the network to create %s", project);
+        Optional<ProjectState.Founded> state = session.created(project, ProjectState.Founded.class);
+        while (state.isEmpty()) {
+            sleep(POLL_MILLIS);
+            state = session.created(project, ProjectState.Founded.class);
+        }
+        return state.get();
+    }
+
+    /** The projects created so far. A single training starts anew if its owner closed it early or its last model was withdrawn. */
+    private List<ProcessId> find(TrainingOrder order, List<String> names) {
+        var payments = new OwnerPayments(session, owner.identity());
+        return names.stream()
+                .flatMap(name -> payments.project(name).stream())
+                .filter(project -> order.isSearch() || !isAbandoned(awaitCreation(project)))
+                .toList();
+    }
+
+    private static boolean isAbandoned(ProjectState.Founded state) {
+        return state.stage() instanceof Stage.Complete
+                && !state.hasStoppedEarly()
+                && Math.min(state.latestRound(), state.countedRounds())
+                        < state.terms().rounds();
+    }
+
+    private void accept(TrainingQuote quote, boolean waitsForWorkers) {
+        quote.refusal(waitsForWorkers).ifPresent(refusal -> {
+            throw refusal;
+        });
+        if (quote.offer().confidential()) {
+            quote.offer()
+                    .challenges()
+                    .ifPresent(terms ->
+                            requireJurorsAreMembers(terms.court(), quote.offer().members()));
+        }
+        Amount balance = session.await(session.client().account(owner.identity().address()))
+                .state()
+                .balance();
+        Amount budget = quote.offer().budget();
+        if (!balance.covers(budget)) {
+            throw new UserError(
+                    "INSUFFICIENT_FUNDS",
+                    "balance " + balance + " ATN, --budget " + budget,
+                    "lower the budget, or receive " + budget.minus(balance) + " ATN first");
+        }
+        int samples = quote.draft(quote.order().first()).samples();
+        if (samples != quote.order().first().samples()) {
+            listener.line(
+                    "samples    raised to %s: with fewer, forging would pay at this budget",
+                    samples == 0 ? "all segments" : samples);
+        }
+        if (quote.offer().isLocal()) {
+            return;
+        }
+        quote.reportProposerPay(listener);
+        quote.reportReserve(listener);
+        quote.reportStake(listener);
+        if (quote.isCapped()) {
+            listener.line(
+                    "budget     only %s ATN is used, the most that solvers' bonds cover; --samples 0 has no such limit",
+                    ProjectFollower.rounded(quote.cost()));
+        }
+    }
+
+    /** The cipher of a launched project's models. */
+    BlobCipher modelCipher(ProcessId project) {
+        return modelCipher(RoundPolicies.access(awaitCreation(project)));
+    }
+
+    private BlobCipher modelCipher(ProjectAccess access) {
+        return session.await(ProjectCiphers.unlock(
+                        session.client(), access.forModels(), () -> Optional.of(owner), ForkJoinPool.commonPool()))
+                .models();
+    }
+
+    /** OWNED-24: a panel of outsiders could examine nothing, so a forger would go free. */
+    private void requireJurorsAreMembers(ProcessId court, List<Identity> members) {
+        List<String> outsiders = session.created(court, CourtState.Founded.class).stream()
+                .flatMap(state -> state.jurors().keySet().stream())
+                .filter(juror -> !members.contains(juror) && !juror.equals(owner.identity()))
+                .map(Identity::brief)
+                .toList();
+        if (!outsiders.isEmpty()) {
+            throw new UserError(
+                    "COURT_UNFIT",
+                    "with --confidential only members can judge a challenge, and the court has "
+                            + Report.count(outsiders.size(), "other juror") + ", such as " + outsiders.get(0),
+                    "add its jurors to --member, name another --court, or leave it out so that checkers replay");
+        }
+    }
+
+    private OwnerData uploadData(TrainingOrder order, TrainingOffer offer) {
+        List<EncodedExamples> shards = order.first().data().shards();
+        return Interruptibly.join(new DatasetUpload(session.client(), owner, ForkJoinPool.commonPool())
+                .upload(
+                        shards.size(),
+                        index -> {
+                            listener.status("uploading shard %d of %d", index + 1, shards.size());
+                            return shards.get(index);
+                        },
+                        order.first().data().validation(),
+                        offer.members(),
+                        offer.confidential()));
+    }
+
+    private void uploadModels(TrainingOrder order, BlobCipher cipher) {
+        order.forEachModelBlob((model, blob) -> {
+            listener.status("uploading the model: %,d bytes", blob.length);
+            Interruptibly.join(session.client().putBlob(owner, cipher.encrypt(blob)));
+        });
+        order.forEachModelBlob((model, blob) -> {
+            listener.status("erasure-coding the model: %,d bytes", blob.length);
+            Interruptibly.join(session.client()
+                    .dispersal()
+                    .spread(
+                            owner,
+                            owner.identity().address(),
+                            cipher.encrypt(blob),
+                            () -> cipher.encrypts() ? List.of() : model.tensorSizes(blob),
+                            warning -> listener.warning("%s", warning)));
+        });
+    }
+}

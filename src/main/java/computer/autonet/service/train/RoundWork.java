@@ -1,0 +1,93 @@
+package computer.autonet.service.train;
+
+import computer.autonet.engine.work.training.HiddenTaskTime;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.protocol.task.Quorum;
+
+/**
+ * The computation and the bytes of one round, from which its deadlines follow. Times are those of the owner's machine, and links are
+ * assumed to carry 20 Mbit/s up and 100 Mbit/s down.
+ *
+ * @param trainingMillis of one solver
+ * @param validationMillis of one model on the validation set
+ * @param updateBytes that one solver uploads
+ * @param shardBytes of one data shard
+ */
+public record RoundWork(
+        int solvers, long trainingMillis, long validationMillis, int parameters, long updateBytes, long shardBytes) {
+    static final long MIN_PHASE_MILLIS = 60_000;
+    /** Participants stake only if they need at most half of a phase, so this admits machines three times slower than the owner's. */
+    static final int MARGIN = 6;
+
+    /** Covers a cold JVM or a long garbage collection, so that a healthy member is not cut off. */
+    private static final long GRACE_MILLIS = 8_000;
+    /** A node from {@code network create} runs this number of solvers, one after the other. */
+    private static final int SOLVERS_PER_NODE = 3;
+    /** Assumed time for a round's messages and beacons. */
+    private static final long SIGNALLING_MILLIS = 2_000;
+
+    private static final long UP_BYTES_PER_MILLI = 2_500;
+    private static final long DOWN_BYTES_PER_MILLI = 12_500;
+
+    /**
+     * The time to commit allows for a training and a check, however many solvers there are. The time to vote allows for the worst
+     * case, in which the committee replays every update and validates each alone.
+     *
+     * @param sharing how many projects compete for each machine, at least 1
+     */
+    public PhaseTimes deadlines(int sharing, Law law) {
+        long model = Parameters.size(parameters);
+        long training = downloadMillis(2 * model + shardBytes) + trainingMillis;
+        long updates = downloadMillis(2 * model + solvers * updateBytes);
+        long commit = phase(law, sharing, 2 * training + uploadMillis(updateBytes));
+        long replay = solvers * (downloadMillis(shardBytes) + trainingMillis);
+        long vote = phase(law, sharing, updates + replay + (solvers + 3L) * validationMillis);
+        long average = phase(law, sharing, updates + uploadMillis(2 * model));
+        return new PhaseTimes(
+                MIN_PHASE_MILLIS, commit, commit, vote, phase(law, sharing, uploadMillis(model)), average);
+    }
+
+    /** PROPOSE-10: adds the time to listener hidden tasks and to measure them. */
+    static PhaseTimes withHiddenTasks(PhaseTimes times, HiddenTaskTime hidden, Law law) {
+        return new PhaseTimes(
+                phase(law, 1, hidden.proposerMillis()),
+                times.commitMillis(),
+                times.revealMillis(),
+                phase(law, 1, times.sealMillis() / MARGIN + hidden.seatMillis()),
+                times.openMillis(),
+                times.aggregateMillis());
+    }
+
+    private static long phase(Law law, int sharing, long millis) {
+        return Math.min(law.get(Parameter.LONGEST_PHASE), Math.max(MIN_PHASE_MILLIS, MARGIN * millis * sharing));
+    }
+
+    /** A project small enough for two nodes waits until a node, at half the owner's speed, could have run all its solvers. */
+    public Quorum quorum(int sharing, PhaseTimes deadlines, Law law) {
+        long least = Math.max(GRACE_MILLIS, law.get(Parameter.SHORTEST_PHASE));
+        long grace = Math.max(least, Math.min(validationMillis, trainingMillis / 4));
+        long turns = (solvers <= 2 * SOLVERS_PER_NODE ? 2L * Math.min(solvers, SOLVERS_PER_NODE) : 1) * sharing;
+        return new Quorum(grace, Math.min(deadlines.commitMillis(), turns * trainingMillis));
+    }
+
+    /** The expected length of a round that has {@code trainings} trainings or replays on its critical path. */
+    long expectedMillis(double trainings) {
+        long model = Parameters.size(parameters);
+        return SIGNALLING_MILLIS
+                + Math.round(trainings * trainingMillis)
+                + validationMillis
+                + uploadMillis(updateBytes + model)
+                + downloadMillis(model + solvers * updateBytes);
+    }
+
+    static long uploadMillis(long bytes) {
+        return bytes / UP_BYTES_PER_MILLI;
+    }
+
+    static long downloadMillis(long bytes) {
+        return bytes / DOWN_BYTES_PER_MILLI;
+    }
+}

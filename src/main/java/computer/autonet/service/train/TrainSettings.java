@@ -1,0 +1,141 @@
+package computer.autonet.service.train;
+
+import computer.autonet.base.Amount;
+import computer.autonet.ml.data.FileOptions;
+import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.data.dataset.SplitOptions;
+import computer.autonet.ml.selection.FamilyOption;
+import computer.autonet.ml.selection.InputSizes;
+import computer.autonet.port.training.ModelDesigner;
+import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.terminal.Parse;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+/** The immutable options of a training. It knows which were given, because some may not be combined even at their defaults. */
+public final class TrainSettings {
+    public static final TrainSettings DEFAULTS = new TrainSettings(Map.of());
+
+    /** The options that ask for a network. */
+    public static final List<TrainOption<?>> NETWORK_ONLY = List.of(
+            TrainOption.AS,
+            TrainOption.BUDGET,
+            TrainOption.MEMBER,
+            TrainOption.CONFIDENTIAL,
+            TrainOption.DETACH,
+            TrainOption.RESUME,
+            TrainOption.PHASE_SECONDS,
+            TrainOption.COURT,
+            TrainOption.CHALLENGE_WINDOW,
+            TrainOption.WAIT_FOR_WORKERS);
+
+    private final Map<TrainOption<?>, Object> values;
+
+    private TrainSettings(Map<TrainOption<?>, Object> values) {
+        this.values = values;
+    }
+
+    /** A changed copy. False and an empty list take the option back. */
+    public <T> TrainSettings with(TrainOption<T> option, T value) {
+        Map<TrainOption<?>, Object> changed = new LinkedHashMap<>(values);
+        if (Objects.requireNonNull(value, option.flag()).equals(false) || value.equals(List.of())) {
+            changed.remove(option);
+        } else {
+            changed.put(option, value);
+        }
+        return new TrainSettings(changed);
+    }
+
+    /** The given value. */
+    @SuppressWarnings("unchecked") // with() stores only values of the option's type.
+    <T> Optional<T> find(TrainOption<T> option) {
+        return Optional.ofNullable((T) values.get(option));
+    }
+
+    /** The given value or the default, one of which must exist. */
+    public <T> T get(TrainOption<T> option) {
+        return find(option).orElseGet(() -> Objects.requireNonNull(option.fallback(), option.flag()));
+    }
+
+    boolean has(TrainOption<?> option) {
+        return values.containsKey(option);
+    }
+
+    /** In the order in which they were given. */
+    public List<TrainOption<?>> given() {
+        return List.copyOf(values.keySet());
+    }
+
+    boolean isRemote() {
+        return has(TrainOption.GATEWAY) || NETWORK_ONLY.stream().anyMatch(this::has);
+    }
+
+    boolean isSearch() {
+        return get(TrainOption.SEARCH) > 1;
+    }
+
+    boolean hasRewards() {
+        return has(TrainOption.ENVIRONMENT) || has(TrainOption.REWARD);
+    }
+
+    /** What the model learns from: the environment or the data. */
+    Optional<Path> source() {
+        return find(TrainOption.ENVIRONMENT).or(() -> find(TrainOption.DATA));
+    }
+
+    Optional<String> title() {
+        return find(TrainOption.NAME).map(ProjectTitle::checked);
+    }
+
+    Amount budget() {
+        return Parse.amount(get(TrainOption.BUDGET));
+    }
+
+    Optional<PhaseTimes> phases() {
+        return find(TrainOption.PHASE_SECONDS).map(seconds -> PhaseTimes.each(TimeUnit.SECONDS.toMillis(seconds)));
+    }
+
+    ModelDesigner.Choice choice() {
+        return new ModelDesigner.Choice(
+                find(TrainOption.MODEL),
+                get(TrainOption.LORA),
+                find(TrainOption.FROM),
+                get(TrainOption.SEED),
+                get(TrainOption.TRAIN),
+                get(TrainOption.LORA_TARGETS));
+    }
+
+    /** A value that turns an option off, as in {@code --lora 0}, suits every family. */
+    Set<FamilyOption> familyOptions() {
+        return given().stream()
+                .filter(option -> !Objects.equals(values.get(option), option.equals(TrainOption.SEARCH) ? 1 : 0))
+                .flatMap(option -> FamilyOption.ofFlag(option.flag()).stream())
+                .collect(Collectors.toSet());
+    }
+
+    ReadOptions reading() {
+        return InputSizes.checked(new ReadOptions(
+                find(TrainOption.LABEL),
+                find(TrainOption.TEXT),
+                find(TrainOption.TASK),
+                get(TrainOption.IGNORE),
+                get(TrainOption.CATEGORICAL),
+                find(TrainOption.DECIMAL),
+                find(TrainOption.IMAGE_SIZE),
+                find(TrainOption.MAX_TOKENS),
+                FileOptions.of(find(TrainOption.ENCODING), find(TrainOption.SHEET)),
+                get(TrainOption.NUMERIC),
+                find(TrainOption.DATE_ORDER)));
+    }
+
+    SplitOptions splitting() {
+        return new SplitOptions(find(TrainOption.VALIDATION), find(TrainOption.SPLIT_BY), find(TrainOption.SPLIT_TIME));
+    }
+}

@@ -1,0 +1,336 @@
+package computer.autonet.service.train;
+
+import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.BlobCipher;
+import computer.autonet.client.ProjectCiphers;
+import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.dataset.DataAnalysis;
+import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.ml.evaluation.LinearProbe;
+import computer.autonet.ml.selection.AutoModel;
+import computer.autonet.ml.selection.ClassWeighting;
+import computer.autonet.ml.selection.FamilyOption;
+import computer.autonet.ml.selection.LocalModelName;
+import computer.autonet.ml.selection.ModelSelection;
+import computer.autonet.port.training.BoostedFamily;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.ProjectName;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.support.Interruptibly;
+import computer.autonet.support.UserError;
+import computer.autonet.terminal.Report;
+import computer.autonet.terminal.Session;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ForkJoinPool;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/** The steps of {@code train}: import the data, run or follow the project, and deliver the model. Returns the JSON result. */
+record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer trainer, Locations locations) {
+    /** The user's {@code --out}, {@code --test}, {@code --data-dir} and {@code --probe}. */
+    record Locations(Path out, Optional<Path> test, Optional<Path> dataDir, Optional<Path> probe) {
+        /** Runs with different output folders get different journals, so they can run side by side. */
+        Path runFolder(Hash job) {
+            return dataDir.orElse(Path.of(
+                    ".autonet",
+                    "train-" + Hash.digest(job + " " + out.normalize()).brief()));
+        }
+    }
+
+    record Prepared(TrainingOrder order, ModelDelivery.LocalInputs inputs) {}
+
+    Prepared prepare(Path path, JobPlanner planner, JobPlanner.Scaling scaling) {
+        if (planner.settings().hasRewards()) {
+            return new EnvironmentPreparation(this, planner).prepare(path, scaling);
+        }
+        listener.status("reading the data");
+        ModelSelection chooser = planner.selection(scaling, listener::relay);
+        DataAnalysis analysis = chooser.analyze(importer, path);
+        analysis.description().forEach(listener::relay);
+        if (planner.settings().has(TrainOption.CLASS_WEIGHT)) {
+            ClassWeighting.requireClasses(analysis.schema());
+        }
+        ImportedData data = chooser.growsTrees()
+                ? importer.splitShared(analysis, locations.test(), planner.seed())
+                : importer.split(
+                        analysis, locations.test(), planner.seed(), planner.solvers(), planner.minRoundsPerPass());
+        String split = String.format(
+                Locale.ROOT,
+                "split      %,d examples for training in %s, %,d for validation%s",
+                data.trainingCount(),
+                Report.count(data.shards().size(), "shard"),
+                data.validation().count(),
+                data.test().isEmpty() ? "" : String.format(Locale.ROOT, ", %,d for testing", data.testCount()));
+        listener.relay(split);
+        listener.status("building the model");
+        SavedModel created = chooser.create(analysis, data.shards().get(0), data.trainingCount());
+        UnaryOperator<SavedModel> weighting = planner.weighting(created, data);
+        TrainingJob job = planner.job(weighting.apply(created), data, scaling);
+        SavedModel initial = job.initial();
+        Interruptibly.join(trainer.withBlobs(initial.frozenSource()).warmUp(initial.manifest()));
+        listener.line("model      %s, %s", initial.manifest().family(), size(initial.manifest()));
+        chooser.suggestAuto(importer, path, analysis);
+        if (job.rounds() * job.solvers() < data.shards().size()) {
+            listener.warning(
+                    "only %d of the shards will be used; --rounds %d uses all",
+                    job.rounds() * job.solvers(), planner.roundsPerPass(data));
+        }
+        var coverage = new DataCoverage(job);
+        coverage.reportShare(listener, planner.settings().has(TrainOption.EPOCHS));
+        // Earlier runs are searched with this scaling off, and must not each be timed.
+        if (scaling == JobPlanner.Scaling.ON) {
+            coverage.reportEpochTime(listener, trainer);
+        }
+        TrainingOrder order = !planner.settings().isSearch()
+                ? new TrainingOrder(job)
+                : SearchSpace.trials(
+                        planner.settings().get(TrainOption.SEARCH),
+                        job,
+                        chooser.variants(analysis, data.shards().get(0), data.trainingCount()).stream()
+                                .map(weighting)
+                                .toList(),
+                        planner);
+        return new Prepared(
+                order,
+                new ModelDelivery.LocalInputs(
+                        initial,
+                        Stream.concat(analysis.description().stream(), Stream.of(split))
+                                .toList(),
+                        data.test(),
+                        List.of(data.validation()),
+                        monitor(initial, planner.seed(), Optional.of(data.validation())),
+                        BlobCipher.PLAIN));
+    }
+
+    /**
+     * The run that an earlier release started for the same command, with that release's encoded data and defaults.
+     *
+     * @param candidates from {@link LegacyRuns}
+     */
+    Optional<Prepared> earlierRun(
+            Path path, JobPlanner planner, List<byte[]> candidates, Predicate<TrainingOrder> isStarted) {
+        if (planner.settings().isSearch()
+                || planner.settings().hasRewards()
+                || AutoModel.isChosen(LocalModelName.resolve(planner.settings().choice(), Path.of(".")))) {
+            return Optional.empty();
+        }
+        listener.status("looking for an earlier run");
+        Optional<Prepared> found = candidates.stream()
+                .flatMap(preprocessing -> prepareAsBefore(path, planner, preprocessing).stream())
+                .filter(prepared -> isStarted.test(prepared.order()))
+                .findFirst();
+        found.ifPresent(prepared -> listener.relay(LegacyRuns.NOTE));
+        return found;
+    }
+
+    private Optional<Prepared> prepareAsBefore(Path path, JobPlanner planner, byte[] preprocessing) {
+        try {
+            return Optional.of(
+                    new TrainWorkflow(TrainingListener.NONE, importer.legacy(preprocessing), trainer, locations)
+                            .prepare(path, planner, JobPlanner.Scaling.OFF));
+        } catch (DataException | TrainingException | UserError otherData) {
+            return Optional.empty();
+        }
+    }
+
+    private static String size(ModelManifest manifest) {
+        return BoostedFamily.shapeOf(manifest)
+                .map(shape -> String.format(
+                        Locale.ROOT,
+                        "up to %,d with at most %d leaves each",
+                        shape.capacity() * shape.outputs(),
+                        shape.leaves()))
+                .orElseGet(() -> String.format(Locale.ROOT, "%,d trainable parameters", manifest.parameterCount()));
+    }
+
+    private boolean hasJournal(TrainingOrder order) {
+        Hash fingerprint = order.fingerprint();
+        return EmbeddedNetwork.holds(locations.runFolder(fingerprint), fingerprint);
+    }
+
+    /** Empty unless the model is a self-supervised encoder and this machine has images to measure it on. */
+    private Optional<EncoderMonitor> monitor(SavedModel initial, long seed, Optional<EncodedExamples> heldOut) {
+        if (!initial.manifest().schema().learnsEmbeddings()) {
+            return Optional.empty();
+        }
+        Optional<LinearProbe> probe = locations
+                .probe()
+                .map(path -> LinearProbe.of(importer.split(
+                        importer.analyzeProbe(path, initial.preprocessing()), Optional.empty(), seed, 1)));
+        Optional<EncodedExamples> images = heldOut.or(() -> probe.map(LinearProbe::test));
+        if (images.isEmpty()) {
+            listener.warning("without --probe or --test, a collapse of the encoder goes unnoticed");
+        }
+        listener.status("measuring the untrained encoder");
+        return images.map(sample -> new EncoderMonitor(initial.open(1), seed, sample, probe));
+    }
+
+    Report embedded(Path path, JobPlanner planner) throws IOException, InterruptedException {
+        Prepared prepared = earlierRun(path, planner, LegacyRuns.inFolders(locations.dataDir()), this::hasJournal)
+                .orElseGet(() -> prepare(path, planner, JobPlanner.Scaling.ON));
+        Path folder = locations.runFolder(prepared.order().fingerprint());
+        listener.info("network    embedded, paid in test tokens; journal in " + folder);
+        listener.status("starting the embedded network");
+        var progress = new TrainingProgress(listener, System::currentTimeMillis);
+        try (var network = new EmbeddedNetwork(folder, prepared.order(), role -> trainer, progress)) {
+            List<ProcessId> projects =
+                    network.start(listener, planner.settings().title());
+            if (prepared.order().isSearch()) {
+                return search(network.launcher(listener), prepared, projects, progress, folder);
+            }
+            ProcessId project = projects.get(0);
+            Session session = network.session();
+            var follower = new ProjectFollower(
+                    session,
+                    project,
+                    listener,
+                    progress,
+                    "train again with other options, such as a smaller --learning-rate");
+            return deliver(session, watch(session, project, follower, prepared.inputs()), prepared.inputs(), folder);
+        }
+    }
+
+    /** Runs the launched trials to their end. Only the winner is measured on the test set. */
+    Report search(
+            ProjectLauncher launcher,
+            Prepared prepared,
+            List<ProcessId> projects,
+            TrainingProgress progress,
+            Path folder)
+            throws IOException, InterruptedException {
+        listener.line(
+                "search     %d trials, %d rounds in all",
+                projects.size(), prepared.order().schedule().totalRounds());
+        SearchResult search = new ModelSearch(launcher, prepared.order(), projects, progress).run();
+        search.report(listener);
+        SearchTrial winner = search.winner();
+        var unused = announce(launcher.session(), winner.project());
+        TrainingResult result = new ModelDelivery(launcher.session(), trainer, listener, locations.out(), folder)
+                .deliver(
+                        winner.history().finished(winner.rounds(), Optional.empty()),
+                        prepared.inputs().startingFrom(winner.job().initial()),
+                        projects);
+        result.report(listener);
+        return search.addTo(result.json());
+    }
+
+    Report detach(Session session, ProcessId project) {
+        ProjectTerms terms = announce(session, project);
+        listener.endStatus();
+        return new Report()
+                .with("project", project)
+                .with("detached", true)
+                .with("escape probability", terms.escapeProbability());
+    }
+
+    /** @param reader asked for a key only if the project is confidential */
+    Report resume(Session session, ProcessId project, Supplier<Optional<SigningKey>> reader)
+            throws IOException, InterruptedException {
+        ProjectCiphers ciphers = session.await(ProjectCiphers.unlock(
+                session.client(),
+                RoundPolicies.access(founded(session, project)).forModels(),
+                reader,
+                ForkJoinPool.commonPool()));
+        listener.status("downloading the initial model");
+        SavedModel initial = ModelDelivery.fetchInitial(session, terms(session, project), ciphers.models());
+        locations
+                .probe()
+                .ifPresent(path -> FamilyOption.check(
+                        Set.of(FamilyOption.PROBE), initial.manifest().family()));
+        if (initial.manifest().schema().hasRewards() && locations.test().isPresent()) {
+            throw new UserError(
+                    "FLAG_INVALID",
+                    "--resume cannot read --test for a project that learns from rewards",
+                    "leave it out, or repeat the command that created the project");
+        }
+        List<EncodedExamples> test =
+                locations.test().map(path -> importer.whole(importer.analyze(path, initial.preprocessing()))).stream()
+                        .toList();
+        return follow(
+                session,
+                project,
+                new ModelDelivery.LocalInputs(
+                        initial,
+                        List.of(initial.manifest().schema().toString()),
+                        test,
+                        ModelDelivery.fetchValidation(session, terms(session, project), ciphers.data(), listener),
+                        monitor(
+                                initial,
+                                terms(session, project).recipe().seed(),
+                                test.stream().findFirst()),
+                        ciphers.models()));
+    }
+
+    /** Follows a project on a remote network. */
+    Report follow(Session session, ProcessId project, ModelDelivery.LocalInputs inputs)
+            throws IOException, InterruptedException {
+        var follower = new ProjectFollower(
+                session,
+                project,
+                listener,
+                new TrainingProgress(listener, System::currentTimeMillis),
+                "continue with project resume, after project fund if the escrow is short; or get the rest of the budget back"
+                        + " with project close");
+        return deliver(session, watch(session, project, follower, inputs), inputs, locations.runFolder(project.hash()));
+    }
+
+    /** Below each round, it reports what this machine measures of the round's model. */
+    private ProjectFollower.Finished watch(
+            Session session, ProcessId project, ProjectFollower follower, ModelDelivery.LocalInputs inputs)
+            throws InterruptedException {
+        Optional<AnswerMonitor> answers = inputs.validation().stream()
+                .filter(tasks -> tasks.schema().hasRewards())
+                .findFirst()
+                .map(tasks -> new AnswerMonitor(trainer, inputs.initial(), tasks));
+        return follower.follow(announce(session, project), inputs.encoder(), round -> {
+            inputs.encoder().ifPresent(monitor -> monitor.reportRound(session, round, inputs.cipher(), listener));
+            answers.ifPresent(monitor -> monitor.reportRound(session, round, inputs.cipher(), listener));
+        });
+    }
+
+    private ProjectTerms announce(Session session, ProcessId project) {
+        listener.line("project    %s", project);
+        ProjectTerms terms = terms(session, project);
+        if (ProjectName.parse(terms.name()).title().isPresent()) {
+            listener.line("name       %s", ProjectName.display(terms.name()));
+        }
+        TrainingResult.describe(terms).forEach((name, text) -> listener.line("%-10s %s", name, text));
+        return terms;
+    }
+
+    private static ProjectTerms terms(Session session, ProcessId project) {
+        return founded(session, project).terms();
+    }
+
+    private static ProjectState.Founded founded(Session session, ProcessId project) {
+        return session.created(project, ProjectState.Founded.class)
+                .orElseThrow(() -> new UserError(
+                        "NO_SUCH_PROJECT",
+                        "there is no " + project,
+                        "check the id and the gateway, then repeat the command"));
+    }
+
+    private Report deliver(Session session, ProjectFollower.Finished run, ModelDelivery.LocalInputs inputs, Path folder)
+            throws IOException {
+        TrainingResult result = new ModelDelivery(session, trainer, listener, locations.out(), folder)
+                .deliver(run, inputs, List.of(run.project()));
+        result.report(listener);
+        return result.json();
+    }
+}

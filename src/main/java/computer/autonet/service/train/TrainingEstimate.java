@@ -1,0 +1,185 @@
+package computer.autonet.service.train;
+
+import computer.autonet.base.Amount;
+import computer.autonet.engine.work.training.TaskScreening;
+import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.project.TaskProposers;
+import computer.autonet.support.UserError;
+import computer.autonet.terminal.Report;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** The result of {@code train --estimate}. It assumes that each worker has its own machine, as fast as the owner's. */
+final class TrainingEstimate {
+    /** A local run's time outside its rounds, as measured with the penguins on two 2.0 GHz cores. */
+    private static final long LOCAL_START_MILLIS = 5_000;
+    /** A round's messages and beacons in the same run. */
+    private static final long LOCAL_ROUND_MILLIS = 400;
+    /** Assumed time for a network's workers to find and join a project. */
+    private static final long JOIN_MILLIS = 10_000;
+    /** All workers download through one gateway, assumed to have 1 Gbit/s. */
+    private static final long GATEWAY_BYTES_PER_MILLI = 125_000;
+    /** A smaller predicted speed-up is within the error of the assumptions. */
+    private static final double MIN_GAIN = 1.2;
+
+    private final TrainingQuote quote;
+    private final TrainingJob job;
+    private final SuccessiveHalving schedule;
+    private final RoundWork round;
+    private final long embeddingMillis;
+    /** The time for one proposer's set if nothing is screened. Sampling takes about half of a step. */
+    private final long hiddenSetMillis;
+
+    private final long uploadBytes;
+
+    TrainingEstimate(TrainingQuote quote, MachineSpeed speed) {
+        this.quote = quote;
+        this.job = quote.order().first();
+        this.schedule = quote.order().schedule();
+        long validation =
+                speed.example().multipliedBy(job.data().validation().count()).toMillis();
+        this.round = job.work(speed.step().multipliedBy(job.plan().steps()).toMillis(), validation);
+        this.embeddingMillis = speed.embedding()
+                .multipliedBy(
+                        job.data().trainingCount() + job.data().validation().count())
+                .toMillis();
+        this.hiddenSetMillis = job.proposers()
+                .map(terms -> speed.step().multipliedBy(terms.tasks()).toMillis()
+                        / (2L * job.plan().batch()))
+                .orElse(0L);
+        var bytes = new AtomicLong(job.data().validation().toBytes().length);
+        job.data().shards().forEach(shard -> bytes.addAndGet(shard.toBytes().length));
+        quote.order().forEachModelBlob((model, blob) -> bytes.addAndGet(blob.length));
+        this.uploadBytes = bytes.get();
+    }
+
+    /** Embedded participants share their results, so nothing is computed twice. */
+    long localMillis() {
+        return LOCAL_START_MILLIS
+                + embeddingMillis
+                + schedule.totalRounds()
+                        * (job.solvers() * round.trainingMillis()
+                                + round.validationMillis()
+                                + proposers() * (TaskScreening.CANDIDATES_PER_TASK + 1L) * hiddenSetMillis
+                                + LOCAL_ROUND_MILLIS);
+    }
+
+    private int proposers() {
+        return job.proposers().map(TaskProposers::proposers).orElse(0);
+    }
+
+    /** The last check overlaps with nothing. */
+    long networkMillis() {
+        long total =
+                setupMillis() + schedule.rounds() * hiddenSetMillis * (TaskScreening.CANDIDATES_PER_TASK + proposers());
+        int done = 0;
+        for (SuccessiveHalving.Rung rung : schedule.rungs()) {
+            double turns = Math.max(1, (double) busyMachines(rung.trials()) / machines());
+            total += (rung.lastRound() - done) * round.expectedMillis(turns + replayedTrainings());
+            done = rung.lastRound();
+        }
+        return total + (job.hasCheckers() ? round.trainingMillis() : 0);
+    }
+
+    /** Shards rotate, so every solver ends up computing all of a frozen encoder's embeddings. */
+    private long setupMillis() {
+        return JOIN_MILLIS
+                + RoundWork.uploadMillis(uploadBytes)
+                + Math.max(
+                        RoundWork.downloadMillis(uploadBytes),
+                        (machines() + job.coordinators()) * uploadBytes / GATEWAY_BYTES_PER_MILLI)
+                + embeddingMillis;
+    }
+
+    /** How many trainings a committee replays before its round can end. */
+    private double replayedTrainings() {
+        int segments = job.plan().toRecipe().segments();
+        // A large budget raises the samples above those of the job.
+        int samples = RoundPolicies.verification(quote.draft(job)).scope().shownSegments();
+        double share = samples == 0 ? 1 : (double) samples / segments;
+        return job.hasCheckers() ? 0 : job.solvers() * share;
+    }
+
+    private int busyMachines(int trials) {
+        return trials * job.solvers() * (job.hasCheckers() ? 2 : 1);
+    }
+
+    private int machines() {
+        int known = quote.workers().solvers().size();
+        int useful = busyMachines(schedule.trials());
+        return known == 0 ? useful : Math.min(known, useful);
+    }
+
+    private double speedup() {
+        return (double) localMillis() / networkMillis();
+    }
+
+    String advice() {
+        if (speedup() >= MIN_GAIN) {
+            return String.format(
+                    Locale.ROOT,
+                    "the network should be about %.1f times as fast as the same command on this machine",
+                    speedup());
+        }
+        long computing = round.trainingMillis() * schedule.rounds();
+        if (computing < setupMillis() + schedule.rounds() * round.expectedMillis(0)) {
+            return "this job is too short to gain from a network; train it on this machine";
+        }
+        return machines() < busyMachines(schedule.trials())
+                ? "this network has too few solvers to be faster; the job could use " + busyMachines(schedule.trials())
+                : "a network is no faster with these options; it gains from more --solvers or --search, without --samples";
+    }
+
+    /** Reports the estimate, and returns it for JSON. */
+    Report report(TrainingListener listener, boolean hasBudget, Optional<UserError> refusal) {
+        long updates = (long) schedule.totalRounds() * job.solvers();
+        Amount pay = quote.draft(job).updatePay(quote.law());
+        listener.line("local      about %s on this machine, free of charge", duration(localMillis()));
+        listener.line(
+                "network    about %s, with --gateway and %s like this one on 20/100 Mbit links%s",
+                duration(networkMillis()),
+                Report.count(machines(), "solver machine"),
+                job.hasCheckers() ? "; half of their work is checking" : "");
+        listener.line(
+                "cost       on a network at most %s ATN, of which a solver gets %s for each of %s%s",
+                quote.cost().toTokens(4),
+                pay.toTokens(4),
+                Report.count(updates, "update"),
+                hasBudget ? "" : "; this is an example, and --budget sets the price");
+        if (job.mode() != TrainingJob.Mode.PLAIN
+                && job.bestRound().filter(best -> best.patience() > 0).isPresent()) {
+            listener.note("these figures are for all %d rounds; training may stop sooner", job.rounds());
+        }
+        quote.reportProposerPay(listener);
+        quote.reportReserve(listener);
+        quote.reportStake(listener);
+        listener.line("upload     %,d bytes to a network", uploadBytes);
+        listener.line("advice     %s", advice());
+        refusal.map(UserError::getMessage)
+                .ifPresent(why -> listener.warning("the network would refuse this job: %s", why));
+        listener.endStatus();
+        return new Report()
+                .with("local seconds", localMillis() / 1_000)
+                .with("network seconds", networkMillis() / 1_000)
+                .with("machines", machines())
+                .with("cost", quote.cost())
+                .with("reserve", quote.reserve())
+                .with("updates", updates)
+                .with("update pay", pay)
+                .with("proposer pay", quote.proposerPay())
+                .with("solver stake", quote.solverStake())
+                .with("upload bytes", uploadBytes)
+                .with("network gains", speedup() >= MIN_GAIN)
+                .with("advice", advice())
+                .with("refusal", refusal.map(UserError::getMessage));
+    }
+
+    static String duration(long millis) {
+        long seconds = millis / 1_000;
+        if (seconds < 120) {
+            return seconds + " s";
+        }
+        return seconds < 7_200 ? seconds / 60 + " min" : String.format(Locale.ROOT, "%.1f h", seconds / 3_600.0);
+    }
+}

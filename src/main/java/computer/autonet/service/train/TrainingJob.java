@@ -1,0 +1,212 @@
+package computer.autonet.service.train;
+
+import static computer.autonet.service.train.RoundWork.MARGIN;
+import static computer.autonet.service.train.RoundWork.MIN_PHASE_MILLIS;
+
+import computer.autonet.base.Commitment;
+import computer.autonet.base.Hash;
+import computer.autonet.engine.work.training.BoostingTime;
+import computer.autonet.engine.work.training.HiddenTaskTime;
+import computer.autonet.engine.work.training.OpenedTrace;
+import computer.autonet.engine.work.training.Recipes;
+import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.learning.Aggregation;
+import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.protocol.project.TaskProposers;
+import computer.autonet.protocol.task.BestRound;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Everything that {@code train} asks of a network: the initial model, the data and the schedule. */
+record TrainingJob(
+        SavedModel initial,
+        ImportedData data,
+        TrainingPlan plan,
+        int rounds,
+        int solvers,
+        int coordinators,
+        int samples,
+        boolean forcedErrors,
+        Aggregation aggregation,
+        Mode mode,
+        boolean stopsEarly,
+        Optional<TaskProposers> proposers) {
+    /** Which of rules version 3's terms the project has. */
+    enum Mode {
+        /** None, as under earlier rules. */
+        PLAIN,
+        /** The family's optimiser and quorums; the committee replays. */
+        REPLAYED,
+        /** Also checkers, which replay instead of the committee. */
+        CHECKED
+    }
+
+    /** Multiply-adds per millisecond of a slow machine. */
+    private static final long EVALUATION_SPEED = 5_000_000;
+
+    private static final int MIN_PATIENCE = 3;
+
+    boolean hasCheckers() {
+        return mode == Mode.CHECKED;
+    }
+
+    boolean decays() {
+        return !growsTrees();
+    }
+
+    /** BEST-07. A self-supervised encoder keeps its last round, because its loss can rise while it improves. */
+    Optional<BestRound> bestRound() {
+        return initial.manifest().schema().learnsEmbeddings()
+                ? Optional.empty()
+                : Optional.of(new BestRound(stopsEarly ? patience() : 0));
+    }
+
+    /** A loss that stalls at a high rate often falls again as the rate decays, or when other shards have their turn. */
+    private int patience() {
+        int pass = data.shards().size() / solvers;
+        return Math.max(Math.max(MIN_PATIENCE, pass), decays() ? (rounds + 1) / 2 : 0);
+    }
+
+    TrainingJob with(SavedModel model, TrainingPlan other) {
+        return new TrainingJob(
+                model,
+                data,
+                other,
+                rounds,
+                solvers,
+                coordinators,
+                samples,
+                forcedErrors,
+                aggregation,
+                mode,
+                stopsEarly,
+                proposers);
+    }
+
+    TrainingJob withoutEarlyStop() {
+        return new TrainingJob(
+                initial,
+                data,
+                plan,
+                rounds,
+                solvers,
+                coordinators,
+                samples,
+                forcedErrors,
+                aggregation,
+                mode,
+                false,
+                proposers);
+    }
+
+    boolean growsTrees() {
+        return aggregation.appendsTrees();
+    }
+
+    /** Reads every shard. */
+    List<Hash> shardHashes() {
+        return data.shards().stream().map(shard -> shard.id().hash()).toList();
+    }
+
+    /** Identifies the job by content, so that the same command finds its project again. */
+    Hash fingerprint() {
+        return fingerprint(shardHashes());
+    }
+
+    Hash fingerprint(List<Hash> shards) {
+        Hash training = trainingFingerprint(shards);
+        return proposers
+                .map(terms -> Commitment.tagged("autonet/train-proposers/1")
+                        .with(training)
+                        .with(terms.proposers())
+                        .with(terms.tasks())
+                        .hash())
+                .orElse(training);
+    }
+
+    private Hash trainingFingerprint(List<Hash> shards) {
+        Hash plain = Commitment.tagged("autonet/train/1")
+                .with(initial.manifest().id().hash())
+                .with(initial.id().hash())
+                .withAll(shards)
+                .with(data.validation().id().hash())
+                .with(Long.toString(plan.seed()))
+                .with(plan.steps())
+                .with(plan.batch())
+                .with(plan.learningRateMicros())
+                .with(rounds)
+                .with(solvers)
+                .with(coordinators)
+                .with(samples)
+                .with(forcedErrors ? 1 : 0)
+                .with(aggregation.label())
+                .hash();
+        return mode == Mode.PLAIN
+                ? plain
+                : Commitment.tagged("autonet/train/2")
+                        .with(plain)
+                        .with(hasCheckers() ? 1 : 0)
+                        .with(plan.optimization().momentumMicros())
+                        .with(plan.optimization().relativeEpsilonMicros())
+                        .with(plan.optimization().eightBit() ? 1 : 0)
+                        .with(bestRound().map(BestRound::patience).orElse(0))
+                        .hash();
+    }
+
+    /** Such a model may compute each example's embedding once and cache it, which a timed step does not show. */
+    boolean hasFrozenEncoder() {
+        return !initial.frozen().isEmpty() && !LanguageModels.generatesText(initial.manifest());
+    }
+
+    /** A round's work from the time of a step, with a slow machine's time for forward passes and for growing trees. */
+    RoundWork work(Duration step) {
+        long embedded = hasFrozenEncoder() ? Math.min(shardSize(), (long) plan.steps() * plan.batch()) : 0;
+        return work(
+                step.multipliedBy(plan.steps()).toMillis()
+                        + evaluationMillis(embedded)
+                        + BoostingTime.millis(initial.manifest(), shardSize(), plan.steps()),
+                evaluationMillis(data.validation().count()));
+    }
+
+    RoundWork work(long trainingMillis, long validationMillis) {
+        int parameters = initial.manifest().parameterCount();
+        long trace = samples == 0 ? 0 : OpenedTrace.size(plan.toRecipe().segments(), samples, parameters);
+        return new RoundWork(
+                solvers,
+                trainingMillis,
+                validationMillis,
+                parameters,
+                Recipes.updateFormat(plan).updateSize(parameters) + trace,
+                initial.manifest().maxBytes(shardSize()));
+    }
+
+    private int shardSize() {
+        return Math.toIntExact(data.trainingCount() / data.shards().size());
+    }
+
+    PhaseTimes deadlines(Duration step, int sharing, Law law) {
+        PhaseTimes times =
+                mode == Mode.PLAIN ? plainDeadlines(step) : work(step).deadlines(sharing, law);
+        return proposers
+                .map(terms -> RoundWork.withHiddenTasks(times, new HiddenTaskTime(terms, step, plan.batch()), law))
+                .orElse(times);
+    }
+
+    /** Workers of earlier releases stake only if the deadlines allow for a pass over each shard. */
+    private PhaseTimes plainDeadlines(Duration step) {
+        long training = step.multipliedBy(plan.steps()).toMillis() + evaluationMillis(shardSize());
+        long commit = Math.max(MIN_PHASE_MILLIS, MARGIN * training * solvers);
+        long vote = commit
+                + MARGIN * (solvers + 3L) * evaluationMillis(data.validation().count());
+        return new PhaseTimes(MIN_PHASE_MILLIS, commit, commit, vote, MIN_PHASE_MILLIS, MIN_PHASE_MILLIS);
+    }
+
+    private long evaluationMillis(long examples) {
+        return examples * initial.manifest().costPerExample() / EVALUATION_SPEED;
+    }
+}

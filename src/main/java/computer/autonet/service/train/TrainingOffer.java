@@ -1,0 +1,163 @@
+package computer.autonet.service.train;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Commitment;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.client.BlobCipher;
+import computer.autonet.engine.work.training.EncryptedModels;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.protocol.challenge.ChallengeTerms;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.project.CheckBond;
+import computer.autonet.protocol.project.NamedMembers;
+import computer.autonet.protocol.project.OwnerData;
+import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.protocol.project.ProjectBudget;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.Recipe;
+import computer.autonet.protocol.project.SamplingBond;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.Safeguards;
+import computer.autonet.protocol.task.ScalingTerms;
+import java.math.BigInteger;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * The conditions under which jobs are offered to a network, and the project terms that follow from them.
+ *
+ * @param members empty if the data is public
+ * @param phases deadlines that replace those derived from the work
+ * @param stepTime the owner's time for a step. Empty on the embedded network, where the models must not depend on time or chance.
+ * @param confidential whether the models are encrypted to the members too
+ */
+record TrainingOffer(
+        Amount budget,
+        List<Identity> members,
+        Optional<PhaseTimes> phases,
+        Optional<Function<TrainingPlan, Duration>> stepTime,
+        Optional<ChallengeTerms> challenges,
+        boolean confidential) {
+    private static final int ATTEMPTS = 3;
+    private static final int FINGERPRINT_DIGITS = 16;
+
+    /** An offer whose models are public. */
+    TrainingOffer(
+            Amount budget,
+            List<Identity> members,
+            Optional<PhaseTimes> phases,
+            Optional<Function<TrainingPlan, Duration>> stepTime,
+            Optional<ChallengeTerms> challenges) {
+        this(budget, members, phases, stepTime, challenges, false);
+    }
+
+    boolean isLocal() {
+        return stepTime.isEmpty();
+    }
+
+    /** The rewards among which the budget is divided: one for each round, and the reserve. Local test tokens add it on top. */
+    int rewards(int rounds) {
+        return isLocal() ? rounds : rounds + 1;
+    }
+
+    /** The end of a project's name, by which the same command finds the project again. */
+    String tag(Hash work) {
+        return Commitment.tagged(confidential ? "autonet/confidential-offer/1" : "autonet/train-offer/1")
+                .with(work)
+                .with(budget.toString())
+                .with(challenges
+                        .map(terms -> terms.court() + " " + terms.windowMillis())
+                        .orElse(""))
+                .withAll(members.stream().map(Identity::address).toList())
+                .hash()
+                .toHex()
+                .substring(0, FINGERPRINT_DIGITS);
+    }
+
+    /** Stands for the job's data before it is uploaded. The rules do not look at the ids. */
+    OwnerData placeholder(TrainingJob job) {
+        BlobId id = job.initial().id();
+        return new OwnerData(
+                Collections.nCopies(job.data().shards().size(), id),
+                id,
+                members.isEmpty() ? Optional.empty() : Optional.of(new NamedMembers(members, id, confidential)),
+                false,
+                false);
+    }
+
+    /**
+     * Forging must not pay, so a large budget raises the samples (OWNED-19). With checkers the reward is limited instead (CHECK-10).
+     *
+     * @param paidRounds the rewards among which the budget is divided
+     * @param sharing how many projects compete for each machine
+     */
+    ProjectTerms terms(String name, TrainingJob job, OwnerData data, int paidRounds, int sharing, Law law) {
+        return terms(name, job, data, BlobCipher.PLAIN, paidRounds, sharing, law);
+    }
+
+    /** The same for a model that is stored with this cipher. */
+    ProjectTerms terms(
+            String name, TrainingJob job, OwnerData data, BlobCipher cipher, int paidRounds, int sharing, Law law) {
+        Recipe recipe =
+                EncryptedModels.storedPlan(job.plan(), job.initial(), cipher).toRecipe();
+        BlobId initial = EncryptedModels.storedId(job.initial().parameters(), cipher);
+        Optional<Duration> step = stepTime.map(timer -> timer.apply(job.plan()));
+        PhaseTimes deadlines = phases.orElseGet(() -> job.deadlines(step.orElseThrow(), sharing, law));
+        OwnerData scheduled = data.withSchedule(isLocal(), job.decays()).withProposers(job.proposers());
+        OwnerData complete = job.mode() == TrainingJob.Mode.PLAIN
+                ? scheduled
+                : scheduled.with(new ScalingTerms(
+                                job.plan().optimization(),
+                                job.hasCheckers(),
+                                step.map(time -> job.work(time).quorum(sharing, deadlines, law)))
+                        .with(job.bestRound()));
+        BiFunction<Amount, Integer, ProjectTerms> priced = (reward, samples) -> ProjectTerms.withOwnerData(
+                        name,
+                        recipe,
+                        initial,
+                        job.rounds(),
+                        reward,
+                        job.solvers(),
+                        job.coordinators(),
+                        ATTEMPTS,
+                        deadlines,
+                        samples,
+                        complete)
+                .with(new Safeguards(job.forcedErrors(), job.aggregation(), challenges, List.of()));
+        ProjectTerms asked = priced.apply(budget.share(1, paidRounds), job.samples());
+        if (!job.hasCheckers()) {
+            return priced.apply(asked.reward(), new SamplingBond(asked, law).sufficientSamples());
+        }
+        Amount reward = largest(
+                asked.reward().min(new CheckBond(asked, law).largestReward()),
+                candidate -> isCovered(priced.apply(candidate, 0), law));
+        return priced.apply(reward, 0);
+    }
+
+    /** Whether a rollback costs the owner nothing, and a solver stakes no more than a coordinator unless the law says so. */
+    private static boolean isCovered(ProjectTerms terms, Law law) {
+        Amount stake = terms.minimumStake(Role.SOLVER, law);
+        return terms.reward().share(terms.rounds(), 1).covers(ProjectBudget.needed(terms, law))
+                && (law.minimumStake(Role.COORDINATOR).covers(stake)
+                        || law.minimumStake(Role.SOLVER).covers(stake));
+    }
+
+    /** Bisects for the largest amount up to {@code limit} that fits. */
+    private static Amount largest(Amount limit, Predicate<Amount> fits) {
+        BigInteger units = BigInteger.ZERO;
+        for (int bit = limit.units().bitLength() - 1; bit >= 0; bit--) {
+            var candidate = new Amount(units.setBit(bit));
+            if (limit.covers(candidate) && fits.test(candidate)) {
+                units = candidate.units();
+            }
+        }
+        return new Amount(units);
+    }
+}

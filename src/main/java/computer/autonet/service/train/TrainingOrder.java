@@ -1,0 +1,61 @@
+package computer.autonet.service.train;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Commitment;
+import computer.autonet.base.Hash;
+import computer.autonet.port.training.SavedModel;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.stream.IntStream;
+
+/** The jobs of one {@code train} command: a single training, or the trials of a search. All have the same data, rounds and participants. */
+record TrainingOrder(List<TrainingJob> jobs) {
+    TrainingOrder(TrainingJob job) {
+        this(List.of(job));
+    }
+
+    TrainingJob first() {
+        return jobs.get(0);
+    }
+
+    boolean isSearch() {
+        return jobs.size() > 1;
+    }
+
+    SuccessiveHalving schedule() {
+        return new SuccessiveHalving(jobs.size(), first().rounds());
+    }
+
+    Hash fingerprint() {
+        if (!isSearch()) {
+            return first().fingerprint();
+        }
+        List<Hash> shards = first().shardHashes();
+        return Commitment.tagged("autonet/search/1")
+                .withAll(jobs.stream().map(job -> job.fingerprint(shards)).toList())
+                .hash();
+    }
+
+    /** The name of each job's project. */
+    List<String> names(TrainingOffer offer) {
+        String tag = offer.tag(fingerprint());
+        return IntStream.range(0, jobs.size())
+                .mapToObj(index -> (isSearch() ? "trial " + (index + 1) + " " : "train ")
+                        + jobs.get(index).initial().manifest().family() + " " + tag)
+                .toList();
+    }
+
+    /** Visits each distinct blob of the initial models once, with a model that has it. */
+    void forEachModelBlob(BiConsumer<SavedModel, byte[]> action) {
+        Set<BlobId> seen = new HashSet<>();
+        jobs.stream().map(TrainingJob::initial).distinct().forEach(model -> {
+            for (byte[] blob : model.blobs()) {
+                if (seen.add(BlobId.of(blob))) {
+                    action.accept(model, blob);
+                }
+            }
+        });
+    }
+}

@@ -1,0 +1,105 @@
+package computer.autonet.service.train;
+
+import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
+import computer.autonet.engine.federation.Study;
+import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.service.local.EmbeddedHost;
+import computer.autonet.support.UserError;
+import computer.autonet.terminal.Report;
+import computer.autonet.terminal.Session;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** One training from its options to its result: on this machine, on a network or in a federation. An interrupt cancels it. */
+public record TrainingRun(TrainSettings settings, TrainingListener listener) {
+    /** Returns the JSON result of {@code train}. */
+    public Report run() throws IOException, InterruptedException {
+        new OptionRules(settings).check();
+        if (settings.has(TrainOption.FEDERATION)) {
+            return federated();
+        }
+        DispatchingTrainer trainer = DispatchingTrainer.withLazyPyTorch(settings.get(TrainOption.THREADS));
+        try (var importer = new DataImporter(settings.reading(), settings.splitting(), listener::relay)) {
+            var locations = new TrainWorkflow.Locations(
+                    settings.get(TrainOption.OUT),
+                    settings.find(TrainOption.TEST),
+                    settings.find(TrainOption.DATA_DIR),
+                    settings.find(TrainOption.PROBE));
+            return run(new TrainWorkflow(listener, importer, trainer, locations))
+                    .with("notes", (Object) importer.notes());
+        } finally {
+            trainer.shutDown();
+        }
+    }
+
+    private Report run(TrainWorkflow workflow) throws IOException, InterruptedException {
+        if (settings.has(TrainOption.RESUME)) {
+            try (Session session = connect()) {
+                return workflow.resume(
+                        session, session.process(Kind.PROJECT, settings.get(TrainOption.RESUME)), this::owner);
+            }
+        }
+        Path source = settings.source().orElseThrow();
+        boolean estimate = settings.has(TrainOption.ESTIMATE);
+        if (!settings.isRemote() && !estimate) {
+            EmbeddedHost.preload();
+            return workflow.embedded(source, new JobPlanner(settings));
+        }
+        List<Identity> members = settings.get(TrainOption.MEMBER).stream()
+                .map(member -> keys().identities().apply(member))
+                .distinct()
+                .sorted()
+                .toList();
+        var training = new NetworkTraining(workflow, source, settings, members);
+        if (!estimate) {
+            SigningKey owner = owner().orElseThrow();
+            try (Session session = connect()) {
+                return training.run(session, owner);
+            }
+        }
+        if (!settings.has(TrainOption.GATEWAY)) {
+            return training.estimate(Optional.empty());
+        }
+        try (Session session = connect()) {
+            return training.estimate(Optional.of(session));
+        }
+    }
+
+    /** The member's records go beside its keystore, so that it can resume from any directory. */
+    private Report federated() throws IOException, InterruptedException {
+        ReadOptions reading = settings.reading();
+        Study study = StudyFile.read(settings.get(TrainOption.FEDERATION));
+        SigningKey key = owner().orElseThrow();
+        Path keystore = keys().file();
+        var files = new FederatedTraining.Locations(
+                settings.get(TrainOption.DATA),
+                settings.get(TrainOption.OUT),
+                settings.find(TrainOption.DATA_DIR).orElse(keystore.resolveSibling("federations")),
+                keystore.resolveSibling("privacy-ledger"),
+                settings.find(TrainOption.TEST));
+        try (Session session = connect()) {
+            return new FederatedTraining(study, key, files, listener)
+                    .run(session, reading, settings.get(TrainOption.THREADS));
+        }
+    }
+
+    private Session connect() {
+        return settings.get(TrainOption.GATEWAY).get();
+    }
+
+    private Optional<SigningKey> owner() {
+        return settings.find(TrainOption.AS).map(name -> keys().signers().apply(name));
+    }
+
+    private TrainOption.OwnerKeys keys() {
+        return settings.find(TrainOption.KEYSTORE)
+                .orElseThrow(() -> new UserError(
+                        "FLAG_MISSING", "an owner or member is named without a keystore", "set the option keystore"));
+    }
+}

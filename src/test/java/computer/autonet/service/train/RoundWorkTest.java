@@ -1,0 +1,40 @@
+package computer.autonet.service.train;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.project.PhaseTimes;
+import org.junit.jupiter.api.Test;
+
+class RoundWorkTest {
+    private static RoundWork large(int solvers) {
+        return new RoundWork(solvers, 300_000, 10_000, 8_000_000, 8_125_000, 16 << 20);
+    }
+
+    @Test
+    void transfersGrowWithTheSolversAndTheTimeToCommitDoesNot() {
+        PhaseTimes few = large(3).deadlines(1, Law.FIRST);
+        PhaseTimes many = large(64).deadlines(1, Law.FIRST);
+
+        assertThat(many.commitMillis()).isEqualTo(few.commitMillis());
+        assertThat(many.aggregateMillis() - few.aggregateMillis()).isGreaterThan(61 * 8_125_000L * 8 / 100_000);
+    }
+
+    @Test
+    void sharedMachinesGetMoreTimeUpToTheLongestPhase() {
+        PhaseTimes shared = large(64).deadlines(16, Law.FIRST);
+
+        assertThat(shared.commitMillis())
+                .isEqualTo(16 * large(64).deadlines(1, Law.FIRST).commitMillis());
+        assertThat(shared.sealMillis()).isEqualTo(Law.FIRST.get(Parameter.LONGEST_PHASE));
+    }
+
+    @Test
+    void theQuorumWaitsForThreeSolversOnOneNodeButNotForEight() {
+        PhaseTimes deadlines = large(3).deadlines(1, Law.FIRST);
+
+        assertThat(large(3).quorum(1, deadlines, Law.FIRST).trainingMillis()).isGreaterThan(3 * 300_000);
+        assertThat(large(8).quorum(1, deadlines, Law.FIRST).trainingMillis()).isEqualTo(300_000);
+    }
+}
