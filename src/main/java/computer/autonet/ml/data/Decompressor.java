@@ -26,7 +26,7 @@ final class Decompressor {
     private Decompressor() {}
 
     static InputStream open(DataFile file) throws IOException {
-        InputStream in = new BufferedInputStream(Files.newInputStream(file.path()), BUFFER);
+        InputStream in = new BufferedInputStream(Cancellation.checking(Files.newInputStream(file.path())), BUFFER);
         try {
             for (int layers = 0; ; layers++) {
                 Optional<FileFormat> format = peek(in).filter(FORMATS::contains);

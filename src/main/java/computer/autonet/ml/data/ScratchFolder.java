@@ -7,12 +7,15 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Numbered temporary files in a {@link PrivateFolder}. */
 public final class ScratchFolder implements AutoCloseable {
     private static final String UNPACKED = ".autonet-unpacked";
 
     private final PrivateFolder folder;
+    private final List<SpoolFile> spools = new ArrayList<>();
     private int files;
 
     private ScratchFolder(PrivateFolder folder) {
@@ -31,6 +34,13 @@ public final class ScratchFolder implements AutoCloseable {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** A file without a name, of which even a kill leaves nothing. It is closed with this folder at the latest. */
+    public SpoolFile newSpool() {
+        var spool = new SpoolFile();
+        spools.add(spool);
+        return spool;
     }
 
     /** An unused name in this folder. */
@@ -65,6 +75,7 @@ public final class ScratchFolder implements AutoCloseable {
             byte[] buffer = new byte[1 << 16];
             long size = 0;
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
+                Cancellation.check();
                 size += count;
                 if (size > limit) {
                     throw DataLimits.exceeded(name, limit, "bytes", "save it to a file first");
@@ -77,8 +88,10 @@ public final class ScratchFolder implements AutoCloseable {
 
     @Override
     public void close() {
-        try {
-            folder.close();
+        try (folder) {
+            for (SpoolFile spool : spools) {
+                spool.close();
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

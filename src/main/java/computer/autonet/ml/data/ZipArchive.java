@@ -131,6 +131,7 @@ public final class ZipArchive implements Closeable {
 
             @Override
             protected void afterRead(int count) {
+                Cancellation.check();
                 size += Math.max(0, count);
                 if (size > entry.getSize() || count < 0 && checksum.getValue() != entry.getCrc()) {
                     handleIOException(new ZipException("wrong size or checksum"));

@@ -2,13 +2,11 @@ package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.ScratchFolder;
+import computer.autonet.ml.data.SpoolFile;
 import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,14 +23,17 @@ final class ExternalSort {
     private static final int BUFFER = 1 << 16;
     private static final int END = -1;
 
-    private final ScratchFolder scratch;
+    private final SpoolFile spool;
     private final long memory;
     private final List<byte[]> pending = new ArrayList<>();
-    private final List<Path> runs = new ArrayList<>();
+
+    /** The start of each run in the spool. */
+    private final List<Long> runs = new ArrayList<>();
+
     private long pendingBytes;
 
     ExternalSort(ScratchFolder scratch, long memory) {
-        this.scratch = scratch;
+        this.spool = scratch.newSpool();
         this.memory = memory;
     }
 
@@ -46,17 +47,13 @@ final class ExternalSort {
 
     private void spill() {
         pending.sort(Arrays::compareUnsigned);
-        Path run = scratch.newPath();
-        try (var out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(run), BUFFER))) {
-            for (byte[] record : pending) {
-                out.writeInt(record.length);
-                out.write(record);
-            }
-            out.writeInt(END);
-        } catch (IOException e) {
-            throw DataException.scratchFailed(e);
+        runs.add(spool.size());
+        ByteBuffer length = ByteBuffer.allocate(Integer.BYTES);
+        for (byte[] record : pending) {
+            spool.append(length.putInt(0, record.length).array());
+            spool.append(record);
         }
-        runs.add(run);
+        spool.append(length.putInt(0, END).array());
         pending.clear();
         pendingBytes = 0;
     }
@@ -64,13 +61,7 @@ final class ExternalSort {
     /** Passes on all records in order, and forgets them. */
     void drain(Consumer<byte[]> sink) {
         forEach(sink);
-        try {
-            for (Path run : runs) {
-                Files.delete(run);
-            }
-        } catch (IOException e) {
-            throw DataException.scratchFailed(e);
-        }
+        spool.clear();
         runs.clear();
     }
 
@@ -85,24 +76,16 @@ final class ExternalSort {
     }
 
     private void merge(Consumer<byte[]> sink) throws IOException {
-        List<DataInputStream> streams = new ArrayList<>();
         var heads = new PriorityQueue<Map.Entry<byte[], DataInputStream>>(
                 Map.Entry.comparingByKey(Arrays::compareUnsigned));
-        try {
-            for (Path run : runs) {
-                var in = new DataInputStream(new BufferedInputStream(Files.newInputStream(run), BUFFER));
-                streams.add(in);
-                next(in).ifPresent(heads::add);
-            }
-            while (!heads.isEmpty()) {
-                var head = heads.remove();
-                sink.accept(head.getKey());
-                next(head.getValue()).ifPresent(heads::add);
-            }
-        } finally {
-            for (DataInputStream in : streams) {
-                in.close();
-            }
+        for (long run : runs) {
+            next(new DataInputStream(new BufferedInputStream(spool.from(run), BUFFER)))
+                    .ifPresent(heads::add);
+        }
+        while (!heads.isEmpty()) {
+            var head = heads.remove();
+            sink.accept(head.getKey());
+            next(head.getValue()).ifPresent(heads::add);
         }
     }
 

@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.Cancellation;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -19,6 +20,7 @@ final class ProgressCounter {
     }
 
     void increment() {
+        Cancellation.check();
         count++;
         long now = System.nanoTime();
         if (now - reported > INTERVAL_NANOS) {

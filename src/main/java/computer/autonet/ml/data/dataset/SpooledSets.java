@@ -1,12 +1,9 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.ScratchFolder;
+import computer.autonet.ml.data.SpoolFile;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,14 +12,16 @@ import java.util.function.IntToLongFunction;
 
 /** Cuts a stream of records into sets of given sizes, which it keeps on disk. */
 final class SpooledSets extends AbstractList<EncodedExamples> implements RandomAccess {
-    private final ScratchFolder scratch;
+    private record Extent(long start, int length) {}
+
+    private final SpoolFile spool;
     private final ExampleSchema schema;
     private final IntToLongFunction sizes;
-    private final List<Path> files = new ArrayList<>();
+    private final List<Extent> sets = new ArrayList<>();
     private EncodedExamples.Builder current;
 
     SpooledSets(ScratchFolder scratch, ExampleSchema schema, IntToLongFunction sizes) {
-        this.scratch = scratch;
+        this.spool = scratch.newSpool();
         this.schema = schema;
         this.sizes = sizes;
         this.current = EncodedExamples.builder(schema);
@@ -30,7 +29,7 @@ final class SpooledSets extends AbstractList<EncodedExamples> implements RandomA
 
     void append(byte[] record) {
         RawExample.append(record, schema.input(), current);
-        if (current.count() == sizes.applyAsLong(files.size())) {
+        if (current.count() == sizes.applyAsLong(sets.size())) {
             flush();
         }
     }
@@ -40,25 +39,20 @@ final class SpooledSets extends AbstractList<EncodedExamples> implements RandomA
         if (current.count() == 0) {
             return;
         }
-        try {
-            files.add(Files.write(scratch.newPath(), current.build().toBytes()));
-        } catch (IOException e) {
-            throw DataException.scratchFailed(e);
-        }
+        byte[] bytes = current.build().toBytes();
+        sets.add(new Extent(spool.size(), bytes.length));
+        spool.append(bytes);
         current = EncodedExamples.builder(schema);
     }
 
     @Override
     public EncodedExamples get(int index) {
-        try {
-            return EncodedExamples.parse(Files.readAllBytes(files.get(index)));
-        } catch (IOException e) {
-            throw DataException.scratchFailed(e);
-        }
+        Extent set = sets.get(index);
+        return EncodedExamples.parse(spool.read(set.start(), set.length()).array());
     }
 
     @Override
     public int size() {
-        return files.size();
+        return sets.size();
     }
 }

@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.hub;
 
 import computer.autonet.base.Hash;
+import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.model.llama.DecoderCheckpoint;
 import computer.autonet.ml.model.vision.ImageProcessor;
@@ -15,6 +16,8 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 
 /**
@@ -25,7 +28,7 @@ import java.util.function.Predicate;
  */
 record HubCache(Path folder, Optional<Path> snapshot) {
     /** A file lock excludes other processes only. */
-    private static final Object THREADS = new Object();
+    private static final Lock THREADS = new ReentrantLock();
 
     /** Work on the folder's files. */
     interface Update<T> {
@@ -87,10 +90,10 @@ record HubCache(Path folder, Optional<Path> snapshot) {
         if (original.isPresent() && !Files.isRegularFile(target)) {
             Path link =
                     Path.of(state("links", file) + "." + ProcessHandle.current().pid());
-            synchronized (THREADS) {
+            Cancellation.locked(THREADS, () -> {
                 Files.deleteIfExists(withParent(link));
-                put(Files.createSymbolicLink(link, original.get().toAbsolutePath()), file);
-            }
+                return put(Files.createSymbolicLink(link, original.get().toAbsolutePath()), file);
+            });
         }
         return Optional.of(target).filter(Files::isRegularFile);
     }
@@ -143,7 +146,7 @@ record HubCache(Path folder, Optional<Path> snapshot) {
             throw new IOException("HF_HOME is not writable");
         }
         Path lock = withParent(state("locks", "download"));
-        synchronized (THREADS) {
+        return Cancellation.locked(THREADS, () -> {
             try (var channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
                 if (channel.tryLock() == null) {
                     waiting.run();
@@ -151,7 +154,7 @@ record HubCache(Path folder, Optional<Path> snapshot) {
                 }
                 return update.run();
             }
-        }
+        });
     }
 
     private Path state(String kind, String name) {

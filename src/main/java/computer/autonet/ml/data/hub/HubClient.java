@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.hub;
 
+import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.DataException;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -8,6 +9,7 @@ import java.net.URI;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
 /** Requests files from the Hugging Face Hub, and follows its redirects. The token goes only to the endpoint's own origin (DATA-11). */
@@ -29,7 +31,7 @@ final class HubClient {
 
         @Override
         public void close() {
-            connection.disconnect();
+            Cancellation.release(connection::disconnect);
         }
     }
 
@@ -93,7 +95,7 @@ final class HubClient {
         Optional<String> commit = Optional.empty();
         for (int hop = 0; hop <= MAX_REDIRECTS; hop++) {
             HttpURLConnection connection = connect(latest, from);
-            int status = connection.getResponseCode();
+            int status = status(connection);
             reached = true;
             if (commit.isEmpty() && origin(latest).equals(origin())) {
                 commit = Optional.ofNullable(connection.getHeaderField("X-Repo-Commit"))
@@ -107,6 +109,15 @@ final class HubClient {
             latest = redirect(latest, location);
         }
         throw new ProtocolException("more than " + MAX_REDIRECTS + " redirects");
+    }
+
+    private static int status(HttpURLConnection connection) throws IOException {
+        try {
+            return Cancellation.await(connection::getResponseCode);
+        } catch (CancellationException e) {
+            Cancellation.release(connection::disconnect);
+            throw e;
+        }
     }
 
     /** Unlike {@code HttpClient}, {@code HttpURLConnection} can time out in the middle of a body. */

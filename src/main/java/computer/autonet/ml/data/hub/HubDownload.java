@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.hub;
 
+import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import java.io.IOException;
@@ -226,7 +227,7 @@ final class HubDownload {
 
     private int read(HubClient.Answer answer, byte[] buffer) throws TransferFailure {
         try {
-            return answer.connection().getInputStream().read(buffer);
+            return Cancellation.await(() -> answer.connection().getInputStream().read(buffer));
         } catch (IOException e) {
             throw failure(e);
         }
