@@ -207,6 +207,20 @@ class LauncherTest {
     }
 
     @Test
+    void pluginsEndTheClassPathAndAMissingFolderIsRefused() throws Exception {
+        script("bin/sleep", QUICK_SLEEP);
+        Path plugins = checkout.resolve("my plugins");
+        Files.writeString(
+                checkout.resolve("autonet"),
+                Files.readString(Path.of("autonet")).replace("set -eu", "set -eu; AUTONET_PLUGINS='" + plugins + "'"));
+        assertThat(launch("status").waitFor()).isEqualTo(2);
+        assertThat(checkout.resolve("err")).content().contains("PLUGINS_UNUSABLE");
+
+        Files.createDirectory(plugins);
+        assertThat(run("status")).isEqualTo(plugins);
+    }
+
+    @Test
     void oraclesJdkKeepsBouncyCastleOnTheClassPath() throws Exception {
         assertThat(bootPathsUnder("Oracle Corporation")).containsExactly("none", "none", "none");
     }
