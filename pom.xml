@@ -49,6 +49,7 @@
     <jackson.version>2.21.8</jackson.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <jimfs.version>1.3.1</jimfs.version>
     <xz.version>1.12</xz.version>
     <parquet.version>1.18.2</parquet.version>
     <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
@@ -420,6 +421,11 @@
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
       <version>${commons-compress.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.google.jimfs</groupId>
+      <artifactId>jimfs</artifactId>
+      <version>${jimfs.version}</version>
     </dependency>
     <dependency>
       <groupId>org.tukaani</groupId>

@@ -19,14 +19,23 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The flags and the output that {@code predict} and {@code infer} share. */
 public final class PredictionOptions {
     /** Produces the predictions in the order of their inputs. */
-    private interface ResultSource {
+    public interface ResultSource {
         void forEach(Consumer<String> progress, Consumer<Predictor.Result> results);
+    }
+
+    /** The properties of a model that decide the result's columns. */
+    public record Shape(List<String> labels, boolean embeddings, boolean images) {
+        static Shape of(Predictor model) {
+            ExampleSchema schema = model.manifest().schema();
+            return new Shape(model.labels(), schema.learnsEmbeddings(), schema.input() instanceof ExampleSchema.Pixels);
+        }
     }
 
     enum Mark {
@@ -99,7 +108,7 @@ public final class PredictionOptions {
         return text != null || decimal != null || dateOrder != null || out != null || !keep.isEmpty();
     }
 
-    ModelFiles.InputFile file(Path input) {
+    public ModelFiles.InputFile file(Path input) {
         return new ModelFiles.InputFile(
                 input,
                 Optional.ofNullable(text),
@@ -111,28 +120,32 @@ public final class PredictionOptions {
                 keep);
     }
 
-    private void requireApplicable(ExampleSchema schema) {
-        if (probabilities && !(schema.target() instanceof ExampleSchema.Classes)) {
+    private void requireApplicable(Shape model) {
+        if (probabilities && model.labels().isEmpty()) {
             throw CliException.users(
                     "OPTIONS_INVALID", "--probabilities needs a model that predicts classes", "leave it out");
         }
-        if (!keep.isEmpty() && schema.input() instanceof ExampleSchema.Pixels) {
-            throw CliException.users(
-                    "OPTIONS_INVALID",
-                    "--keep needs a table, and the model reads images",
-                    "leave it out; the result names each file");
-        }
+        Predictor.requireKeepable(keep, model.images());
+    }
+
+    void run(Predictor model, Path input, Report report, OutputOptions output) {
+        run(
+                Shape.of(model),
+                (progress, results) -> model.predict(file(input), progress, results),
+                input,
+                report,
+                output);
     }
 
     /** Predicts every input, adds the results to {@code report} and prints it. */
-    public void run(Predictor model, Path input, Report report, OutputOptions output) {
+    public void run(Shape model, ResultSource source, Path input, Report report, OutputOptions output) {
         var limits = new PrintLimits(output.json(), probabilities);
         deliver(
                 model,
                 input,
                 report,
                 output,
-                (progress, results) -> model.predict(file(input), progress, result -> {
+                (progress, results) -> source.forEach(progress, result -> {
                     if (out == null) {
                         limits.add(result.kept(), result.output().length);
                     }
@@ -143,11 +156,13 @@ public final class PredictionOptions {
     /** CLI-15: like {@link #run}, but buys the outputs, and only after the whole input has passed every check. */
     void buy(Predictor model, InferenceSource.Seller seller, Path input, Report report, OutputOptions output) {
         var limits = new PrintLimits(output.json(), probabilities);
-        int classes = model.labels().size();
-        var csv = new PredictionCsv(new PredictionTable(model, probabilities || output.json(), note -> {}));
+        Shape shape = Shape.of(model);
+        Function<Float, Number> values = model.values();
+        int classes = shape.labels().size();
+        var csv = new PredictionCsv(new PredictionTable(shape, probabilities || output.json(), note -> {}));
         try (var inputs = new InputSpool();
                 var backup = new AnswerBackup(output)) {
-            deliver(model, input, report, output, (progress, results) -> {
+            deliver(shape, input, report, output, (progress, results) -> {
                 model.read(file(input), progress, batch -> {
                     if (out == null) {
                         batch.kept().forEach(cells -> limits.add(cells, classes));
@@ -155,7 +170,7 @@ public final class PredictionOptions {
                     inputs.add(batch);
                 });
                 seller.requireAffordable(inputs.count());
-                inputs.forEach(batch -> buy(seller, batch, result -> {
+                inputs.forEach(batch -> buy(seller, batch, values, result -> {
                     backup.add(csv.add(result));
                     results.accept(result);
                 }));
@@ -164,15 +179,19 @@ public final class PredictionOptions {
         }
     }
 
-    private static void buy(InferenceSource.Seller seller, InputBatch batch, Consumer<Predictor.Result> results) {
+    private static void buy(
+            InferenceSource.Seller seller,
+            InputBatch batch,
+            Function<Float, Number> values,
+            Consumer<Predictor.Result> results) {
         var next = new AtomicInteger();
         seller.buy(
                 RemoteModel.samples(batch.inputs()),
-                values -> results.accept(Predictor.Result.of(batch, next.getAndIncrement(), values)));
+                output -> results.accept(Predictor.Result.of(batch, next.getAndIncrement(), output, values)));
     }
 
-    private void deliver(Predictor model, Path input, Report report, OutputOptions output, ResultSource source) {
-        requireApplicable(model.manifest().schema());
+    private void deliver(Shape model, Path input, Report report, OutputOptions output, ResultSource source) {
+        requireApplicable(model);
         var table = new PredictionTable(model, probabilities, output::progress);
         Path csv = out;
         if (csv == null) {

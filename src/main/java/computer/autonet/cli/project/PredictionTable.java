@@ -1,6 +1,5 @@
 package computer.autonet.cli.project;
 
-import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.service.serve.Predictor;
@@ -25,7 +24,6 @@ final class PredictionTable {
     private static final String KEPT_PREFIX = "input_";
 
     private final List<String> labels;
-    private final Function<Float, Number> values;
     private final String originColumn;
     private final boolean embeddings;
     private final boolean probabilities;
@@ -38,14 +36,12 @@ final class PredictionTable {
     private double squaredError;
 
     /** With {@code probabilities}, text and CSV have a column for each class. */
-    PredictionTable(Predictor model, boolean probabilities, Consumer<String> progress) {
-        ExampleSchema schema = model.manifest().schema();
+    PredictionTable(PredictionOptions.Shape model, boolean probabilities, Consumer<String> progress) {
         this.labels = model.labels();
-        this.values = model.values();
         this.probabilities = probabilities;
         this.progress = progress;
-        this.embeddings = schema.learnsEmbeddings();
-        this.originColumn = schema.input() instanceof ExampleSchema.Pixels ? "file" : "line";
+        this.embeddings = model.embeddings();
+        this.originColumn = model.images() ? "file" : "line";
     }
 
     static String rounded(float probability) {
@@ -56,7 +52,7 @@ final class PredictionTable {
     Report addJson(Predictor.Result result) {
         float[] output = result.output();
         var row = new Report();
-        score(result.origin(), result.truth(), embeddings ? new float[0] : output)
+        score(result, embeddings ? new float[0] : output)
                 .forEach((column, cell) -> row.with(column, Optional.of(cell).filter(each -> !each.equals(""))));
         if (output.length > 1) {
             row.with(embeddings ? "embedding" : "probabilities", (Object)
@@ -76,7 +72,7 @@ final class PredictionTable {
 
     /** Scores the next prediction and returns its cells by column, the kept ones last. Every row has the same columns. */
     Map<String, Object> addCells(Predictor.Result result, Function<Float, String> probabilityFormat) {
-        Map<String, Object> row = score(result.origin(), result.truth(), result.output());
+        Map<String, Object> row = score(result, result.output());
         for (int i = 0; probabilities && i < labels.size(); i++) {
             row.put(PROBABILITY_PREFIX + labels.get(i), probabilityFormat.apply(result.output()[i]));
         }
@@ -102,7 +98,9 @@ final class PredictionTable {
         return name;
     }
 
-    private Map<String, Object> score(String origin, String truth, float[] output) {
+    private Map<String, Object> score(Predictor.Result result, float[] output) {
+        String origin = result.origin();
+        String truth = result.truth();
         Map<String, Object> row = new LinkedHashMap<>();
         row.put("input", count++);
         row.put(originColumn, originColumn.equals("line") ? Long.valueOf(origin) : origin);
@@ -111,10 +109,11 @@ final class PredictionTable {
                 row.put("e" + i, output[i]);
             }
         } else if (labels.isEmpty()) {
-            row.put("value", values.apply(output[0]));
-            row.put("truth", truth.isEmpty() ? "" : values.apply(Float.valueOf(truth)));
-            labelled += truth.isEmpty() ? 0 : 1;
-            squaredError += truth.isEmpty() ? 0 : Math.pow(Double.parseDouble(truth) - output[0], 2);
+            Predictor.Value value = result.value().orElseThrow();
+            row.put("value", value.predicted());
+            row.put("truth", value.truth().isPresent() ? value.truth().get() : "");
+            labelled += value.truth().isPresent() ? 1 : 0;
+            squaredError += Math.pow(value.residual().orElse(0), 2);
         } else {
             int best = TrainableModel.mostProbable(output);
             // A folder of new images need not be named after a class.

@@ -1,14 +1,17 @@
 package computer.autonet.cli.train;
 
+import computer.autonet.api.Model;
+import computer.autonet.api.PredictOptions;
+import computer.autonet.api.Prediction;
+import computer.autonet.base.Hash;
 import computer.autonet.cli.project.PredictionOptions;
-import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.training.ComputeEngine;
-import computer.autonet.port.training.SavedModel;
-import computer.autonet.port.training.TrainableModel;
+import computer.autonet.port.training.ModelFiles;
 import computer.autonet.service.serve.Predictor;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -28,9 +31,6 @@ import picocli.CommandLine.Parameters;
             "         autonet predict photos-model photos/ --out predictions.csv"
         })
 public final class PredictCommand implements Callable<Integer> {
-    /** A batch is too small to keep more threads busy. */
-    private static final int MAX_THREADS = 8;
-
     @Mixin
     OutputOptions output = new OutputOptions();
 
@@ -63,20 +63,74 @@ public final class PredictCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        prompting.check(output.command, input != null);
-        int threads = Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors());
-        if (input == null) {
-            prompting.generate(folder.toString(), engine, threads, output);
-            return 0;
+        PredictOptions options = options();
+        try (Model model = input == null
+                ? Model.loadLanguageModel(folder.toString(), event -> output.progress(event.text()))
+                : Model.load(folder)) {
+            print(model, options);
         }
-        SavedModel saved = ModelFolder.read(folder);
-        TrainableModel model = engine.apply(saved.open(threads), threads);
-        float[] parameters = saved.parameters().toArray();
-        prediction.run(
-                new Predictor(saved.manifest(), saved.preprocessing(), inputs -> model.predict(parameters, inputs)),
-                input,
-                new Report().with("model", saved.id()).with("shape", saved.manifest()),
-                output);
         return 0;
+    }
+
+    /** The parameter MODEL. */
+    public Path folder() {
+        return folder;
+    }
+
+    /** The parameter INPUT; empty with a prompt. */
+    public Optional<Path> input() {
+        return Optional.ofNullable(input);
+    }
+
+    /** Checks the flags, and returns those that the library takes. */
+    public PredictOptions options() {
+        prompting.check(output.command, input != null);
+        PredictOptions options = prompting.options().engine(engine.name());
+        if (input == null) {
+            return options;
+        }
+        ModelFiles.InputFile file = prediction.file(input);
+        options = file.text().map(options::text).orElse(options);
+        options = file.decimalComma()
+                .map(comma -> comma ? "comma" : "point")
+                .map(options::decimal)
+                .orElse(options);
+        options = file.dateOrder().map(options::dateOrder).orElse(options);
+        options = file.encoding().map(options::encoding).orElse(options);
+        options = file.sheet().map(options::sheet).orElse(options);
+        return options.keep(file.keep().toArray(String[]::new));
+    }
+
+    /** Runs a loaded model, and prints the command's result. */
+    public void print(Model model, PredictOptions options) {
+        Path file = input;
+        if (file == null) {
+            prompting.generate(model, options, output);
+            return;
+        }
+        var shape = new PredictionOptions.Shape(model.classes(), model.task().equals("embedding"), model.readsImages());
+        prediction.run(
+                shape,
+                (progress, results) -> model.predict(
+                        file,
+                        options,
+                        event -> progress.accept(event.text()),
+                        each -> results.accept(row(shape, each))),
+                file,
+                new Report().with("model", Hash.ofHex(model.hash())).with("shape", model.toString()),
+                output);
+    }
+
+    /** A prediction in the form that {@code infer} also prints. */
+    private static Predictor.Result row(PredictionOptions.Shape shape, Prediction each) {
+        if (shape.embeddings()) {
+            return new Predictor.Result(each.origin(), "", each.kept(), each.embedding(), Optional.empty());
+        }
+        if (shape.labels().isEmpty()) {
+            var value = new Predictor.Value(each.value(), each.trueValue(), each.residual());
+            return new Predictor.Result(each.origin(), "", each.kept(), new float[0], Optional.of(value));
+        }
+        return new Predictor.Result(
+                each.origin(), each.trueLabel().orElse(""), each.kept(), each.probabilities(), Optional.empty());
     }
 }

@@ -1,20 +1,16 @@
 package computer.autonet.cli.train;
 
+import computer.autonet.api.Generation;
+import computer.autonet.api.Model;
+import computer.autonet.api.PredictOptions;
+import computer.autonet.base.Hash;
 import computer.autonet.base.TerminalText;
-import computer.autonet.ml.language.LanguageModels;
-import computer.autonet.ml.training.ComputeEngine;
-import computer.autonet.port.language.ChatTurn;
-import computer.autonet.port.language.GeneratedText;
-import computer.autonet.port.language.GenerationSettings;
-import computer.autonet.port.language.TextGenerator;
-import computer.autonet.port.training.SavedModel;
 import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Topic;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -82,34 +78,35 @@ final class PromptFlags {
         }
     }
 
-    /** Prints the continuation as it is generated, or as JSON at the end. */
-    void generate(String model, ComputeEngine engine, int threads, OutputOptions output) {
-        var settings = new GenerationSettings(maxTokens, temperature, topP, seed, stop, 0);
-        SavedModel saved = LanguageModels.load(model, output::progress);
-        try (TextGenerator generator = LanguageModels.open(saved, threads, engine)) {
-            int[] ids = encode(generator, Objects.requireNonNull(prompt));
-            if (output.json()) {
-                GeneratedText result = generator.generate(ids, settings);
-                output.print(new Report()
-                        .with("model", saved.id())
-                        .with("text", result.text())
-                        .with("finish", result.finish().name().toLowerCase(Locale.ROOT))
-                        .with("prompt tokens", ids.length)
-                        .with("generated tokens", result.tokens().size()));
-            } else {
-                generator.generate(ids, settings, output::unread, token -> output.raw(printable(token.text())));
-                output.raw("\n");
-            }
-        }
+    PredictOptions options() {
+        PredictOptions options = PredictOptions.defaults()
+                .chat(chat)
+                .maxTokens(maxTokens)
+                .temperature(temperature)
+                .topP(topP)
+                .seed(seed)
+                .stop(stop.toArray(String[]::new));
+        return system == null ? options : options.system(system);
     }
 
-    private int[] encode(TextGenerator generator, String text) {
-        if (!chat) {
-            return generator.encode(text);
+    /** Prints the continuation as it is generated, or as JSON at the end. */
+    void generate(Model model, PredictOptions options, OutputOptions output) {
+        String text = Objects.requireNonNull(prompt);
+        if (output.json()) {
+            Generation result = model.generate(text, options);
+            output.print(new Report()
+                    .with("model", Hash.ofHex(model.hash()))
+                    .with("text", result.text())
+                    .with("finish", result.finish())
+                    .with("prompt tokens", result.promptTokens())
+                    .with("generated tokens", result.generatedTokens()));
+        } else {
+            model.generate(text, options, piece -> {
+                output.raw(printable(piece));
+                return !output.unread();
+            });
+            output.raw("\n");
         }
-        var question = new ChatTurn("user", text);
-        return generator.encodeChat(
-                system == null ? List.of(question) : List.of(new ChatTurn("system", system), question));
     }
 
     private static String printable(String text) {

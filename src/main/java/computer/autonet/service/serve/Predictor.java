@@ -2,6 +2,7 @@ package computer.autonet.service.serve;
 
 import computer.autonet.port.training.DataFileException;
 import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.ModelManifest;
@@ -10,6 +11,7 @@ import computer.autonet.terminal.CliException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -17,13 +19,40 @@ import java.util.function.Function;
 public record Predictor(
         ModelManifest manifest, Map<String, byte[]> preprocessing, Function<EncodedExamples, float[][]> outputs) {
     /** An input's origin, label and kept cells, as in {@link InputBatch}, with the model's output. */
-    public record Result(String origin, String truth, Map<String, String> kept, float[] output) {
-        public static Result of(InputBatch batch, int index, float[] output) {
+    public record Result(String origin, String truth, Map<String, String> kept, float[] output, Optional<Value> value) {
+        /** @param values from {@link Predictor#values} */
+        public static Result of(InputBatch batch, int index, float[] output, Function<Float, Number> values) {
+            String truth = batch.truths().get(index);
             return new Result(
                     batch.origins().get(index),
-                    batch.truths().get(index),
+                    truth,
                     batch.kept().get(index),
-                    output);
+                    output,
+                    batch.inputs().schema().target() instanceof ExampleSchema.Regression
+                            ? Optional.of(Value.of(output[0], truth, values))
+                            : Optional.empty());
+        }
+    }
+
+    /** A regression's result and the input's label, in the label's unit. */
+    public record Value(Number predicted, Optional<Number> truth, OptionalDouble residual) {
+        static Value of(float output, String truth, Function<Float, Number> values) {
+            return truth.isEmpty()
+                    ? new Value(values.apply(output), Optional.empty(), OptionalDouble.empty())
+                    : new Value(
+                            values.apply(output),
+                            Optional.of(values.apply(Float.valueOf(truth))),
+                            OptionalDouble.of(Double.parseDouble(truth) - output));
+        }
+    }
+
+    /** Refuses to keep columns of images. */
+    public static void requireKeepable(List<String> keep, boolean images) {
+        if (images && !keep.isEmpty()) {
+            throw CliException.users(
+                    "OPTIONS_INVALID",
+                    "--keep needs a table, and the model reads images",
+                    "leave it out; the result names each file");
         }
     }
 
@@ -38,10 +67,11 @@ public record Predictor(
     }
 
     public void predict(ModelFiles.InputFile input, Consumer<String> progress, Consumer<Result> results) {
+        Function<Float, Number> values = values();
         read(input, progress, batch -> {
             float[][] predicted = outputs.apply(batch.inputs());
             for (int i = 0; i < predicted.length; i++) {
-                results.accept(Result.of(batch, i, predicted[i]));
+                results.accept(Result.of(batch, i, predicted[i], values));
             }
         });
     }

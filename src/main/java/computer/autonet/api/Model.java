@@ -1,0 +1,162 @@
+package computer.autonet.api;
+
+import static computer.autonet.api.AutonetException.guard;
+
+import computer.autonet.ml.data.Cancellation;
+import computer.autonet.ml.data.dataset.LearningTask;
+import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.port.language.GeneratedText;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ModelFiles;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.service.predict.MemoryFiles;
+import computer.autonet.service.predict.SharedModel;
+import computer.autonet.service.serve.Predictor;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * A trained model that runs in this JVM. Threads can share it. Calls block, print nothing, and throw {@link AutonetException};
+ * interrupting the thread cancels a call with the code {@code INTERRUPTED}. Listeners run on the calling thread.
+ */
+public final class Model implements AutoCloseable {
+    private final SharedModel shared;
+    private final ModelManifest manifest;
+    private final String hash;
+    private final LearningTask task;
+    private final List<String> classes;
+
+    private Model(SavedModel saved) {
+        shared = new SharedModel(saved);
+        manifest = saved.manifest();
+        hash = saved.id().toString();
+        task = Preprocessing.from(saved.preprocessing()).task();
+        classes = task == LearningTask.GENERATION
+                ? List.of()
+                : List.copyOf(ModelFiles.installed().labels(manifest, saved.preprocessing()));
+    }
+
+    /**
+     * Reads the folder that a training wrote, or a zip archive of it, and checks its hashes. Pretrained weights of more than
+     * 128 MiB are read on first use, so their folder must stay.
+     */
+    public static Model load(Path folder) {
+        return guard(() -> new Model(ModelFolder.read(folder)));
+    }
+
+    /** Like {@link #load}, but also takes a Hugging Face language model: its folder, or OWNER/NAME to download it. */
+    public static Model loadLanguageModel(String nameOrFolder, Consumer<Progress> progress) {
+        return guard(() -> new Model(LanguageModels.load(nameOrFolder, lines(progress))));
+    }
+
+    /** The SHA-256 of the parameters, in hex. */
+    public String hash() {
+        return hash;
+    }
+
+    /** {@code classification}, {@code regression}, {@code embedding} or {@code generation}. */
+    public String task() {
+        return task.toString();
+    }
+
+    /** The labels in the order of {@link Prediction#probabilities}; empty unless the task is classification. */
+    public List<String> classes() {
+        return classes;
+    }
+
+    /** Whether the inputs are images, rather than rows or prompts. */
+    public boolean readsImages() {
+        return manifest.schema().input() instanceof ExampleSchema.Pixels;
+    }
+
+    /** Predicts each row of a table, an image, or each image of a folder, in order. Blank rows are skipped. */
+    public List<Prediction> predict(Path input) {
+        List<Prediction> results = new ArrayList<>();
+        predict(input, PredictOptions.defaults(), event -> {}, results::add);
+        return Collections.unmodifiableList(results);
+    }
+
+    /**
+     * Predicts each row, without writing it to disk. A row maps column names to numbers, booleans, lists, maps, or other values,
+     * which are read as their text. Null and NaN are missing values.
+     */
+    public List<Prediction> predict(List<? extends Map<String, ?>> rows) {
+        List<Prediction> results = new ArrayList<>();
+        predict(rows, PredictOptions.defaults(), event -> {}, results::add);
+        return Collections.unmodifiableList(results);
+    }
+
+    /** Streams the results of {@link #predict(List)}. */
+    public void predict(
+            List<? extends Map<String, ?>> rows,
+            PredictOptions options,
+            Consumer<Progress> progress,
+            Consumer<Prediction> results) {
+        if (!rows.isEmpty()) {
+            predict(guard(() -> MemoryFiles.table(rows)), options, progress, results);
+        }
+    }
+
+    /**
+     * Streams the results of {@link #predict(Path)}, for an input of any size.
+     *
+     * @param progress gets notes and warnings about the input, such as unknown categories
+     */
+    public void predict(Path input, PredictOptions options, Consumer<Progress> progress, Consumer<Prediction> results) {
+        guard(Executors.callable(() -> {
+            ModelFiles.InputFile file = options.file(input);
+            Predictor.requireKeepable(file.keep(), readsImages());
+            shared.predictor(options.computeEngine())
+                    .predict(file, lines(progress), result -> results.accept(new Prediction(result, task, classes)));
+        }));
+    }
+
+    /** A language model's continuation of the prompt, or with {@link PredictOptions#chat} its answer. */
+    public Generation generate(String prompt, PredictOptions options) {
+        return generate(prompt, options, piece -> true);
+    }
+
+    /** Also passes each piece of the text to {@code pieces}, which returns false to end the generation early. */
+    public Generation generate(String prompt, PredictOptions options, Predicate<String> pieces) {
+        return guard(() -> shared.withGenerator(options.computeEngine(), generator -> {
+            int[] ids = options.encode(generator, prompt);
+            var ended = new AtomicBoolean();
+            GeneratedText text = generator.generate(
+                    ids,
+                    options.generation(),
+                    () -> ended.get() || Thread.currentThread().isInterrupted(),
+                    token -> ended.set(!pieces.test(token.text())));
+            Cancellation.check();
+            return new Generation(text, ids.length);
+        }));
+    }
+
+    private static Consumer<String> lines(Consumer<Progress> progress) {
+        return line -> progress.accept(ProgressEvents.of(line));
+    }
+
+    /**
+     * Frees a language model's native memory; other models need not be closed. Running calls finish, and later ones throw
+     * {@link IllegalStateException}.
+     */
+    @Override
+    public void close() {
+        shared.close();
+    }
+
+    /** The family and the shape, for people. */
+    @Override
+    public String toString() {
+        return manifest.toString();
+    }
+}

@@ -1,0 +1,196 @@
+package computer.autonet.api;
+
+import computer.autonet.ml.data.column.DateOrder;
+import computer.autonet.ml.data.table.DecimalMark;
+import computer.autonet.ml.training.ComputeEngine;
+import computer.autonet.port.language.ChatTurn;
+import computer.autonet.port.language.GenerationSettings;
+import computer.autonet.port.language.TextGenerator;
+import computer.autonet.port.training.ModelFiles;
+import computer.autonet.support.UserError;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The flags of {@code autonet predict}. It is immutable: each method returns a changed copy, or throws {@link AutonetException}
+ * for an invalid value. Prediction ignores the options for generation, and generation those for tables.
+ */
+public final class PredictOptions {
+    /** Changed only before it is assigned to the final field, which publishes it safely. */
+    private static final class Values {
+        Optional<String> text = Optional.empty();
+        Optional<DecimalMark> decimal = Optional.empty();
+        Optional<DateOrder> dateOrder = Optional.empty();
+        Optional<String> encoding = Optional.empty();
+        Optional<String> sheet = Optional.empty();
+        List<String> keep = List.of();
+        ComputeEngine engine = ComputeEngine.CPU;
+        boolean chat = false;
+        Optional<String> system = Optional.empty();
+        int maxTokens = 128;
+        double temperature = 0.7;
+        double topP = 0.9;
+        long seed = 1;
+        List<String> stop = List.of();
+
+        Values copy() {
+            var copy = new Values();
+            copy.text = text;
+            copy.decimal = decimal;
+            copy.dateOrder = dateOrder;
+            copy.encoding = encoding;
+            copy.sheet = sheet;
+            copy.keep = keep;
+            copy.engine = engine;
+            copy.chat = chat;
+            copy.system = system;
+            copy.maxTokens = maxTokens;
+            copy.temperature = temperature;
+            copy.topP = topP;
+            copy.seed = seed;
+            copy.stop = stop;
+            return copy;
+        }
+    }
+
+    private final Values values;
+    private final GenerationSettings generation;
+
+    private PredictOptions(Values values) {
+        this.values = values;
+        generation =
+                new GenerationSettings(values.maxTokens, values.temperature, values.topP, values.seed, values.stop, 0);
+    }
+
+    public static PredictOptions defaults() {
+        return new PredictOptions(new Values());
+    }
+
+    /** The text column, if its name differs from that in the training data. */
+    public PredictOptions text(String column) {
+        return with(copy -> copy.text = Optional.of(column));
+    }
+
+    /** The decimal mark: {@code point} or {@code comma}. Default: the model's, unless the numbers prove another. */
+    public PredictOptions decimal(String mark) {
+        return with(copy -> copy.decimal = Optional.of(choice("decimal", mark, DecimalMark.values())));
+    }
+
+    /** How to read 01/02/03: {@code dmy}, {@code mdy} or {@code ymd}. Default: the model's, unless the dates prove another. */
+    public PredictOptions dateOrder(String order) {
+        return with(copy -> copy.dateOrder = Optional.of(choice("dateOrder", order, DateOrder.values())));
+    }
+
+    /** The encoding of a text file, such as windows-1251. Default: Unicode, or else the training data's. */
+    public PredictOptions encoding(String name) {
+        return with(copy -> copy.encoding = Optional.of(name));
+    }
+
+    /** The sheet of a workbook, by name or number. Default: the first with the model's columns. */
+    public PredictOptions sheet(String name) {
+        return with(copy -> copy.sheet = Optional.of(name));
+    }
+
+    /** The columns to copy to {@link Prediction#kept}. */
+    public PredictOptions keep(String... columns) {
+        return with(copy -> copy.keep = List.of(columns));
+    }
+
+    /** {@code cpu}, the default, which gives the same bits on every machine, or {@code djl} for PyTorch. */
+    public PredictOptions engine(String name) {
+        return with(copy -> copy.engine = choice("engine", name, ComputeEngine.values()));
+    }
+
+    /** Generation: sends the prompt as a user's message, in the model's chat template. */
+    public PredictOptions chat(boolean enabled) {
+        return with(copy -> copy.chat = enabled);
+    }
+
+    /** Generation: the system message, which needs {@link #chat}. */
+    public PredictOptions system(String message) {
+        return with(copy -> copy.system = Optional.of(message));
+    }
+
+    /** Generation: the most tokens to generate. Default: 128. */
+    public PredictOptions maxTokens(int count) {
+        return with(copy -> copy.maxTokens = count);
+    }
+
+    /** Generation: from 0, always the most probable token, to 2. Default: 0.7. */
+    public PredictOptions temperature(double value) {
+        return with(copy -> copy.temperature = value);
+    }
+
+    /** Generation: samples from the likeliest tokens with this total probability. Default: 0.9. */
+    public PredictOptions topP(double probability) {
+        return with(copy -> copy.topP = probability);
+    }
+
+    /** Generation: the same seed gives the same text. Default: 1. */
+    public PredictOptions seed(long value) {
+        return with(copy -> copy.seed = value);
+    }
+
+    /** Generation: ends before any of these texts. */
+    public PredictOptions stop(String... texts) {
+        return with(copy -> copy.stop = List.of(texts));
+    }
+
+    private PredictOptions with(Consumer<Values> change) {
+        return AutonetException.guard(() -> {
+            Values copy = values.copy();
+            change.accept(copy);
+            return new PredictOptions(copy);
+        });
+    }
+
+    private static <E extends Enum<E>> E choice(String option, String name, E[] choices) {
+        return Stream.of(choices)
+                .filter(choice -> choice.name().equalsIgnoreCase(name))
+                .findFirst()
+                .orElseThrow(() -> new UserError(
+                        "OPTIONS_INVALID",
+                        option + " is '" + name + "'",
+                        "give one of "
+                                + Stream.of(choices)
+                                        .map(choice -> choice.name().toLowerCase(Locale.ROOT))
+                                        .toList()));
+    }
+
+    ModelFiles.InputFile file(Path input) {
+        return new ModelFiles.InputFile(
+                input,
+                values.text,
+                values.decimal.map(DecimalMark.COMMA::equals),
+                values.dateOrder.map(DateOrder::name),
+                values.encoding,
+                values.sheet,
+                Optional.empty(),
+                values.keep);
+    }
+
+    ComputeEngine computeEngine() {
+        return values.engine;
+    }
+
+    GenerationSettings generation() {
+        return generation;
+    }
+
+    int[] encode(TextGenerator generator, String prompt) {
+        if (values.chat) {
+            var question = new ChatTurn("user", prompt);
+            return generator.encodeChat(values.system
+                    .map(system -> List.of(new ChatTurn("system", system), question))
+                    .orElse(List.of(question)));
+        }
+        if (values.system.isPresent()) {
+            throw new UserError("OPTIONS_INVALID", "a system message needs a chat", "add chat(true)");
+        }
+        return generator.encode(prompt);
+    }
+}

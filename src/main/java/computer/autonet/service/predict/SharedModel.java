@@ -1,0 +1,92 @@
+package computer.autonet.service.predict;
+
+import computer.autonet.ml.data.Cancellation;
+import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.ml.training.ComputeEngine;
+import computer.autonet.port.language.TextGenerator;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.TrainableModel;
+import computer.autonet.service.serve.Predictor;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+
+/** A saved model that threads can share. It is opened on first use, once for each engine. */
+public final class SharedModel implements AutoCloseable {
+    /** A batch is too small to keep more threads busy. */
+    private static final int THREADS = Math.min(8, Runtime.getRuntime().availableProcessors());
+
+    private final SavedModel saved;
+
+    /** Guards the fields below, and each batch, because a {@link TrainableModel} serves one thread at a time. */
+    private final Lock lock = new ReentrantLock(true);
+
+    private final Map<ComputeEngine, Predictor> predictors = new EnumMap<>(ComputeEngine.class);
+    private final Map<ComputeEngine, TextGenerator> generators = new EnumMap<>(ComputeEngine.class);
+    private int generations;
+    private boolean closed;
+
+    public SharedModel(SavedModel saved) {
+        this.saved = saved;
+    }
+
+    /** Each call of the predictor has its own readers and tokenizer. */
+    public Predictor predictor(ComputeEngine engine) {
+        return Cancellation.locked(lock, () -> {
+            requireOpen();
+            return predictors.computeIfAbsent(engine, this::open);
+        });
+    }
+
+    private Predictor open(ComputeEngine engine) {
+        TrainableModel model = engine.apply(saved.open(THREADS), THREADS);
+        float[] parameters = saved.parameters().toArray();
+        return new Predictor(
+                saved.manifest(),
+                saved.preprocessing(),
+                inputs -> Cancellation.locked(lock, () -> model.predict(parameters, inputs)));
+    }
+
+    /** Keeps the generator open while {@code work} runs. Concurrent generations are computed as one batch. */
+    public <T> T withGenerator(ComputeEngine engine, Function<TextGenerator, T> work) {
+        TextGenerator generator = Cancellation.locked(lock, () -> {
+            requireOpen();
+            TextGenerator opened = generators.computeIfAbsent(engine, key -> LanguageModels.open(saved, THREADS, key));
+            generations++;
+            return opened;
+        });
+        try {
+            return work.apply(generator);
+        } finally {
+            releaseAfter(() -> generations--);
+        }
+    }
+
+    private void requireOpen() {
+        if (closed) {
+            throw new IllegalStateException("the model is closed");
+        }
+    }
+
+    /** Running calls finish first: freeing a tokenizer that is in use would crash the JVM. */
+    @Override
+    public void close() {
+        releaseAfter(() -> closed = true);
+    }
+
+    private void releaseAfter(Runnable change) {
+        lock.lock();
+        try {
+            change.run();
+            if (closed && generations == 0) {
+                generators.values().forEach(TextGenerator::close);
+                generators.clear();
+                predictors.clear();
+            }
+        } finally {
+            lock.unlock();
+        }
+    }
+}
