@@ -79,7 +79,13 @@ final class ModeRules {
             "downloads the validation set for a report",
             Set.of("ModelDelivery.fetchValidation"),
             "describes terms to a user",
-            Set.of("ProjectReport", "SafeguardReport", "TaskCommands", "TrainingResult", "TrainWorkflow"),
+            Set.of(
+                    "ProjectReport",
+                    "ProjectStatus",
+                    "SafeguardReport",
+                    "TaskCommands",
+                    "TrainingResult",
+                    "TrainWorkflow"),
             "checks that a command or flag applies to a project",
             Set.of("AccountCommands", "ChallengeCommand", "EngineOption", "RepeatCommand", "WatchdogCommand"));
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Trains and loads models. Calls block, print nothing, and may run side by side if their folders differ.
+ * Trains models, which {@link Model} loads and runs. Calls block, print nothing, and may run side by side if their folders differ.
  *
  * <p>An expected failure is an {@link AutonetException}. To cancel a call, interrupt its thread: it then fails with the code
  * {@code INTERRUPTED}, and the same call continues the training later.

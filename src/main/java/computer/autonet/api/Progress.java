@@ -20,7 +20,7 @@ public sealed interface Progress {
     record Warning(String message, String text) implements Progress {}
 
     /**
-     * A round has published a model. A search reports no rounds.
+     * A round has published a model. Searches and federations have no such event.
      *
      * @param number from 1
      * @param model the SHA-256 of its parameters, in hex

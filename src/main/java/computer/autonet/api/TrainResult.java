@@ -10,7 +10,7 @@ import java.util.Map;
  * A finished training.
  *
  * @param hash the SHA-256 of the model's parameters, in hex
- * @param folder the saved model, for {@link Autonet#load}
+ * @param folder the saved model, for {@link Model#load}
  * @param metrics such as {@code accuracy} or {@code rmse}, on the test data or else the validation set; empty for a federation, whose scores are in {@code json}
  * @param warnings those that the listener also received
  * @param json the output of {@code train --json}

@@ -3,7 +3,6 @@ package computer.autonet.service.train;
 import computer.autonet.engine.work.training.OpenedTrace;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.model.ClassWeights;
-import computer.autonet.ml.selection.BoostingSchedule;
 import computer.autonet.ml.selection.ClassWeighting;
 import computer.autonet.ml.selection.ModelSelection;
 import computer.autonet.port.training.BoostedFamily;

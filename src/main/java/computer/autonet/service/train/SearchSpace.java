@@ -1,6 +1,5 @@
 package computer.autonet.service.train;
 
-import computer.autonet.ml.selection.BoostingSchedule;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainingPlan;

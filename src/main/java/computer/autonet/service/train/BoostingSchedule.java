@@ -1,4 +1,4 @@
-package computer.autonet.ml.selection;
+package computer.autonet.service.train;
 
 import computer.autonet.engine.work.training.BoostingTime;
 import computer.autonet.ml.model.trees.TreesFamily;
@@ -7,24 +7,24 @@ import computer.autonet.support.UserError;
 import java.util.Locale;
 
 /** Sizes a tree model for its project. The parameter vector has a fixed length, so it needs room for every solver's steps. */
-public record BoostingSchedule(SavedModel model, int solvers, int steps) {
+record BoostingSchedule(SavedModel model, int solvers, int steps) {
     /** Each segment hashes the whole vector, but a check yields to other work only between segments. */
     private static final long SEGMENT_MILLIS = 10_000;
 
     /** The most rounds whose trees fit beside those that the model already has. */
-    public int maxRounds() {
+    int maxRounds() {
         return freeSteps() / (solvers * steps);
     }
 
     /** The same trees, with room for exactly {@code rounds} more rounds. */
-    public SavedModel withRoomFor(int rounds) {
+    SavedModel withRoomFor(int rounds) {
         if (rounds > maxRounds()) {
             throw tooLarge(rounds);
         }
         return TreesFamily.withCapacity(model, TreesFamily.usedSteps(model) + rounds * solvers * steps);
     }
 
-    public int segmentSteps(long rows) {
+    int segmentSteps(long rows) {
         long growing =
                 BoostingTime.millis(model.manifest(), rows, steps) - BoostingTime.millis(model.manifest(), rows, 0);
         return (int) ((steps - 1) / (1 + growing / SEGMENT_MILLIS) + 1);
