@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /** All that the chart and the overlays can give to Kubernetes has a form that older versions know, too. */
 class OlderKubernetesTest {
-    /** The oldest that the chart names, and one between that and the newest. */
-    private static final List<String> VERSIONS = List.of("1.30.14", "1.34.4");
+    /** The oldest that the chart names, the one that tests run on, and the newest. */
+    private static final List<String> VERSIONS = List.of("1.30", "1.34", "1.37");
 
     /** Of others, or added by ourselves. */
     private static final Set<String> EXTENSIONS = Set.of("monitoring.coreos.com/v1", "autonet.computer/v1alpha1");
@@ -50,7 +50,7 @@ class OlderKubernetesTest {
     }
 
     @Test
-    void allObjectsAreTakenByTwoOlderVersionsAndWrongOnesAreNot() throws Exception {
+    void allObjectsAreTakenByThreeVersionsAndWrongOnesAreNot() throws Exception {
         List<Path> published = VERSIONS.stream()
                 .map(version -> Kubernetes.programs().resolve("api-" + version + ".json"))
                 .toList();
@@ -81,10 +81,12 @@ class OlderKubernetesTest {
                 .put("replica", 3)
                 .remove("selector");
         ((ObjectNode) wrong.at("/spec/template/spec/containers/0/readinessProbe/httpGet")).remove("port");
+        wrong.withObject("/spec/updateStrategy/rollingUpdate").put("maxUnavailable", true);
         assertThat(schema.problems(wrong))
                 .containsExactlyInAnyOrder(
                         "StatefulSet.spec.replicas is \"three\", no integer",
                         "StatefulSet.spec.replica is unknown",
+                        "StatefulSet.spec.updateStrategy.rollingUpdate.maxUnavailable is true, no string or integer",
                         "StatefulSet.spec has no selector",
                         "StatefulSet.spec.template.spec.containers[0].readinessProbe.httpGet has no port");
         assertThat(schema.problems(wrong.put("apiVersion", "apps/v2")))

@@ -117,6 +117,8 @@ class PodsSoak {
                 note(figures, scalesUp());
                 if (kubernetes.enforcePolicies()) {
                     onlyMembersReachTheDatabase();
+                } else {
+                    note(figures, "left out: network policies, which need kube-router");
                 }
                 note(figures, "a backup that holds after " + backsUp() + " s");
                 note(

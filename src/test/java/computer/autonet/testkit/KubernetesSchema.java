@@ -11,14 +11,14 @@ import java.util.Map;
 
 /** What one version of Kubernetes takes, by the definitions that it publishes: an object's fields by name and type. */
 public final class KubernetesSchema {
-    private static final String REFERENCE = "#/definitions/";
+    private static final String REFERENCE = "#/$defs/";
 
     private final JsonNode definitions;
     private final Map<String, JsonNode> kinds = new HashMap<>();
 
-    /** @param file its {@code swagger.json} */
+    /** @param file its JSON Schema definitions, as in the Python package kubernetes-validate */
     public KubernetesSchema(Path file) throws IOException {
-        definitions = new ObjectMapper().readTree(file.toFile()).path("definitions");
+        definitions = new ObjectMapper().readTree(file.toFile()).path("$defs");
         definitions.forEach(definition -> definition
                 .path("x-kubernetes-group-version-kind")
                 .forEach(kind -> kinds.put(
@@ -47,24 +47,12 @@ public final class KubernetesSchema {
         while (schema.has("$ref")) {
             schema = definitions.path(schema.path("$ref").asText().substring(REFERENCE.length()));
         }
-        String type = schema.path("type").asText();
-        boolean fits = switch (type) {
-            case "string" ->
-                value.isTextual()
-                        || value.isIntegralNumber()
-                                && schema.path("format").asText().equals("int-or-string");
-            case "integer" -> value.isIntegralNumber();
-            case "number" -> value.isNumber();
-            case "boolean" -> value.isBoolean();
-            case "array" -> value.isArray();
-            case "object" -> value.isObject();
-            default -> true;
-        };
+        List<String> types = types(schema);
         if (value.isNull()) {
             return;
         }
-        if (!fits) {
-            problems.add(place + " is " + value + ", no " + type);
+        if (types.stream().noneMatch(type -> fits(type, value))) {
+            problems.add(place + " is " + value + ", no " + String.join(" or ", types));
         } else if (value.isArray()) {
             for (int i = 0; i < value.size(); i++) {
                 check(schema.path("items"), value.get(i), place + "[" + i + "]", problems);
@@ -72,6 +60,30 @@ public final class KubernetesSchema {
         } else if (value.isObject()) {
             fields(schema, value, place, problems);
         }
+    }
+
+    /** The alternatives of a schema. A nullable type is written as {@code [type, "null"]}. */
+    private static List<String> types(JsonNode schema) {
+        if (schema.has("oneOf")) {
+            return schema.path("oneOf")
+                    .valueStream()
+                    .flatMap(alternative -> types(alternative).stream())
+                    .toList();
+        }
+        JsonNode type = schema.path("type");
+        return List.of((type.isArray() ? type.path(0) : type).asText());
+    }
+
+    private static boolean fits(String type, JsonNode value) {
+        return switch (type) {
+            case "string" -> value.isTextual();
+            case "integer" -> value.isIntegralNumber();
+            case "number" -> value.isNumber();
+            case "boolean" -> value.isBoolean();
+            case "array" -> value.isArray();
+            case "object" -> value.isObject();
+            default -> true;
+        };
     }
 
     private void fields(JsonNode schema, JsonNode value, String place, List<String> problems) {
