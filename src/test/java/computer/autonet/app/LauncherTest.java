@@ -449,7 +449,13 @@ class LauncherTest {
 
     private void checkOutTheTestScripts() throws IOException {
         Files.createDirectories(checkout.resolve("src/test/java"));
-        for (String name : List.of("src/test/test", "src/test/progress", "src/test/summary", "src/test/check-protos")) {
+        for (String name : List.of(
+                "src/test/test",
+                "src/test/progress",
+                "src/test/summary",
+                "src/test/fingerprints",
+                "src/test/selection",
+                "src/test/check-protos")) {
             Files.copy(Path.of(name), checkout.resolve(name), StandardCopyOption.COPY_ATTRIBUTES);
         }
     }
@@ -511,7 +517,9 @@ class LauncherTest {
         script("src/test/lint/run");
         script("bin/sleep", QUICK_SLEEP);
         script("bin/mvn", "case $* in *spotless:check* | *surefire:test*) exit 1 ;; esac");
-        assertThat(shell("PATH=\"$PWD/bin:$PATH\" src/test/test >out || echo $?", "sed -n '$s/.*FAILED: //p' out"))
+        assertThat(shell(
+                        "PATH=\"$PWD/bin:$PATH\" src/test/test >out || echo $?",
+                        "sed -n '$s/.*FAILED: //p' out | cut -d ';' -f 1"))
                 .containsExactly("1", "format, unit-protocol, unit");
     }
 
@@ -524,14 +532,14 @@ class LauncherTest {
                 "bin/mvn",
                 "echo '[INFO] --- compiler:3.14.0:testCompile (default-testCompile) @ autonet ---'",
                 "for try in $(seq 300); do",
-                "  grep -q 'compiling the tests' out && grep -q testCompile target/test-logs/java.log && exit",
+                "  grep -q 'compiling the tests' out && grep -q testCompile target/test-logs/build.log && exit",
                 "  sleep 1",
                 "done",
                 "exit 1");
         assertThat(shell("JAVA_HOME=\"$PWD/jdk\" PATH=\"$PWD/bin:$PATH\" ./autonet test -Dtest=Some >out", "cat out"))
                 .last()
                 .asString()
-                .endsWith("all passed");
+                .contains("all passed");
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -36,6 +37,12 @@ public final class TestCommand implements Callable<Integer> {
                     "Run this suite: unit (the default), integration, compat, faults, kubernetes, contracts-long or models. Repeatable.")
     List<String> suites = new ArrayList<>();
 
+    @Option(names = "--resume", description = "Skip what passed in the last run with the same sources and arguments.")
+    boolean resume;
+
+    @Option(names = "--shard", paramLabel = "I/N", description = "Run only part I of N, such as 1/4.")
+    Optional<String> shard = Optional.empty();
+
     @Mixin
     OutputOptions output = new OutputOptions();
 
@@ -49,6 +56,10 @@ public final class TestCommand implements Callable<Integer> {
             arguments.add("--all");
         }
         suites.forEach(suite -> arguments.add("--suite=" + suite));
+        if (resume) {
+            arguments.add("--resume");
+        }
+        shard.ifPresent(part -> arguments.add("--shard=" + part));
         if (output.json()) {
             arguments.add("--json");
         }
