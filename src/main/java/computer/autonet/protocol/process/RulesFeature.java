@@ -35,7 +35,7 @@ public enum RulesFeature {
     TASK_PROPOSERS(3, "training with proposers of tasks");
 
     /** The version of new networks. It is unreleased, so new features belong to it. */
-    public static final int LATEST_VERSION = 3;
+    public static final int LATEST_VERSION = 4;
 
     private static final String UPGRADE =
             "upgrade every node, then have the guardians adopt: autonet law propose --title Upgrade rules-version=%s";
