@@ -1,9 +1,12 @@
 package computer.autonet.compat;
 
+import java.io.IOException;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Member;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -19,8 +22,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Lists public signatures as text. To record a release, run it with that release's jars on the class path and the root types of
- * docs/java-api.md as arguments, such as {@code client.NetworkClient}.
+ * Lists public signatures as text. To record a release, run it with that release's jars on the class path. The arguments are
+ * the release's {@code src/main/java} and the previous release's {@code java-api.txt}.
  */
 final class ApiSignatures {
     private static final String ROOT = "computer.autonet.";
@@ -28,11 +31,29 @@ final class ApiSignatures {
     /** Generated messages are left out: the proto files are checked instead. */
     private static final Pattern OWN_TYPE = Pattern.compile("~(?!v1\\.)([\\w.$]*\\w)");
 
+    /** The source files of the types that docs/java-api.md names by package or by role. */
+    private static final Pattern PUBLIC_SOURCE = Pattern.compile(
+            "(api/(\\w+/)*\\w+|client/(identity/|market/)?\\w+|protocol/\\w+/\\w+(Command|Event|State))\\.java");
+
     private ApiSignatures() {}
 
-    public static void main(String[] roots) throws ClassNotFoundException {
+    /** The types from which the public API is reached, besides those of earlier releases. */
+    static List<String> roots(Path sources) throws IOException {
+        Path root = sources.resolve("computer/autonet");
+        try (Stream<Path> files = Files.walk(root)) {
+            return files.map(file -> root.relativize(file).toString().replace('\\', '/'))
+                    .filter(PUBLIC_SOURCE.asMatchPredicate())
+                    .map(file -> file.replace(".java", "").replace('/', '.'))
+                    .toList();
+        }
+    }
+
+    public static void main(String[] arguments) throws IOException, ClassNotFoundException {
         SortedMap<String, SortedSet<String>> api = new TreeMap<>();
-        Deque<String> reached = new ArrayDeque<>(List.of(roots));
+        Deque<String> reached = new ArrayDeque<>(roots(Path.of(arguments[0])));
+        Files.readAllLines(Path.of(arguments[1])).stream()
+                .filter(line -> !line.startsWith(" "))
+                .forEach(reached::add);
         while (!reached.isEmpty()) {
             String name = reached.pop();
             Class<?> type = load(name);

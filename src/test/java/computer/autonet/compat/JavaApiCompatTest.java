@@ -42,6 +42,17 @@ class JavaApiCompatTest {
                 .contains("base.DeclaredKind now requires: abstract ~base.Kind kind()");
     }
 
+    @Test
+    void aReleaseFreezesTheApiPackageAndNoInternalOne(@TempDir Path sources) throws IOException {
+        for (String type : List.of("api/Model", "api/package-info", "client/Client", "ml/model/CpuFamily")) {
+            Path file = sources.resolve("computer/autonet/" + type + ".java");
+            Files.createDirectories(file.getParent());
+            Files.createFile(file);
+        }
+
+        assertThat(ApiSignatures.roots(sources)).containsExactlyInAnyOrder("api.Model", "client.Client");
+    }
+
     private static List<String> breaks(String name, List<String> released) {
         Class<?> type;
         try {

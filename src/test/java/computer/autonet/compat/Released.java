@@ -3,6 +3,8 @@ package computer.autonet.compat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URL;
@@ -18,10 +20,29 @@ import javax.tools.ToolProvider;
 /** The files recorded from each released commit. They never change: if a test of them fails, change the program. */
 public enum Released {
     A7C07034,
-    AEA9C0EA;
+    AEA9C0EA,
+    D98CDFE3;
 
     public Path file(String name) {
         return Path.of("src/test/resources/compat", name().toLowerCase(Locale.ROOT), name);
+    }
+
+    /** The values that the release reported for its archives. */
+    JsonNode expected() throws IOException {
+        return new ObjectMapper().readTree(file("expected.json").toFile());
+    }
+
+    /** Unpacks an archive of this release, such as {@code node}, into an existing folder. */
+    public void unpack(String name, Path folder) throws IOException, InterruptedException {
+        unpack(file(name + ".tar.gz"), folder);
+    }
+
+    public static void unpack(Path archive, Path folder) throws IOException, InterruptedException {
+        Process tar = new ProcessBuilder("tar", "xzf", archive.toString(), "-C", folder.toString())
+                .redirectErrorStream(true)
+                .start();
+        String errors = new String(tar.getInputStream().readAllBytes(), UTF_8);
+        assertThat(tar.waitFor()).as(errors).isZero();
     }
 
     /** Compiles a frozen source file, or a folder of them, against the current classes. */

@@ -42,6 +42,7 @@ class TrainingScenarioTest {
     void aDemoUnderAReleasedRulesVersionKeepsItsNetworkId() {
         assertThat(network("digits", 1).brief()).isEqualTo("c7ad69de");
         assertThat(network("digits", 2).brief()).isEqualTo("30988fa3");
+        assertThat(network("digits", 3).brief()).isEqualTo("0d66ed27");
     }
 
     @Test

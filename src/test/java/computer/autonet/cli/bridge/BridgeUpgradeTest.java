@@ -2,14 +2,12 @@ package computer.autonet.cli.bridge;
 
 import static computer.autonet.cli.bridge.BridgeTerminal.address;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import computer.autonet.base.ProcessId;
+import computer.autonet.compat.FakeTime;
+import computer.autonet.compat.Released;
 import computer.autonet.protocol.bridge.AnchorStatus;
 import computer.autonet.protocol.bridge.BridgeState;
-import computer.autonet.testkit.TestData;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,9 +23,8 @@ class BridgeUpgradeTest {
 
     @Test
     void bridge01ARecordedNetworkEnactsVersion2AndAnchorsItsOldLogs(@TempDir Path folder) throws Exception {
-        Path recorded = TestData.require("compat/a7c07034/node.tar.gz");
-        List<String> later = afterTheEnactmentNotice();
-        output("tar", "xzf", recorded.toString(), "-C", folder.toString());
+        List<String> later = FakeTime.afterTheEnactmentNotice();
+        Released.A7C07034.unpack("node", folder);
         Path net = folder.resolve("net");
         String keys = " --keystore " + net.resolve("owner.p12") + " --password-file " + net.resolve("owner.password");
         String keystore = "--keystore-file=" + net.resolve("a.p12");
@@ -78,26 +75,5 @@ class BridgeUpgradeTest {
                                 .startsWith(Files.readAllBytes(log)));
             }
         }
-    }
-
-    /** The recorded genesis fixes the notice at a week. The library is preloaded directly, so that a kill reaches the JVM. */
-    private static List<String> afterTheEnactmentNotice() throws InterruptedException {
-        try {
-            return List.of(
-                    "env",
-                    "LD_PRELOAD=" + output("faketime", "-m", "-f", "+0", "printenv", "LD_PRELOAD"),
-                    "FAKETIME=+8d",
-                    "FAKETIME_DONT_FAKE_MONOTONIC=1",
-                    "FAKETIME_FORCE_MONOTONIC_FIX=0");
-        } catch (IOException e) {
-            return abort("faketime is not installed");
-        }
-    }
-
-    private static String output(String... command) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-        String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(process.waitFor()).as(text).isZero();
-        return text.strip();
     }
 }

@@ -55,8 +55,10 @@ class PythonExportTest {
         Path model = temp.resolve("model");
         ModelFolder.write(model, LocalModels.train(data, options, pretrained), LocalModels.CARD);
         JsonNode ours = LocalModels.predict(model, data).get("predictions");
-        for (Path script :
-                List.of(Path.of("src/test/python/model_folder.py"), Released.AEA9C0EA.file("python/model_folder.py"))) {
+        for (Path script : List.of(
+                Path.of("src/test/python/model_folder.py"),
+                Released.AEA9C0EA.file("python/model_folder.py"),
+                Released.D98CDFE3.file("python/model_folder.py"))) {
             JsonNode python = new ObjectMapper()
                     .readTree(PythonPeer.run(
                             script,

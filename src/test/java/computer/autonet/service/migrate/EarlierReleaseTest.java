@@ -41,7 +41,9 @@ class EarlierReleaseTest {
                 "demo --data-dir ~/node/data"
             })
     void migrate01ACommandNamesMigrateAndChangesNothing(String line) throws Exception {
-        unpack("demo", folder);
+        if (line.contains("~/demo")) {
+            unpack("demo", folder);
+        }
         settings("old.conf", unpack("node", folder).resolve("data"));
         settings("new.conf", folder.resolve("new"));
         var before = fingerprint(folder);

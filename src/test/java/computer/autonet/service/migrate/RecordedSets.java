@@ -1,10 +1,9 @@
 package computer.autonet.service.migrate;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.base.Hash;
+import computer.autonet.compat.Released;
 import computer.autonet.testkit.Printed;
 import computer.autonet.testkit.SingleNode;
 import computer.autonet.testkit.TestData;
@@ -19,14 +18,12 @@ import java.util.stream.Stream;
 final class RecordedSets {
     private RecordedSets() {}
 
-    /** Unpacks {@code node} or {@code demo} into a folder of that name. */
+    /** Unpacks {@code node} or {@code demo} into a folder of that name. Only the node is in the repository. */
     static Path unpack(String name, Path parent) throws IOException, InterruptedException {
-        Path archive = TestData.require("compat/d170c4c/" + name + ".tar.gz");
+        String file = "compat/d170c4c/" + name + ".tar.gz";
+        Path archive = name.equals("node") ? Path.of("src/test/resources", file) : TestData.require(file);
         Path folder = Files.createDirectories(parent.resolve(name));
-        assertThat(new ProcessBuilder("tar", "xzf", archive.toString(), "-C", folder.toString())
-                        .start()
-                        .waitFor())
-                .isZero();
+        Released.unpack(archive, folder);
         return folder;
     }
 

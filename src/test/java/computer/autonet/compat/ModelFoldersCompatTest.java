@@ -1,0 +1,91 @@
+package computer.autonet.compat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import computer.autonet.codec.GenesisCodec;
+import computer.autonet.testkit.Printed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Saved models and an interrupted training give the results that their release recorded. */
+@Tag("compat")
+@Timeout(600)
+class ModelFoldersCompatTest {
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "A7C07034")
+    void everyReleasedModelGivesTheRecordedPredictions(Released release) throws Exception {
+        release.unpack("models", folder);
+        List<JsonNode> predictions = release.expected()
+                .at("/models/reads")
+                .valueStream()
+                .filter(command -> command.at("/args/0").asText().equals("predict"))
+                .toList();
+
+        assertThat(predictions).hasSizeGreaterThanOrEqualTo(3);
+        for (JsonNode command : predictions) {
+            assertContains(command.path("name").asText(), run(command), command.required("expect"));
+        }
+    }
+
+    @Test
+    void aKilledTrainingKeepsRulesVersion3AndEndsWithTheRecordedModels() throws Exception {
+        JsonNode command = Released.D98CDFE3.expected().path("training");
+        assumeTrue(
+                Instant.now().getEpochSecond()
+                        < command.required("resumesUntil").asLong(),
+                "the stakes of the recorded training have expired");
+        Released.D98CDFE3.unpack("train-killed", folder);
+
+        JsonNode result = run(command);
+
+        assertContains("train", result, command.required("expect"));
+        String genesis = Files.readString(Path.of(result.path("export").asText(), "genesis.json"));
+        assertThat(GenesisCodec.fromJson(genesis).law().rulesVersion()).isEqualTo(3);
+    }
+
+    /** Runs a recorded command, whose paths are relative to the unpacked archive. */
+    private JsonNode run(JsonNode command) throws IOException {
+        List<String> words = new ArrayList<>();
+        String previous = "";
+        for (JsonNode argument : command.path("args")) {
+            String word = argument.asText();
+            boolean isPath = previous.equals("--out") || Files.exists(folder.resolve(word));
+            words.add(isPath ? folder.resolve(word).toString() : word);
+            previous = word;
+        }
+        words.add("--json");
+        return new ObjectMapper().readTree(Printed.by(words.toArray(String[]::new)));
+    }
+
+    /** Allows additional keys, but no additional rows. */
+    private static void assertContains(String path, JsonNode actual, JsonNode recorded) {
+        if (recorded.isObject()) {
+            recorded.properties()
+                    .forEach(field ->
+                            assertContains(path + "." + field.getKey(), actual.path(field.getKey()), field.getValue()));
+        } else if (recorded.isArray()) {
+            assertThat(actual).as(path).hasSameSizeAs(recorded);
+            for (int i = 0; i < recorded.size(); i++) {
+                assertContains(path + "[" + i + "]", actual.path(i), recorded.path(i));
+            }
+        } else {
+            assertThat(actual.toString()).as(path).isEqualTo(recorded.toString());
+        }
+    }
+}

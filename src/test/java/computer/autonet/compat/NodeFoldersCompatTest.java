@@ -1,0 +1,165 @@
+package computer.autonet.compat;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.typesafe.config.Config;
+import computer.autonet.audit.ExportFolder;
+import computer.autonet.audit.Exporter;
+import computer.autonet.audit.LogSource;
+import computer.autonet.audit.Verifier;
+import computer.autonet.base.Hash;
+import computer.autonet.base.HostPort;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.RemoteGateway;
+import computer.autonet.codec.EntryCodec;
+import computer.autonet.codec.GenesisCodec;
+import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.service.node.Node;
+import computer.autonet.service.settings.Settings;
+import computer.autonet.terminal.GatewayLogSource;
+import computer.autonet.testkit.Forked;
+import computer.autonet.testkit.Local;
+import computer.autonet.testkit.Printed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A node continues from the data folder of each release. {@code MigrateCommandTest} covers the format before them. */
+@Tag("compat")
+@Timeout(600)
+class NodeFoldersCompatTest {
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @EnumSource
+    void proc15AReleasedNodeKeepsItsEntriesAndBalancesAndAcceptsATransfer(Released release) throws Exception {
+        release.unpack("node", folder);
+
+        assertContinues(release, settings("net"));
+    }
+
+    @Test
+    void aReleasedBackupRestoresTheSameEntriesAndBalances() throws Exception {
+        Released.A7C07034.unpack("backup", folder);
+        Path settings = settings("backup");
+
+        Printed.by("restore", folder.resolve("backup").toString(), "--config", settings.toString());
+
+        assertContinues(Released.A7C07034, settings);
+    }
+
+    @Test
+    void law03ANodeOfVersion3EnactsVersion4() throws Exception {
+        List<String> later = FakeTime.afterTheEnactmentNotice();
+        Released.D98CDFE3.unpack("node", folder);
+        Path settings = settings("net");
+        try (Node node = start(settings)) {
+            String amendment = asOwner(port(node), "law propose --title Upgrade rules-version=4")
+                    .path("amendment")
+                    .asText();
+            asOwner(port(node), "law judge " + amendment + " --support yes");
+        }
+        int port = Local.freePort();
+        try (Forked node = Forked.start(
+                        folder.resolve("node.out"), later, "node", "--config=" + settings, "--gateway-port=" + port);
+                RemoteGateway gateway = RemoteGateway.at(new HostPort("127.0.0.1", port), Duration.ofMinutes(2))) {
+            node.awaitWords("joined", 120);
+            ProcessId account = ProcessId.parse(
+                    transfer(port, Released.D98CDFE3).path("process").asText());
+
+            assertThat(GatewayLogSource.of(gateway).entries(account, 0).stream()
+                            .flatMap(entry -> EntryCodec.read(account, entry).draft().law().stream())
+                            .map(Law::rulesVersion))
+                    .containsExactly(3, 4);
+        }
+    }
+
+    private void assertContinues(Released release, Path settings) throws IOException {
+        JsonNode expected = release.expected();
+        try (Node node = start(settings)) {
+            LogSource logs = GatewayLogSource.of(node.api());
+            assertThat(expected.path("logs").properties()).isNotEmpty().allSatisfy(log -> {
+                MessageDigest digest = Hash.sha256();
+                logs.entries(ProcessId.parse(log.getKey()), 0).stream()
+                        .limit(log.getValue().path("entries").asLong())
+                        .forEach(entry -> digest.update(entry.toArray()));
+                assertThat(Hash.of(digest.digest()))
+                        .hasToString(log.getValue().path("sha256").asText());
+            });
+            assertThat(expected.path("balances").properties())
+                    .isNotEmpty()
+                    .allSatisfy(account -> assertThat(
+                                    Local.await(node.client().account(Hash.ofHex(account.getKey())), 120)
+                                            .state()
+                                            .balance()
+                                            .units())
+                            .hasToString(account.getValue().asText()));
+            assertThat(transfer(port(node), release).path("sent").asText()).isEqualTo("1.5");
+
+            Path export = folder.resolve("export");
+            new Exporter(logs, progress -> {}).write(export);
+            assertThat(new Verifier(new ExportFolder(export)).verify().problem())
+                    .isEmpty();
+        }
+    }
+
+    /** The recorded settings have relative paths and default ports. */
+    private Path settings(String genesisFolder) throws IOException {
+        return Files.writeString(folder.resolve("node.conf"), """
+                autonet {
+                  genesis = "%s"
+                  data-dir = "%s"
+                  gateway.port = 0, operator.port = -1, http.port = 0, metrics.port = 0, cluster.port = 0
+                }
+                """.formatted(
+                        folder.resolve(genesisFolder).resolve("genesis.json"), folder.resolve("data")));
+    }
+
+    private static Node start(Path settings) throws IOException {
+        Config config = Settings.load(Settings.parseFile(settings), Map.of(), Map.of());
+        Genesis genesis = GenesisCodec.fromJson(Files.readString(Path.of(config.getString("autonet.genesis"))));
+        Node node = Node.start(config, genesis, DispatchingTrainer.withThreads(1));
+        Local.await(node.joined(), 120);
+        return node;
+    }
+
+    private static int port(Node node) {
+        return node.gateway().orElseThrow().getPort();
+    }
+
+    private JsonNode transfer(int port, Released release) throws IOException {
+        return asOwner(
+                port,
+                "account transfer 1.5 --to "
+                        + release.expected().at("/transfer/to").asText());
+    }
+
+    private JsonNode asOwner(int port, String command) throws IOException {
+        Stream<String> options = Stream.of(
+                "--as=owner",
+                "--keystore=" + folder.resolve("net/owner.p12"),
+                "--password-file=" + folder.resolve("net/owner.password"),
+                "--gateway=127.0.0.1:" + port,
+                "--timeout=120",
+                "--json");
+        return new ObjectMapper()
+                .readTree(Printed.by(Stream.concat(Stream.of(command.split(" ", -1)), options)
+                        .toArray(String[]::new)));
+    }
+}
