@@ -112,10 +112,13 @@ class NodeFoldersCompatTest {
                             .hasToString(account.getValue().asText()));
             assertThat(transfer(port(node), release).path("sent").asText()).isEqualTo("1.5");
 
-            Path export = folder.resolve("export");
-            new Exporter(logs, progress -> {}).write(export);
-            assertThat(new Verifier(new ExportFolder(export)).verify().problem())
-                    .isEmpty();
+            // This node has the only recorded federation, so its decisions are replayed too.
+            if (release == Released.D98CDFE3) {
+                Path export = folder.resolve("export");
+                new Exporter(logs, progress -> {}).write(export);
+                assertThat(new Verifier(new ExportFolder(export)).verify().problem())
+                        .isEmpty();
+            }
         }
     }
 
