@@ -14,14 +14,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Labels what happened in an export under rules version 2, and its bounces under any version. */
+/** Labels what happened in an export under one rules version, and its bounces under any version. */
 final class RecordedCases {
     private final Set<String> cases = new TreeSet<>();
+    private final int version;
 
-    private RecordedCases() {}
+    private RecordedCases(int version) {
+        this.version = version;
+    }
 
-    static Set<String> in(ExportFolder export) {
-        var found = new RecordedCases();
+    static Set<String> in(ExportFolder export, int version) {
+        var found = new RecordedCases(version);
         for (ProcessId process : export.processes()) {
             List<Draft> entries = new ArrayList<>();
             try (var log = export.read(process)) {
@@ -46,7 +49,7 @@ final class RecordedCases {
                 if (event instanceof ProjectEvent.Founded founded) {
                     modes = modes(founded.terms());
                 }
-                if (law.rulesVersion() == 2) {
+                if (law.rulesVersion() == version) {
                     cases.add(process.kind().label() + " began under version " + first.rulesVersion());
                     addEvent(event, modes);
                 }
@@ -80,6 +83,23 @@ final class RecordedCases {
         modes.add(safeguards.aggregation().name());
         terms.ownerData().ifPresent(owned -> {
             owned.membership().ifPresent(members -> modes.add("named members"));
+            owned.membership()
+                    .filter(members -> members.confidential())
+                    .ifPresent(members -> modes.add("confidential"));
+            owned.taskProposers().ifPresent(proposers -> modes.add("task proposers"));
+            owned.scaling().ifPresent(scaling -> {
+                scaling.quorum().ifPresent(quorum -> modes.add("quorum"));
+                scaling.bestRound().ifPresent(best -> modes.add("best round"));
+                if (scaling.checkers()) {
+                    modes.add("checkers");
+                }
+                if (scaling.eightBit()) {
+                    modes.add("eight bits");
+                }
+                if (scaling.momentumMicros() > 0) {
+                    modes.add("outer momentum");
+                }
+            });
             if (owned.reproducible()) {
                 modes.add("reproducible");
             }

@@ -33,7 +33,7 @@ class Version2LogsTest {
         }
     }
 
-    private static <T> T read(Path recording, Function<ExportFolder, T> reader) throws IOException {
+    static <T> T read(Path recording, Function<ExportFolder, T> reader) throws IOException {
         try (FileSystem zip = FileSystems.newFileSystem(recording)) {
             return reader.apply(new ExportFolder(zip.getPath("/")));
         }
@@ -61,7 +61,7 @@ class Version2LogsTest {
     void theRecordingsCoverEveryModeOfARoundAndEveryNewKind() throws IOException {
         Set<String> cases = new TreeSet<>();
         for (Path recording : recordings()) {
-            cases.addAll(read(recording, RecordedCases::in));
+            cases.addAll(read(recording, export -> RecordedCases.in(export, 2)));
         }
         assertThat(cases)
                 .containsAll(each("published: solver data, %s", "full replay", "sampled replay", "forced errors"))
@@ -84,7 +84,7 @@ class Version2LogsTest {
                         "bridge", "deployment"));
     }
 
-    private static List<String> each(String pattern, String... values) {
+    static List<String> each(String pattern, String... values) {
         return Stream.of(values).map(pattern::formatted).toList();
     }
 }
