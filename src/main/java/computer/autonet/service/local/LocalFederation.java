@@ -12,6 +12,7 @@ import computer.autonet.engine.federation.FederationListener;
 import computer.autonet.engine.federation.FederationMember;
 import computer.autonet.engine.federation.Study;
 import computer.autonet.port.federation.StudySettings;
+import computer.autonet.port.file.WholeFile;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -20,7 +21,10 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.support.DaemonThreads;
+import computer.autonet.support.UserError;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,6 +42,9 @@ import java.util.stream.IntStream;
 public final class LocalFederation implements AutoCloseable {
     private static final Amount FUNDS = Amount.ofTokens(1_000);
 
+    /** Release d98cdfe3 did not record its version in the folder. */
+    private static final int UNRECORDED_RULES_VERSION = 3;
+
     /** What one member does, on a thread of its own. */
     @FunctionalInterface
     public interface MemberTask<T> {
@@ -51,7 +58,25 @@ public final class LocalFederation implements AutoCloseable {
     private LocalFederation(Path folder, int members) {
         this.folder = folder;
         this.members = members;
-        this.host = EmbeddedHost.open(folder.resolve("network"), genesis(members));
+        this.host = EmbeddedHost.open(folder.resolve("network"), genesis(members, rulesVersion(folder)));
+    }
+
+    /** A resumed federation keeps its genesis. */
+    private static long rulesVersion(Path folder) {
+        Path file = folder.resolve(Parameter.RULES_VERSION.label());
+        try {
+            if (Files.exists(file)) {
+                return Long.parseLong(Files.readString(file).strip());
+            }
+            if (Files.exists(folder.resolve("network"))) {
+                return UNRECORDED_RULES_VERSION;
+            }
+            Files.createDirectories(folder);
+            WholeFile.replace(file, StandardCharsets.UTF_8.encode(RulesFeature.LATEST_VERSION + "\n"));
+            return RulesFeature.LATEST_VERSION;
+        } catch (IOException | NumberFormatException e) {
+            throw new UserError("DATA_DIR_UNUSABLE", file + " cannot be used", "name another --data-dir", e);
+        }
     }
 
     /** Continues from the folder, if it has been used before. */
@@ -72,11 +97,15 @@ public final class LocalFederation implements AutoCloseable {
 
     /** A network in which each member has ATN for its uploads. */
     public static Genesis genesis(int members) {
+        return genesis(members, RulesFeature.LATEST_VERSION);
+    }
+
+    private static Genesis genesis(int members, long rulesVersion) {
         SortedMap<Identity, Amount> allocations = new TreeMap<>();
         identities(members).forEach(member -> allocations.put(member, FUNDS));
         return new Genesis(
                 "federation",
-                Law.FIRST.with(Parameter.RULES_VERSION, RulesFeature.LATEST_VERSION),
+                Law.FIRST.with(Parameter.RULES_VERSION, rulesVersion),
                 1,
                 allocations,
                 Tables.empty(),
