@@ -14,7 +14,9 @@ from unittest.mock import patch
 import grpc
 
 from autonet import AutonetError, Client, Key, Program, Project, Tab, ans104, atn, format_atn, verify_balance
+from autonet.signed_keys import is_signed_key
 from autonet.v1 import gateway_pb2 as api
+from autonet.v1.market_pb2 import MarketState
 
 CONNECTION_LOST = AutonetError("UNAVAILABLE", "connection lost", transient=True)
 
@@ -158,6 +160,47 @@ class Failover(unittest.TestCase):
     def test_a_connection_lost_after_asking_is_not_safe_to_retry(self):
         with patch.object(self.client.gateway, "stream", side_effect=CONNECTION_LOST):
             self.assertRaisesRegex(AutonetError, "^OUTCOME_UNKNOWN", self.cost, 1)
+
+
+class Lies(unittest.TestCase):
+    def setUp(self):
+        self.client = self.enterContext(connect())
+        self.request = {"samples": [json.loads(environ["SAMPLE"])]}
+
+    def test_a_key_needs_its_providers_signature_for_this_market(self):
+        for line in Path(environ["OFFERS"]).read_text().splitlines():
+            name, genuine, *fields = line.split(",")
+            provider, key, log, entry = map(bytes.fromhex, fields)
+
+            def stream(request, *_, log=log, entry=entry):
+                return [api.ReadEntriesResponse(entry=entry)] * (request.process.hash == log and not request.from_slot)
+
+            with self.subTest(name), patch.object(self.client.gateway, "stream", stream):
+                self.assertEqual(is_signed_key(self.client, environ["MARKET"], provider, key), genuine == "true")
+
+    def test_a_swapped_key_gets_no_request_and_a_swapped_market_no_budget(self):
+        call = self.client.gateway.call
+
+        def lying(request, response_type):
+            response = call(request, response_type)
+            if response_type is api.GetProcessResponse:
+                response.head.process.hash = bytes(32)
+                for row in MarketState.FromString(response.state).providers:
+                    response.state = response.state.replace(row.value.offer.key[-32:], bytes([9] * 32))
+            return response
+
+        with patch.object(self.client.gateway, "call", lying), Tab.open(self.client, environ["MARKET"], atn(1)) as tab:
+            self.assertRaisesRegex(AutonetError, "^KEY_UNVERIFIED", tab.ask, self.request)
+
+    def test_only_named_providers_are_asked(self):
+        with Tab.open(self.client, environ["MARKET"], atn(1)) as tab:
+            provider = tab.ask(self.request).provider
+            self.assertEqual(tab.ask(self.request, providers=[provider]).provider, provider)
+            self.assertRaisesRegex(AutonetError, "^NO_PROVIDER", tab.ask, self.request, providers=["ab" * 32])
+
+    def test_a_receipt_cannot_name_another_program(self):
+        with patch.object(self.client.signer, "submit_item", return_value=api.Receipt(process={"hash": bytes(32)})):
+            self.assertRaisesRegex(AutonetError, "^OUTCOME_UNKNOWN", Program.spawn, self.client)
 
 
 class Tls(unittest.TestCase):

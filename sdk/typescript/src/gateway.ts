@@ -74,10 +74,12 @@ export class Gateway {
     this.#session.abort();
   }
 
-  /** Reads the network's description and the node's clock. */
+  /** Reads the node's clock and, the first time, the network's description. */
   async synchronize(): Promise<void> {
-    this.network = await this.call((api) => api.getNetwork({}));
-    this.#clockOffset = this.network.nowMillis - BigInt(Date.now());
+    const network = await this.call((api) => api.getNetwork({}));
+    // A later answer must not move the client's signatures to another network.
+    if (this.network.networkId.length === 0) this.network = network;
+    this.#clockOffset = network.nowMillis - BigInt(Date.now());
   }
 
   /** The time on the node's clock. */

@@ -24,8 +24,11 @@ export function parseHash(text: string): Buffer {
 }
 
 export function accountHash(network: string, owner: string): Buffer {
-  const kind = Buffer.alloc(32).fill(ACCOUNT_KIND, 31);
-  return sha256(sha256("autonet/process/owned/1"), kind, parseHash(network), parseHash(owner));
+  return ownedHash(ACCOUNT_KIND, network, parseHash(owner));
+}
+
+export function ownedHash(kind: number, network: string, owner: Uint8Array): Buffer {
+  return sha256(sha256("autonet/process/owned/1"), Buffer.alloc(32).fill(kind, 31), parseHash(network), owner);
 }
 
 /** Completes an id whose "kind:" may be left out. */

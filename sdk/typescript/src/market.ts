@@ -9,6 +9,7 @@ import { type Entry, EntryEventsSchema, EntryInputSchema } from "./generated/aut
 import * as proto from "./generated/autonet/v1/market_pb.js";
 import { parseHash, sha256, toHex, withKind } from "./ids.js";
 import { Project } from "./projects.js";
+import { isSignedKey } from "./signed-keys.js";
 import { encodeCommand } from "./signer.js";
 
 const TAB_MILLIS = 30n * 24n * 3_600_000n;
@@ -74,6 +75,7 @@ export class Tab {
   readonly number: bigint;
   readonly #client: Client;
   readonly #avoidedUntil = new Map<string, number>();
+  readonly #signedKeys = new Set<string>();
 
   constructor(client: Client, market: string, number: bigint) {
     this.market = withKind("market", market);
@@ -113,15 +115,18 @@ export class Tab {
     }
   }
 
-  /** Tries the providers of the best model on offer, cheapest first, and pays at most one, per input or token. */
-  async ask(request: MarketRequest, maxPrice?: bigint): Promise<PaidAnswer> {
+  /**
+   * Tries the providers of the best model on offer, cheapest first, and pays at most one, per input or token.
+   * `providers` are the only addresses that may read the request; by default, any that the gateway lists.
+   */
+  async ask(request: MarketRequest, maxPrice?: bigint, providers?: string[]): Promise<PaidAnswer> {
     const plaintext = Buffer.from(JSON.stringify(request));
     const inputs = request.rows ?? request.texts ?? request.images ?? request.samples;
     const units = inputs?.length ?? plaintext.length + CHAT_TEMPLATE_TOKENS + (request.max_tokens ?? DEFAULT_MAX_TOKENS);
     const { state } = await readMarket(this.#client, this.market);
     const failed: Uint8Array[] = [];
     let failure: AutonetError | undefined;
-    for (const offer of await this.#ranked(state, maxPrice)) {
+    for (const offer of await this.#ranked(state, maxPrice, providers)) {
       const outcome = await this.#attempt(offer, plaintext, units, Number(state.terms!.answerMillis));
       if (!(outcome instanceof AutonetError)) {
         // The request was valid, so those that failed it are unreliable.
@@ -142,10 +147,12 @@ export class Tab {
     return Boolean(history?.convicted) || (this.#avoidedUntil.get(toHex(provider)) ?? 0) > Date.now();
   }
 
-  async #ranked(state: proto.MarketState, maxPrice?: bigint): Promise<Offer[]> {
+  async #ranked(state: proto.MarketState, maxPrice?: bigint, providers?: string[]): Promise<Offer[]> {
+    const allowed = providers?.map(parseHash);
     const models = await new Project(this.#client, toHex(state.terms!.project!.hash)).models();
     const offers = state.providers
       .filter(({ value }) => value?.status === proto.ProviderStatus.ACTIVE)
+      .filter(({ key }) => allowed?.some((address) => address.equals(key)) ?? true)
       .map(({ key, value }) => ({ ...value!.offer!, provider: key, unreliable: this.#isUnreliable(key, value!) }))
       .filter(({ round }) => models.some((model) => model.round === round && !model.withdrawnBy))
       .filter(({ price }) => maxPrice === undefined || BigInt(price) <= maxPrice)
@@ -160,6 +167,12 @@ export class Tab {
   /** Returns the failures that cost nothing, and throws all others. */
   async #attempt(offer: Offer, plaintext: Buffer, units: number, answerMs: number): Promise<PaidAnswer | AutonetError> {
     const { gateway, signer } = this.#client;
+    const listing = `${toHex(offer.provider)}:${toHex(offer.key)}`;
+    if (!this.#signedKeys.has(listing) && !(await isSignedKey(this.#client, this.market, offer.provider, offer.key))) {
+      const detail = `the gateway shows an encryption key for ${toHex(offer.provider)} without its signature`;
+      return new AutonetError("KEY_UNVERIFIED", `${detail}; use another gateway`);
+    }
+    this.#signedKeys.add(listing);
     const sealed = new SealedRequest(offer.key, this.number, plaintext);
     const { provider, round, price } = offer;
     const { envelope, input, salt } = sealed;

@@ -3,7 +3,10 @@ import { itemId, signItem } from "./ans104.js";
 import type { Client } from "./client.js";
 import { AutonetError } from "./errors.js";
 import type { ProcessId } from "./generated/autonet/v1/process_id_pb.js";
-import { parseHash, toHex, withKind } from "./ids.js";
+import { ownedHash, parseHash, toHex, withKind } from "./ids.js";
+
+const PROGRAM_KIND = 10;
+const ID_PREFIX = Buffer.from("prog", "base64url");
 
 type TagMap = Record<string, string>;
 
@@ -48,7 +51,7 @@ export class Program {
 }
 
 async function deliver(
-  { gateway, signer }: Client,
+  { gateway, signer, networkId }: Client,
   tags: TagMap,
   data: string | Uint8Array,
   target?: Uint8Array,
@@ -56,6 +59,11 @@ async function deliver(
   const protocol = Object.entries({ "Data-Protocol": "ao", Variant: "ao.TN.1", Type: target ? "Message" : "Process" });
   const item = signItem(signer.key, Buffer.from(data), [...protocol, ...Object.entries(tags)], target, randomBytes(32));
   const { process: program, slot } = await signer.submitItem(item);
+  const spawned = ownedHash(PROGRAM_KIND, networkId, itemId(item));
+  spawned.set(ID_PREFIX);
+  if (toHex(program!.hash) !== toHex(target ?? spawned)) {
+    throw new AutonetError("OUTCOME_UNKNOWN", "the receipt names another program; check through another gateway");
+  }
   const id = `program:${toHex(program!.hash)}`;
   const { answer } = await gateway
     .call((api) => api.getAnswer({ program, message: itemId(item) }))

@@ -9,6 +9,9 @@ import { test } from "node:test";
 import { atn, AutonetError, Client, formatAtn, Key, Program, Project, Tab, toHex, verifyBalance } from "autonet-sdk";
 import { encodeTags, itemId, signItem } from "autonet-sdk/ans104";
 import { AccountCommand_TransferSchema } from "autonet-sdk/v1/account";
+import { MarketStateSchema } from "autonet-sdk/v1/market";
+import { fromBinary, toBinary } from "@bufbuild/protobuf";
+import { isSignedKey } from "./node_modules/autonet-sdk/dist/signed-keys.js";
 
 const other = "ab".repeat(32);
 const hex = (text) => Buffer.from(text, "hex");
@@ -160,6 +163,43 @@ test("Failover: a connection lost after asking is not safe to retry", async (t) 
     throw new AutonetError("UNAVAILABLE", "connection lost", { transient: true });
   });
   await assert.rejects(cost(1), { code: "OUTCOME_UNKNOWN", transient: false });
+});
+
+test("Lies: a key needs its provider's signature for this market", async (t) => {
+  const client = await connect(t);
+  for (const line of (await readFile(env.OFFERS, "utf8")).trim().split("\n")) {
+    const [name, genuine, ...fields] = line.split(",");
+    const [provider, key, log, entry] = fields.map(hex);
+    const readEntries = ({ process, fromSlot }) => (log.equals(process.hash) && !fromSlot ? [{ entry }] : []);
+    client.gateway.call = (operation) => operation({ readEntries });
+    assert.equal(await isSignedKey(client, env.MARKET, provider, key), genuine === "true", name);
+  }
+});
+
+test("Lies: only named providers are asked, and never with a swapped key", async (t) => {
+  const client = await connect(t);
+  const [tab, request] = [await Tab.open(client, env.MARKET, atn("1")), { samples: [JSON.parse(env.SAMPLE)] }];
+  const { provider } = await tab.ask(request);
+  assert.equal((await tab.ask(request, undefined, [provider])).provider, provider);
+  await assert.rejects(tab.ask(request, undefined, [other]), { code: "NO_PROVIDER" });
+  const call = client.gateway.call.bind(client.gateway);
+  client.gateway.call = async (operation) => {
+    const response = await call(operation);
+    if (!response.state) return response;
+    const state = fromBinary(MarketStateSchema, response.state);
+    state.providers.forEach(({ value }) => value.offer.key.fill(9, -32));
+    return { ...response, state: toBinary(MarketStateSchema, state) };
+  };
+  await assert.rejects(tab.ask(request), { code: "KEY_UNVERIFIED" });
+  await tab.close();
+});
+
+test("Lies: an answer cannot name another program or network", async (t) => {
+  const client = await connect(t);
+  client.gateway.call = async () => ({ receipt: { process: { hash: hex(other) } }, networkId: hex(other), nowMillis: 0n });
+  await assert.rejects(Program.spawn(client), { code: "OUTCOME_UNKNOWN" });
+  await client.gateway.synchronize();
+  assert.equal(toHex(client.gateway.network.networkId), client.networkId);
 });
 
 test("Tls: an answer is bought, and both sides need a trusted certificate", async (t) => {

@@ -19,8 +19,12 @@ def parse_hash(text: str) -> bytes:
 
 
 def account_hash(network: str, owner: str) -> bytes:
+    return owned_hash(ACCOUNT_KIND, network, parse_hash(owner))
+
+
+def owned_hash(kind: int, network: str, owner: bytes) -> bytes:
     tag = sha256(b"autonet/process/owned/1")
-    return sha256(tag, ACCOUNT_KIND.to_bytes(32), parse_hash(network), parse_hash(owner))
+    return sha256(tag, kind.to_bytes(32), parse_hash(network), owner)
 
 
 def with_kind(kind: str, process: str) -> str:

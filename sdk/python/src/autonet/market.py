@@ -2,7 +2,7 @@
 
 import json
 import time
-from collections.abc import Iterator, Mapping
+from collections.abc import Collection, Iterator, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from typing import Any, Self
@@ -15,6 +15,7 @@ from .errors import AutonetError, parse_error
 from .gateway import LogEntry
 from .ids import parse_hash, sha256, with_kind
 from .projects import Project
+from .signed_keys import is_signed_key
 from .v1 import gateway_pb2 as api
 from .v1.account_pb2 import AccountCommand
 from .v1.any_command_pb2 import AnyCommand
@@ -61,18 +62,20 @@ class Tab:
         self.number = number
         self._client = client
         self._avoided_until: dict[bytes, float] = {}
+        self._signed_keys: set[tuple[bytes, bytes]] = set()
 
     @classmethod
     def open(cls, client: Client, market: str, budget: int) -> Self:
         market = with_kind("market", market)
+        holder = client.gateway.parse_process(market)
         head, _ = _read_market(client, market)
         body = MarketCommand.OpenTab(agent=parse_hash(client.address)).SerializeToString()
         lock = AccountCommand.Lock(
-            holder=head.process,
+            holder=holder,
             purpose="tab",
             amount=str(budget),
             until_millis=client.gateway.now_millis() + TAB_MILLIS,
-            act=AnyCommand(kind=head.process.kind, action="OpenTab", body=body),
+            act=AnyCommand(kind=holder.kind, action="OpenTab", body=body),
         )
         receipt = client.submit(client.account_id(), lock)
         for entry in _follow(client, market, head.next_slot, GRACE_SECONDS):
@@ -96,17 +99,20 @@ class Tab:
             if error.code != "NO_SUCH_LOCK":
                 raise
 
-    def ask(self, request: Mapping[str, Any], max_price: int | None = None) -> PaidAnswer:
+    def ask(
+        self, request: Mapping[str, Any], max_price: int | None = None, providers: Collection[str] | None = None
+    ) -> PaidAnswer:
         """Tries the providers of the best model on offer, cheapest first. At most one is paid.
 
         A request is, for example, {"rows": [...]} or {"messages": [...]}. A price is per input or per token.
+        `providers` are the only addresses that may read it; by default, any that the gateway lists.
         """
         plaintext = json.dumps(request, ensure_ascii=False, allow_nan=False).encode()
         inputs = [request[name] for name in ("rows", "texts", "images", "samples") if name in request]
         tokens = len(plaintext) + CHAT_TEMPLATE_TOKENS + request.get("max_tokens", DEFAULT_MAX_TOKENS)
         _, state = _read_market(self._client, self.market)
         failures: dict[bytes, AutonetError] = {}
-        for provider in self._ranked(state, max_price):
+        for provider in self._ranked(state, max_price, providers):
             outcome = self._attempt(
                 provider, plaintext, len(inputs[0]) if inputs else tokens, state.terms.answer_millis
             )
@@ -125,7 +131,10 @@ class Tab:
     def _is_unreliable(self, provider: MarketState.ProvidersPair) -> bool:
         return provider.value.history.convicted > 0 or self._avoided_until.get(provider.key, 0) > time.time()
 
-    def _ranked(self, state: MarketState, max_price: int | None) -> list[MarketState.ProvidersPair]:
+    def _ranked(
+        self, state: MarketState, max_price: int | None, providers: Collection[str] | None
+    ) -> list[MarketState.ProvidersPair]:
+        allowed = None if providers is None else set(map(parse_hash, providers))
         models = Project(self._client, state.terms.project.hash.hex()).models()
         ranks = {model.round: model.rank for model in models if not model.HasField("withdrawn_by")}
         usable = [
@@ -133,6 +142,7 @@ class Tab:
             for row in state.providers
             if row.value.status == PROVIDER_STATUS_ACTIVE
             and row.value.offer.round in ranks
+            and (allowed is None or row.key in allowed)
             and (max_price is None or int(row.value.offer.price) <= max_price)
         ]
         # An older gateway sends no ranks, so the newest round wins.
@@ -145,6 +155,11 @@ class Tab:
     ) -> PaidAnswer | AutonetError:
         """Returns the failures that cost nothing, and raises all others."""
         offer = provider.value.offer
+        if (provider.key, offer.key) not in self._signed_keys:
+            if not is_signed_key(self._client, self.market, provider.key, offer.key):
+                detail = f"the gateway shows an encryption key for {provider.key.hex()} without its signature"
+                return AutonetError("KEY_UNVERIFIED", f"{detail}; use another gateway")
+            self._signed_keys.add((provider.key, offer.key))
         sealed = SealedRequest(offer.key, self.number, plaintext)
         ask = MarketCommand.Ask(
             tab=self.number,

@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 
 /** The acts of one sender for one process, sent one after the other, because nonces leave no gaps. */
 final class ActQueue {
@@ -30,6 +31,9 @@ final class ActQueue {
 
     /** Long enough for all retries, and half of what is allowed. */
     private static final long LIFE_MILLIS = 5 * 60 * 1000;
+
+    /** A receipt omits the outbox index of a created process. The search for it ends here, far beyond any real outbox. */
+    private static final int MAX_OUTBOX = 1 << 16;
 
     private final GatewayApi gateway;
     private final NetworkClient network;
@@ -103,7 +107,7 @@ final class ActQueue {
                 .handle((response, failure) -> {
                     if (failure == null) {
                         nextNonce = message.nonce() + 1;
-                        return CompletableFuture.completedFuture(receipt(response));
+                        return CompletableFuture.completedFuture(receipt(response, target));
                     }
                     return again(failure, message, command, signing, tries.get() > 1)
                             .toCompletableFuture();
@@ -137,7 +141,23 @@ final class ActQueue {
                 : CompletableFuture.failedFuture(refused);
     }
 
-    static Receipt receipt(SubmitResponse response) {
+    /** GATE-04: callers fund what a receipt names, so its ids must follow from the message's target. */
+    static Receipt receipt(SubmitResponse response, ProcessId target) {
+        Receipt receipt = decode(response);
+        boolean derived = receipt.created().stream()
+                .allMatch(child -> IntStream.range(0, MAX_OUTBOX)
+                        .anyMatch(index -> ProcessId.created(child.kind(), target, receipt.slot(), index)
+                                .equals(child)));
+        if (!derived || !receipt.process().equals(target)) {
+            throw new RefusedException(
+                    "OUTCOME_UNKNOWN",
+                    "the gateway's receipt does not belong to the command for " + target.brief(),
+                    "check through another gateway whether it was applied");
+        }
+        return receipt;
+    }
+
+    private static Receipt decode(SubmitResponse response) {
         var receipt = response.getReceipt();
         Hash entry = Ids.hash(receipt.getEntryHash());
         return new Receipt(

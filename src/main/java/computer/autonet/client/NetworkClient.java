@@ -29,6 +29,7 @@ import computer.autonet.protocol.message.DataItem;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Receipt;
+import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.solver.SolverState;
 import computer.autonet.protocol.task.TaskState;
@@ -55,6 +56,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -79,6 +81,7 @@ public final class NetworkClient {
     private final Timer timer;
     private final BlobCalls blobs;
     private final Map<QueueKey, ActQueue> queues = new LinkedHashMap<>(16, 0.75f, true);
+    private final AtomicReference<@Nullable Hash> firstNetwork = new AtomicReference<>();
     private volatile @Nullable NetworkInfo known;
     private volatile @Nullable LawInForce law;
     private volatile @Nullable Genesis genesis;
@@ -115,9 +118,22 @@ public final class NetworkClient {
                 .thenApply(this::remember);
     }
 
+    /** A later answer must not move this client's signatures to another network. */
+    private Hash networkId(GetNetworkResponse response) {
+        Hash id = Ids.hash(response.getNetworkId());
+        Hash first = firstNetwork.compareAndExchange(null, id);
+        if (first != null && !first.equals(id)) {
+            throw new RefusedException(
+                    Code.WRONG_NETWORK.name(),
+                    "the gateway served network " + first.brief() + " and now names " + id.brief(),
+                    "use a gateway of the first network, or restart to join the other");
+        }
+        return id;
+    }
+
     private NetworkInfo remember(GetNetworkResponse response) {
         var info = new NetworkInfo(
-                Ids.hash(response.getNetworkId()),
+                networkId(response),
                 response.getName(),
                 response.getTimeDivisor(),
                 new Identity(Ids.hash(response.getTreasury())),
@@ -164,7 +180,7 @@ public final class NetworkClient {
 
     private Genesis rememberGenesis(GetNetworkResponse response) {
         Genesis read = GenesisCodec.fromJson(response.getGenesis().toStringUtf8());
-        if (!read.networkId().equals(Ids.hash(response.getNetworkId()))) {
+        if (!read.networkId().equals(networkId(response))) {
             throw new IllegalStateException("the node returned the genesis of a different network: ask another node");
         }
         genesis = read;
@@ -190,9 +206,17 @@ public final class NetworkClient {
     public CompletionStage<Receipt> submit(DataItem item) {
         var request =
                 SubmitRequest.newBuilder().setMessage(Ids.bytes(item.raw())).build();
-        return Retries.CALL
-                .run(timer, "sending a message", () -> gateway.submit(request))
-                .thenApply(response -> ActQueue.receipt(response));
+        return network().thenCompose(info -> {
+            MessageCodec.Parsed parsed = MessageCodec.parse(item.raw(), info.id());
+            if (parsed instanceof MessageCodec.Refused refused) {
+                Refusal why = refused.refusal();
+                throw new RefusedException(why.code().name(), why.detail(), why.remedy());
+            }
+            ProcessId target = ((MessageCodec.Accepted) parsed).target(info.id());
+            return Retries.CALL
+                    .run(timer, "sending a message", () -> gateway.submit(request))
+                    .thenApply(response -> ActQueue.receipt(response, target));
+        });
     }
 
     private synchronized ActQueue queue(SigningKey key, ProcessId target) {

@@ -2,6 +2,7 @@ package computer.autonet.client;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
 import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.crypto.SaltShares;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -86,10 +87,10 @@ public final class PrivateEvidence {
                 .toList());
     }
 
-    /** @param parties all keys that each of them ever had */
+    /** @param parties the hashes of all keys that each of them ever had */
     private static PrivateEvidence opened(
             Function<byte[], Optional<Salt>> own,
-            List<List<Bytes>> parties,
+            List<List<Hash>> parties,
             List<Optional<byte[]>> rings,
             List<Optional<byte[]>> blobs) {
         List<byte[]> given = rings.stream()
@@ -109,7 +110,7 @@ public final class PrivateEvidence {
             Optional<Salt> salt = Stream.concat(
                             own.apply(shares).stream(), known.stream().filter(each -> SaltShares.are(each, shares)))
                     .findFirst();
-            List<Bytes> readers = SaltShares.keys(shares);
+            List<Hash> readers = SaltShares.holders(shares);
             boolean toAll = parties.stream().noneMatch(keys -> Collections.disjoint(keys, readers));
             salts.add(salt);
             exhibits.add(open(blob, any -> salt).map(content -> new Shown(content, toAll)));

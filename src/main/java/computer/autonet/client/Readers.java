@@ -17,8 +17,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** Who can read {@link SealedContent}: identities, by the encryption keys that they have registered (KEY-07). */
+/** Who can read {@link SealedContent}: identities, by the encryption keys that they have registered (KEY-07) and signed (KEY-08). */
 public final class Readers {
     private Readers() {}
 
@@ -28,7 +29,31 @@ public final class Readers {
 
     /** The key that others encrypt to now; absent if the owner has none. */
     public static CompletionStage<Optional<Bytes>> key(NetworkClient client, Hash owner) {
-        return history(client, owner).thenApply(KeyHistory::now);
+        return history(client, owner)
+                .thenCompose(
+                        keys -> signed(client, owner, keys.changes().stream().reduce((older, newer) -> newer).stream()))
+                .thenApply(keys -> keys.stream().findFirst());
+    }
+
+    /** The owner's key with this hash, even if it has been replaced since. */
+    public static CompletionStage<Optional<Bytes>> key(NetworkClient client, Hash owner, Hash keyHash) {
+        return history(client, owner)
+                .thenCompose(keys -> signed(
+                        client,
+                        owner,
+                        keys.changes().stream()
+                                .filter(change ->
+                                        Hash.digest(change.key().toArray()).equals(keyHash))
+                                .limit(1)))
+                .thenApply(keys -> keys.stream().findFirst());
+    }
+
+    /** The keys of these changes, without revocations. Fails unless the owner signed each. */
+    private static CompletionStage<List<Bytes>> signed(
+            NetworkClient client, Hash owner, Stream<RegisteredKey> changes) {
+        return all(changes.filter(change -> !change.key().isEmpty())
+                .map(change -> SignedKeys.registered(client, owner, change))
+                .toList());
     }
 
     /** The keys of those owners who have one. */
@@ -37,12 +62,16 @@ public final class Readers {
                 .thenApply(found -> found.stream().flatMap(Optional::stream).toList());
     }
 
-    /** All public keys that each of these owners ever had for this, without those who never had one. */
-    static CompletionStage<List<List<Bytes>>> histories(NetworkClient client, Collection<Hash> owners) {
+    /**
+     * The hashes of all keys that each of these owners ever had, without those who never had one. They are the gateway's word, and
+     * nothing can be encrypted to them.
+     */
+    static CompletionStage<List<List<Hash>>> histories(NetworkClient client, Collection<Hash> owners) {
         return all(owners.stream().map(owner -> history(client, owner)).toList())
                 .thenApply(found -> found.stream()
-                        .map(keys ->
-                                keys.changes().stream().map(RegisteredKey::key).toList())
+                        .map(keys -> keys.changes().stream()
+                                .map(change -> Hash.digest(change.key().toArray()))
+                                .toList())
                         .filter(keys -> !keys.isEmpty())
                         .toList());
     }

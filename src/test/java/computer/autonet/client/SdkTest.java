@@ -194,6 +194,19 @@ class SdkTest {
     }
 
     @Test
+    @Tag("integration")
+    void market17BothRefuseALyingGateway(@TempDir Path folder) throws Exception {
+        Hash network = market.client().network().toCompletableFuture().join().id();
+        List<String> offers = ShownOffer.all(network, market.market()).stream()
+                .map(ShownOffer::toCsv)
+                .toList();
+        var environment = new HashMap<>(ENVIRONMENT);
+        environment.put(
+                "OFFERS", Files.write(folder.resolve("offers.csv"), offers).toString());
+        runGroup("Lies", environment);
+    }
+
+    @Test
     @Tag("models")
     void bothBuyOverMutualTlsWithAKeyThatOpensslExported(@TempDir Path folder) throws Exception {
         Path keystore = folder.resolve("keys.p12");

@@ -1,6 +1,7 @@
 package computer.autonet.cli.market;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.client.market.MarketBuyer;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** The requests of one {@code infer --market}: limits them, recomputes a random share, and lists them in the report. */
 final class CheckedPurchases implements AutoCloseable {
     /** {@code check} is in millionths. */
-    record Limits(Optional<Amount> budget, Optional<Amount> maxPrice, long check) {}
+    record Limits(Optional<Amount> budget, Optional<Amount> maxPrice, long check, Set<Hash> providers) {}
 
     private final MarketClient market;
     private final SigningKey key;
@@ -69,13 +71,14 @@ final class CheckedPurchases implements AutoCloseable {
     MarketBuyer buyer() {
         if (buyer == null) {
             buyer = new MarketBuyer(market, key, tab.getAsLong());
+            buyer.restrictTo(limits.providers());
         }
         return buyer;
     }
 
     /** CLI-15: refuses inputs that cannot all be bought, even at the lowest price. */
     void requireAffordable(long inputs, Optional<Amount> tabBalance) {
-        Amount price = market.offers().stream()
+        Amount price = market.offers(limits.providers()).stream()
                 .map(row -> row.getValue().offer())
                 .filter(offer -> offer.round() == round)
                 .findFirst()

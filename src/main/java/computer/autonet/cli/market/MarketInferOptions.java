@@ -35,10 +35,13 @@ import computer.autonet.terminal.TextFile;
 import computer.autonet.terminal.Topic;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -83,6 +86,13 @@ public final class MarketInferOptions implements InferenceSource {
     String maxPrice;
 
     @Option(
+            names = "--provider",
+            paramLabel = "ADDRESS",
+            split = ",",
+            description = "Send requests only to these providers. Default: any that the gateway lists.")
+    List<String> providers = new ArrayList<>();
+
+    @Option(
             names = "--check",
             paramLabel = "SHARE",
             description =
@@ -121,6 +131,7 @@ public final class MarketInferOptions implements InferenceSource {
                 "--as",
                 "--budget",
                 "--max-price",
+                "--provider",
                 "--check",
                 "--prompt",
                 "--request",
@@ -142,17 +153,21 @@ public final class MarketInferOptions implements InferenceSource {
             throw new ParameterException(
                     line, "--market needs --as and one of --input, --prompt and --request, and replaces --project");
         }
+        Set<Hash> allowed = providers.stream()
+                .map(text -> keystore.owner(context.keyFiles(), text))
+                .collect(Collectors.toSet());
         var limits = new CheckedPurchases.Limits(
                 Optional.ofNullable(budget).map(Parse::amount),
                 Optional.ofNullable(maxPrice).map(Parse::amount),
-                MarketCommands.share("--check", check));
+                MarketCommands.share("--check", check),
+                allowed);
         Optional<JsonNode> request = call.file().isPresent() ? Optional.empty() : Optional.of(request());
         SigningKey key = keystore.signer(context.keyFiles(), signer);
         Hash owner = mandate.owner(keystore, context.keyFiles())
                 .orElse(key.identity().address());
         try (Session session = call.gateway().open(context.connector())) {
             MarketClient client = MarketCommands.find(session, market);
-            int round = call.round() == 0 ? client.servedRound() : call.round();
+            int round = call.round() == 0 ? client.servedRound(allowed) : call.round();
             RemoteModel published =
                     RemoteModel.find(session, client.terms().project().toString(), round);
             if (RemoteModel.definition(published.model()) instanceof ModelManifest manifest

@@ -103,7 +103,7 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
     public ModelServer start() {
         new GivenFlags(output.command)
                 .onlyWith(market.id == null ? "--project" : "--market", "--round")
-                .onlyWith("--market", "--as", "--budget", "--max-price");
+                .onlyWith("--market", "--as", "--budget", "--max-price", "--provider");
         if (Stream.of(!sources.isEmpty(), project != null, market.id != null)
                         .filter(given -> given)
                         .count()

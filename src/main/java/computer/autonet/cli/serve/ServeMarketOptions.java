@@ -2,6 +2,7 @@ package computer.autonet.cli.serve;
 
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
 import computer.autonet.cli.market.MarketCommands;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.UnreachableException;
@@ -17,9 +18,13 @@ import computer.autonet.terminal.KeystoreOptions;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.Session;
 import computer.autonet.terminal.Topic;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -48,6 +53,13 @@ final class ServeMarketOptions {
     @Nullable
     String maxPrice;
 
+    @Option(
+            names = "--provider",
+            paramLabel = "ADDRESS",
+            split = ",",
+            description = "Send requests only to these providers. Default: any that the gateway lists.")
+    List<String> providers = new ArrayList<>();
+
     private @Nullable Session session;
     private @Nullable MarketBuyer buyer;
 
@@ -59,12 +71,16 @@ final class ServeMarketOptions {
         }
         Amount amount = Parse.amount(budget);
         Optional<Amount> priceLimit = Optional.ofNullable(maxPrice).map(Parse::amount);
+        Set<Hash> allowed = providers.stream()
+                .map(text -> keystore.owner(new Pkcs12KeyFiles(), text))
+                .collect(Collectors.toSet());
         SigningKey key = keystore.signer(new Pkcs12KeyFiles(), signer);
         session = gateway.open(new GrpcConnector());
         var market = MarketCommands.find(session, Objects.requireNonNull(id));
         RemoteModel published = RemoteModel.find(
-                session, market.terms().project().toString(), round == 0 ? market.servedRound() : round);
+                session, market.terms().project().toString(), round == 0 ? market.servedRound(allowed) : round);
         buyer = MarketBuyer.open(market, key, amount);
+        buyer.restrictTo(allowed);
         progress.accept("locked " + amount + " ATN; if the server is killed, market close "
                 + market.id().brief() + " returns what is left");
         return new MarketBackend(buyer, round, priceLimit).model(name, published);

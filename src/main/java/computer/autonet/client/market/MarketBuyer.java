@@ -5,8 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
+import computer.autonet.base.LruMap;
 import computer.autonet.client.Observed;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.SignedKeys;
 import computer.autonet.client.Subscription;
 import computer.autonet.protocol.crypto.HybridKey;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -21,6 +23,7 @@ import computer.autonet.protocol.market.RequestSecret;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Event;
 import java.security.SecureRandom;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,6 +60,9 @@ public final class MarketBuyer implements AutoCloseable {
 
     private final Map<Long, MarketRequest> pending = new ConcurrentHashMap<>();
     private final Map<Hash, Long> avoidedUntil = new ConcurrentHashMap<>();
+    private final Map<Map.Entry<Hash, MarketOffer>, Bytes> signedKeys =
+            Collections.synchronizedMap(new LruMap<>(MarketRules.MAX_PROVIDERS));
+    private volatile Set<Hash> providers = Set.of();
     private Optional<MarketClient.Catalogue> cached = Optional.empty();
     private volatile long refreshMillis;
 
@@ -89,6 +95,11 @@ public final class MarketBuyer implements AutoCloseable {
 
     public long tab() {
         return tab;
+    }
+
+    /** Only these providers get later requests; if empty, any that the gateway lists (MARKET-17). */
+    public void restrictTo(Set<Hash> providers) {
+        this.providers = Set.copyOf(providers);
     }
 
     private void observe(Event event) {
@@ -164,7 +175,7 @@ public final class MarketBuyer implements AutoCloseable {
 
     private List<Map.Entry<Hash, MarketProvider>> candidates(int round, Optional<Amount> maxPrice) {
         MarketClient.Catalogue catalogue = catalogue();
-        List<Map.Entry<Hash, MarketProvider>> offers = catalogue.offers();
+        List<Map.Entry<Hash, MarketProvider>> offers = catalogue.offersOf(providers);
         var affordable = offers.stream()
                 .filter(row -> maxPrice.map(
                                 most -> most.covers(row.getValue().offer().price()))
@@ -186,13 +197,33 @@ public final class MarketBuyer implements AutoCloseable {
                 .toList();
     }
 
+    private Bytes signedKey(Hash provider, MarketOffer offer) {
+        var listing = Map.entry(provider, offer);
+        Bytes signed = signedKeys.get(listing);
+        if (signed == null) {
+            signed = market.await(SignedKeys.offered(market.client(), market.id(), provider, offer));
+            signedKeys.put(listing, signed);
+        }
+        return signed;
+    }
+
     /** Reports to {@code unpaid} the failures that cost nothing, and throws all others. */
     private Optional<PaidAnswer> attempt(
             Hash provider, MarketOffer offer, Bytes input, int units, Consumer<RefusedException> unpaid) {
+        Bytes providerKey;
+        try {
+            providerKey = signedKey(provider, offer);
+        } catch (RefusedException e) {
+            if (!e.code().equals(SignedKeys.UNVERIFIED)) {
+                throw e;
+            }
+            unpaid.accept(e);
+            return Optional.empty();
+        }
         byte[] entropy = new byte[HybridKey.ENTROPY_SIZE];
         random.nextBytes(entropy);
         HybridKey.Encapsulated envelope =
-                HybridKey.encapsulate(offer.key(), entropy).orElseThrow();
+                HybridKey.encapsulate(providerKey, entropy).orElseThrow();
         RequestSecret secret = RequestSecret.of(envelope.secret(), tab);
         Hash saltHash = secret.salt().hash();
         Bytes hint = Bytes.of(

@@ -30,6 +30,7 @@ import computer.autonet.protocol.project.RoundRanking;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -105,11 +106,22 @@ public record MarketClient(NetworkClient client, ProcessId id) {
 
     /** The active providers of models that are published and not withdrawn, cheapest first. */
     public List<Map.Entry<Hash, MarketProvider>> offers() {
-        return catalogue().offers();
+        return offers(Set.of());
+    }
+
+    /** The offers of these providers; if empty, of all. */
+    public List<Map.Entry<Hash, MarketProvider>> offers(Set<Hash> providers) {
+        return catalogue().offersOf(providers);
     }
 
     /** The {@link #offers}, and the ranking of the project's rounds when they were read. */
-    record Catalogue(List<Map.Entry<Hash, MarketProvider>> offers, RoundRanking ranking) {}
+    record Catalogue(List<Map.Entry<Hash, MarketProvider>> offers, RoundRanking ranking) {
+        List<Map.Entry<Hash, MarketProvider>> offersOf(Set<Hash> providers) {
+            return offers.stream()
+                    .filter(row -> providers.isEmpty() || providers.contains(row.getKey()))
+                    .toList();
+        }
+    }
 
     Catalogue catalogue() {
         MarketState state = observe(MarketRules.MAX_PROVIDERS).state();
@@ -128,8 +140,13 @@ public record MarketClient(NetworkClient client, ProcessId id) {
 
     /** BEST-04: the best round on offer. */
     public int servedRound() {
+        return servedRound(Set.of());
+    }
+
+    /** The best round that one of these providers offers; if empty, any provider. */
+    public int servedRound(Set<Hash> providers) {
         Catalogue catalogue = catalogue();
-        return bestRound(catalogue.ranking(), catalogue.offers());
+        return bestRound(catalogue.ranking(), catalogue.offersOf(providers));
     }
 
     int bestRound(RoundRanking ranking, List<Map.Entry<Hash, MarketProvider>> offers) {

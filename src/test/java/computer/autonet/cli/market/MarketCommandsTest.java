@@ -163,6 +163,9 @@ class MarketCommandsTest {
             assertThat(terminal.run(infer + " --budget 0.105").err()).contains("INSUFFICIENT_FUNDS", "0.11 ATN");
             assertThat(terminal.run(infer + " --budget 1 --max-price 0.00001").err())
                     .contains("--max-price");
+            assertThat(terminal.run(infer + " --budget 1 --provider " + "ab".repeat(32))
+                            .err())
+                    .contains("NO_PROVIDER");
             assertThat(terminal.run(infer + " --budget 1 --out " + folder.resolve("absent/p.csv"))
                             .err())
                     .contains("FILE_NOT_WRITTEN");

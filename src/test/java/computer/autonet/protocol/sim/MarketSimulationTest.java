@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +53,17 @@ class MarketSimulationTest {
 
     private long submit(int person, MarketCommand command) {
         return sim.market.submit(key(person), command).slot();
+    }
+
+    @Test
+    void market17OnlyNamedProvidersAreAsked() {
+        sim.serve(CHEAP, "0.001", HONEST);
+        sim.serve(DEAR, "0.002", HONEST);
+        MarketBuyer buyer = sim.buyer("1");
+        buyer.restrictTo(Set.of(address(DEAR)));
+        assertThat(buyer.ask(QUESTION, 10).provider()).isEqualTo(address(DEAR));
+        buyer.restrictTo(Set.of(address(BUYER)));
+        refused("NO_PROVIDER", () -> buyer.ask(QUESTION, 10));
     }
 
     @Test

@@ -8,6 +8,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.ProjectCiphers;
+import computer.autonet.client.Readers;
 import computer.autonet.client.RefusedException;
 import computer.autonet.port.training.Examples;
 import computer.autonet.protocol.account.KeyUse;
@@ -134,8 +135,7 @@ public final class DatasetUpload {
     }
 
     private CompletionStage<Optional<Bytes>> encryptionKey(Identity who) {
-        return network.account(who.address())
-                .thenApply(account -> account.state().keys(KeyUse.ENCRYPTION).now());
+        return Readers.key(network, who.address());
     }
 
     private CompletionStage<BlobId> put(Supplier<byte[]> content) {

@@ -8,6 +8,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.LruMap;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.client.Readers;
 import computer.autonet.engine.work.training.SharedResults.SealedSet;
 import computer.autonet.port.training.Examples;
 import computer.autonet.protocol.account.KeyUse;
@@ -119,14 +120,9 @@ public final class SharedData {
 
     /** A seat's encryption key, as it was when it joined. */
     private CompletionStage<Bytes> key(Map.Entry<Identity, Hash> seat) {
-        return context.network()
-                .account(seat.getKey().address())
-                .thenApply(account -> account.state().keys(KeyUse.ENCRYPTION).changes().stream()
-                        .map(RegisteredKey::key)
-                        .filter(key -> Hash.digest(key.toArray()).equals(seat.getValue()))
-                        .findFirst()
-                        .orElseThrow(() -> new IllegalStateException(
-                                "the account of " + seat.getKey().brief() + " does not have the key of its seat")));
+        return Readers.key(context.network(), seat.getKey().address(), seat.getValue())
+                .thenApply(key -> key.orElseThrow(() -> new IllegalStateException(
+                        "the account of " + seat.getKey().brief() + " does not have the key of its seat")));
     }
 
     /**
