@@ -89,7 +89,7 @@ record ShownOffer(String name, boolean genuine, Hash provider, ProcessId log, By
     static Bytes entry(ProcessId log, Bytes message) {
         var input = ((MessageCodec.Accepted) MessageCodec.parse(message)).input();
         var draft = new Draft(
-                0, 1, 0, Optional.empty(), input, List.of(), Optional.empty(), 0, List.of(), Optional.empty());
+                1, 1, 0, Optional.empty(), input, List.of(), Optional.empty(), 0, List.of(), Optional.empty());
         return EntryCodec.seal(log, draft, log.hash()).stored();
     }
 
