@@ -4,15 +4,15 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import computer.autonet.base.Hash;
-import computer.autonet.base.Kind;
-import computer.autonet.base.ProcessId;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.KindCodec;
+import computer.autonet.codec.MessageCodec;
 import computer.autonet.codec.UnfitKindException;
 import computer.autonet.port.file.PrivateFolder;
 import computer.autonet.v1.GetNetworkResponse;
 import computer.autonet.v1.GetNonceResponse;
 import computer.autonet.v1.Receipt;
+import computer.autonet.v1.SubmitRequest;
 import computer.autonet.v1.SubmitResponse;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.Metadata;
@@ -29,6 +29,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import picocli.CommandLine;
@@ -110,10 +111,6 @@ final class CdsWarmup {
     private static Server gateway() throws IOException {
         Hash hash = Hash.digest("rehearsal");
         ByteString bytes = Ids.bytes(hash);
-        Receipt receipt = Receipt.newBuilder()
-                .setProcess(Ids.toProto(ProcessId.owned(Kind.ACCOUNT, hash, hash)))
-                .setEntryHash(bytes)
-                .build();
         ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(SERVICE);
         answer(service, "ListProcesses");
         answer(
@@ -127,10 +124,13 @@ final class CdsWarmup {
                 service,
                 "GetNonce",
                 GetNonceResponse.newBuilder().setNextNonce(1).build());
-        answer(
-                service,
-                "Submit",
-                SubmitResponse.newBuilder().setReceipt(receipt).build());
+        answer(service, "Submit", SubmitRequest.getDefaultInstance(), request -> {
+            var message = (MessageCodec.Accepted) MessageCodec.parse(Ids.bytes(request.getMessage()));
+            var receipt = Receipt.newBuilder()
+                    .setProcess(Ids.toProto(message.target(hash)))
+                    .setEntryHash(bytes);
+            return List.of(SubmitResponse.newBuilder().setReceipt(receipt).build());
+        });
         return OkHttpServerBuilder.forPort(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), InsecureServerCredentials.create())
                 .addService(service.build())
@@ -140,18 +140,27 @@ final class CdsWarmup {
 
     /** Gives the same answers to any request. */
     private static void answer(ServerServiceDefinition.Builder service, String name, Message... answers) {
+        answer(service, name, Empty.getDefaultInstance(), request -> List.of(answers));
+    }
+
+    private static <R extends Message> void answer(
+            ServerServiceDefinition.Builder service, String name, R prototype, Function<R, List<Message>> answers) {
         MethodDescriptor.Marshaller<Message> any = ProtoUtils.marshaller(Empty.getDefaultInstance());
-        MethodDescriptor<Message, Message> method = MethodDescriptor.newBuilder(any, any)
+        MethodDescriptor<R, Message> method = MethodDescriptor.newBuilder(ProtoUtils.marshaller(prototype), any)
                 .setType(MethodDescriptor.MethodType.SERVER_STREAMING)
                 .setFullMethodName(SERVICE + "/" + name)
                 .build();
         service.addMethod(method, (call, headers) -> {
             call.request(1);
-            return new ServerCall.Listener<Message>() {
+            return new ServerCall.Listener<R>() {
+                @Override
+                public void onMessage(R request) {
+                    call.sendHeaders(new Metadata());
+                    answers.apply(request).forEach(call::sendMessage);
+                }
+
                 @Override
                 public void onHalfClose() {
-                    call.sendHeaders(new Metadata());
-                    List.of(answers).forEach(call::sendMessage);
                     call.close(Status.OK, new Metadata());
                 }
             };
