@@ -74,11 +74,12 @@ export class Gateway {
     this.#session.abort();
   }
 
-  /** Reads the node's clock and, the first time, the network's description. */
+  /** Reads the network's description and the node's clock. */
   async synchronize(): Promise<void> {
     const network = await this.call((api) => api.getNetwork({}));
     // A later answer must not move the client's signatures to another network.
-    if (this.network.networkId.length === 0) this.network = network;
+    if (this.network.networkId.length > 0) network.networkId = this.network.networkId;
+    this.network = network;
     this.#clockOffset = network.nowMillis - BigInt(Date.now());
   }
 

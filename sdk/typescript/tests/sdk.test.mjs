@@ -200,6 +200,7 @@ test("Lies: an answer cannot name another program or network", async (t) => {
   await assert.rejects(Program.spawn(client), { code: "OUTCOME_UNKNOWN" });
   await client.gateway.synchronize();
   assert.equal(toHex(client.gateway.network.networkId), client.networkId);
+  assert.equal(client.gateway.network.nowMillis, 0n);
 });
 
 test("Tls: an answer is bought, and both sides need a trusted certificate", async (t) => {
