@@ -50,7 +50,7 @@ public final class ChainHead implements AutoCloseable {
             EvmChain open = chain == null ? connect.get() : chain;
             chain = open;
             now = new Sight(open.chainId(), open.height(), Optional.empty());
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             // Also an answer that is malformed: the executor would not look again.
             now = new Sight(before.chainId(), before.block(), Optional.of(String.valueOf(e.getMessage())));
         }

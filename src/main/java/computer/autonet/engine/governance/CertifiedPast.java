@@ -19,12 +19,12 @@ import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.support.DaemonThreads;
+import computer.autonet.support.PeriodicTasks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -96,7 +96,12 @@ public final class CertifiedPast implements AutoCloseable {
 
     /** Compares until it is closed. To be called before the client follows any log. */
     public void follow(NetworkClient network) {
-        var unused = thread.scheduleWithFixedDelay(begin(network), 0, LOOK.toMillis(), TimeUnit.MILLISECONDS);
+        PeriodicTasks.repeat(
+                thread,
+                Duration.ZERO,
+                LOOK,
+                begin(network),
+                e -> LOG.warn("reading checkpoints failed, and is tried again", e));
     }
 
     /** Returns one look at the node, for one thread at a time. */

@@ -27,6 +27,7 @@ import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.support.DaemonThreads;
+import computer.autonet.support.PeriodicTasks;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -35,7 +36,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -110,7 +110,8 @@ public final class Certifier implements AutoCloseable {
     public Certifier start() {
         // A busy machine gives each thread the same share, and one alone less than it takes to follow those who write.
         readers = Math.max(4, Runtime.getRuntime().availableProcessors());
-        var unused = thread.scheduleWithFixedDelay(this::turn, LOOK.toMillis(), LOOK.toMillis(), TimeUnit.MILLISECONDS);
+        PeriodicTasks.repeat(
+                thread, LOOK, LOOK, this::turn, e -> LOG.warn("certification failed, and is tried again", e));
         return this;
     }
 

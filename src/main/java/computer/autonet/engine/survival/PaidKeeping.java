@@ -19,6 +19,7 @@ import computer.autonet.protocol.agreement.KeptBlob;
 import computer.autonet.protocol.agreement.ShardSample;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.support.DaemonThreads;
+import computer.autonet.support.PeriodicTasks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -83,7 +84,12 @@ public final class PaidKeeping implements AutoCloseable {
         this.offers = new GoodOffers(leastPay, LEAST_ANSWER_MILLIS);
         this.fresh = fresh;
         this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-keeping"));
-        var unused = thread.scheduleWithFixedDelay(this::look, LOOK.toMillis(), LOOK.toMillis(), TimeUnit.MILLISECONDS);
+        PeriodicTasks.repeat(
+                thread,
+                LOOK,
+                LOOK,
+                this::look,
+                e -> LOG.warn("serving storage agreements failed, and is tried again", e));
     }
 
     private void look() {

@@ -10,6 +10,7 @@ import computer.autonet.protocol.program.Image;
 import computer.autonet.protocol.program.ProgramRules;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.support.DaemonThreads;
+import computer.autonet.support.PeriodicTasks;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -56,8 +57,8 @@ public final class SnapshotCollector implements AutoCloseable {
         this.blobs = blobs;
         this.fresh = fresh;
         this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-images"));
-        var unused =
-                thread.scheduleWithFixedDelay(this::look, every.toMillis(), every.toMillis(), TimeUnit.MILLISECONDS);
+        PeriodicTasks.repeat(
+                thread, every, every, this::look, e -> LOG.warn("collecting snapshots failed, and is tried again", e));
     }
 
     private static <T> T await(CompletionStage<T> answer) {

@@ -80,7 +80,7 @@ public final class SporeKeeper implements AutoCloseable {
             } else if (schedule.isDue(now)) {
                 write(now);
             }
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | RuntimeException | Error e) {
             schedule = schedule.failed(clock.get());
             if (closed.getCount() > 0) {
                 failure = Optional.of("no spore could be written: " + reason(e));
@@ -90,7 +90,7 @@ public final class SporeKeeper implements AutoCloseable {
         }
     }
 
-    private String reason(Exception failed) {
+    private String reason(Throwable failed) {
         Throwable cause = Causes.of(failed);
         return cause instanceof IOException io ? IoFailure.of(io, folder.path()).toString() : IoFailure.reason(cause);
     }

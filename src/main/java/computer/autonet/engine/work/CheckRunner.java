@@ -4,7 +4,6 @@ import computer.autonet.client.Replica;
 import computer.autonet.engine.work.training.CheckerDuty;
 import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.ParticipantContext;
-import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.project.CheckJob;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectState;
@@ -42,7 +41,7 @@ final class CheckRunner {
                 fresh,
                 () -> project.follow(context.project())
                         .thenComposeAsync(seen -> step(seen, actions), context.executor()),
-                what -> context.tell(new WorkEvent.Troubled(what)));
+                context::tell);
     }
 
     void wake(Replica seen) {

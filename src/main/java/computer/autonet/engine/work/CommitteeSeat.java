@@ -6,6 +6,8 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkInfo;
+import computer.autonet.client.Observed;
+import computer.autonet.client.RefusedException;
 import computer.autonet.engine.stake.StakeRenewal;
 import computer.autonet.engine.stake.ValidatorPosition;
 import computer.autonet.engine.work.training.Duty;
@@ -20,6 +22,7 @@ import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.crypto.DerivedKeys;
 import computer.autonet.protocol.crypto.VrfKey;
 import computer.autonet.protocol.law.Parameter;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -31,12 +34,18 @@ import org.jspecify.annotations.Nullable;
  * output whenever an epoch collects.
  */
 final class CommitteeSeat implements AutoCloseable {
+    /** Pauses after a refused stake. A full validator set may stay full for months, and every validator reads each attempt. */
+    private static final long FIRST_RETRY_MILLIS = 10_000;
+
+    private static final long LONGEST_RETRY_MILLIS = Duration.ofDays(1).toMillis();
+
     private final ParticipantContext context;
     private final boolean givesOutputs;
     private final AtomicBoolean open = new AtomicBoolean(true);
     private final Routine routine;
     private final StakeRenewal renewal;
     private final StakeNotice notice;
+    private final PendingStake pending;
     private final FollowedLog committee;
     private final CompletableFuture<Void> settled = new CompletableFuture<>();
 
@@ -45,6 +54,9 @@ final class CommitteeSeat implements AutoCloseable {
 
     /** Whether it has staked, or was seen to have. A former member enrols again only to renew its stake. */
     private boolean entered;
+
+    private volatile boolean awaitsRetry;
+    private long retryMillis = FIRST_RETRY_MILLIS;
 
     private @Nullable VrfKey key;
 
@@ -65,6 +77,7 @@ final class CommitteeSeat implements AutoCloseable {
                 this::troubled);
         this.renewal = RenewalEvents.renewal(context, CommitteeCommand.Enrol.PURPOSE, routine::wake);
         this.notice = new StakeNotice(context);
+        this.pending = new PendingStake(context, CommitteeCommand.Enrol.PURPOSE);
         this.committee = new FollowedLog(logs, routine::wake, routine::wakeLater);
     }
 
@@ -82,8 +95,11 @@ final class CommitteeSeat implements AutoCloseable {
     }
 
     /** A coordinator works without the seat, too, and stops without having said so: it does not wait until the trouble is over. */
-    private void troubled(String what) {
-        context.tell(new WorkEvent.Troubled("committee: " + what));
+    private void troubled(WorkEvent event) {
+        context.tell(
+                event instanceof WorkEvent.Troubled trouble
+                        ? new WorkEvent.Troubled("committee: " + trouble.what())
+                        : event);
         settled.complete(null);
         CompletableFuture<Void> owing = leaving;
         if (owing != null) {
@@ -159,9 +175,12 @@ final class CommitteeSeat implements AutoCloseable {
                 owing.complete(null);
                 return Duty.NOTHING;
             }
-            return context.network().account(me.address()).thenCompose(account -> enrol(info, account.state()));
+            return awaitsRetry
+                    ? Duty.NOTHING
+                    : context.network().account(me.address()).thenCompose(account -> enrol(info, account));
         }
         entered = true;
+        pending.accepted();
         settled.complete(null);
         if (givesOutputs && state.awaited().contains(me)) {
             return handIn(info, state, member);
@@ -210,14 +229,14 @@ final class CommitteeSeat implements AutoCloseable {
         });
     }
 
-    private CompletionStage<Void> enrol(NetworkInfo info, AccountState account) {
+    private CompletionStage<Void> enrol(NetworkInfo info, Observed<AccountState> seen) {
+        AccountState account = seen.state();
         ProcessId committeeId = ProcessId.committee(info.id());
-        boolean locked = account.locks().values().stream()
-                .anyMatch(lock -> lock.holder().equals(committeeId)
-                        && lock.purpose().equals(CommitteeCommand.Enrol.PURPOSE)
-                        && !lock.released());
-        if (locked) {
+        if (pending.isLocked(account, committeeId)) {
             // The committee will know of it soon, or it is on its way back.
+            if (!entered) {
+                pending.sent(info, committeeId, seen.nextSlot());
+            }
             entered = true;
             routine.wakeLater();
             return Duty.NOTHING;
@@ -228,7 +247,7 @@ final class CommitteeSeat implements AutoCloseable {
             if (owing != null) {
                 owing.complete(null);
             }
-            return Duty.NOTHING;
+            return pending.refusal(routine::wake).thenAccept(refusal -> refusal.ifPresent(this::retryLater));
         }
         ProcessId own = info.owned(Kind.ACCOUNT, context.me().address());
         return register(info, own, KeyUse.VRF, account.keys(KeyUse.VRF))
@@ -238,8 +257,23 @@ final class CommitteeSeat implements AutoCloseable {
                     var stake = CommitteeCommand.Enrol.stake(
                             committeeId, law.amount(Parameter.COMMITTEE_STAKE), info.nowMillis());
                     notice.announce(stake, info, law);
-                    return context.submit(own, stake).thenAccept(receipt -> entered = true);
+                    return context.submit(own, stake).thenAccept(receipt -> {
+                        entered = true;
+                        pending.sent(info, committeeId, receipt.slot() + 1);
+                    });
                 });
+    }
+
+    /** WORK-32. */
+    private void retryLater(RefusedException refusal) {
+        entered = false;
+        awaitsRetry = true;
+        context.network().timer().after(retryMillis).execute(() -> {
+            awaitsRetry = false;
+            routine.wake();
+        });
+        retryMillis = Math.min(LONGEST_RETRY_MILLIS, 4 * retryMillis);
+        troubled(new WorkEvent.Troubled(String.valueOf(refusal.getMessage())));
     }
 
     /** Unless it has a key for this use. */

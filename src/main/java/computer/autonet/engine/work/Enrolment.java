@@ -8,6 +8,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkInfo;
+import computer.autonet.client.Observed;
 import computer.autonet.client.RefusedException;
 import computer.autonet.engine.stake.ProjectPosition;
 import computer.autonet.engine.stake.StakeRenewal;
@@ -41,14 +42,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 
 /**
  * Joins a participant to a project: it declares the project, then locks its stake, each once (WORK-11). A participant that has
- * staked and is no longer a member does not rejoin by itself, except to renew its stake.
+ * staked and is no longer a member does not rejoin by itself, except to renew its stake or to replace one that the project refused.
  */
 final class Enrolment {
+    /** Each refused stake adds entries to two logs, and a cause that the checks before staking miss is unlikely to pass. */
+    private static final int MAX_REFUSED_STAKES = 3;
+
     private final ParticipantContext context;
     private final Duty duty;
     private final Stake stake;
@@ -57,6 +62,8 @@ final class Enrolment {
     private final CapabilityCheck capability;
     private final Optional<CommitteeSeat> seat;
     private final StakeNotice notice;
+    private final PendingStake pending;
+    private final AtomicInteger refusedStakes = new AtomicInteger();
     private final AtomicReference<String> toldIdle = new AtomicReference<>("");
     private volatile boolean declared;
 
@@ -86,6 +93,7 @@ final class Enrolment {
         this.data = data;
         this.declarations = declarations;
         this.notice = new StakeNotice(context);
+        this.pending = new PendingStake(context, context.role().label());
         this.capability = new CapabilityCheck(context, data, objection, testsSpeed);
     }
 
@@ -94,14 +102,18 @@ final class Enrolment {
         return seat.map(CommitteeSeat::idle).orElse(true);
     }
 
-    /** @param certified false while it takes no new part, because the network certifies nothing (CERT-13) */
-    CompletionStage<Void> perform(ProjectView situation, boolean certified) {
+    /**
+     * @param certified false while it takes no new part, because the network certifies nothing (CERT-13)
+     * @param wake asks for another call
+     */
+    CompletionStage<Void> perform(ProjectView situation, boolean certified, Runnable wake) {
         return context.network()
                 .network()
                 .thenCompose(info -> declare(info).thenCompose(done -> {
                     Member member = situation.project().roster().get(new MemberKey(context.role(), context.me()));
                     if (member != null) {
                         entered = true;
+                        pending.accepted();
                         if (!member.leaving()) {
                             tellStanding(situation.project(), member);
                         }
@@ -112,15 +124,30 @@ final class Enrolment {
                             return attend(true);
                         }
                     }
+                    if (entered) {
+                        return pending.refusal(wake).thenAccept(refusal -> refusal.ifPresent(this::retryOrFail));
+                    }
                     // The committee first: the project may need a beacon as soon as it is complete.
-                    return entered || !certified
+                    return !certified
                             ? Duty.NOTHING
                             : seat.map(CommitteeSeat::settled)
                                     .orElse(Duty.NOTHING)
                                     .thenCompose(ready -> context.network()
                                             .account(context.me().address()))
-                                    .thenCompose(account -> stake(info, account.state(), situation));
+                                    .thenCompose(account -> stake(info, account, situation, wake));
                 }));
+    }
+
+    /** WORK-32: throws the refusal if the stake is to be sent again, so that the step is reported and repeated. */
+    private void retryOrFail(RefusedException refusal) {
+        if (refusal.is(Code.PROJECT_COMPLETE)) {
+            return;
+        }
+        if (refusedStakes.incrementAndGet() < MAX_REFUSED_STAKES) {
+            entered = false;
+            throw refusal;
+        }
+        context.tell(new WorkEvent.Failed(String.valueOf(refusal.getMessage()), refusal));
     }
 
     /** STAKE-05. A solver that runs with other data than it joined with does no work, and lets its stake expire. */
@@ -262,9 +289,14 @@ final class Enrolment {
     }
 
     /** An existing lock is a stake that the project knows or will know soon. */
-    private CompletionStage<Void> stake(NetworkInfo info, AccountState account, ProjectView situation) {
+    private CompletionStage<Void> stake(
+            NetworkInfo info, Observed<AccountState> seen, ProjectView situation, Runnable wake) {
+        AccountState account = seen.state();
         if (hasStake(account)) {
             entered = true;
+            pending.sent(info, context.project(), seen.nextSlot());
+            // The project may have refused it already, and then its log stays silent.
+            wake.run();
             return Duty.NOTHING;
         }
         Hash owner = account.keys(KeyUse.OWNER)
@@ -300,10 +332,7 @@ final class Enrolment {
     }
 
     private boolean hasStake(AccountState account) {
-        return account.locks().values().stream()
-                .anyMatch(lock -> lock.holder().equals(context.project())
-                        && lock.purpose().equals(context.role().label())
-                        && !lock.released());
+        return pending.isLocked(account, context.project());
     }
 
     private CompletionStage<Void> prepared(NetworkInfo info, AccountState account, ProjectView situation) {
@@ -363,6 +392,7 @@ final class Enrolment {
         return context.submit(info.owned(Kind.ACCOUNT, context.me().address()), lock)
                 .thenAccept(receipt -> {
                     entered = true;
+                    pending.sent(info, context.project(), receipt.slot() + 1);
                     context.tell(new WorkEvent.Staked());
                 });
     }

@@ -74,7 +74,7 @@ public final class Participant implements AutoCloseable {
                 open::get,
                 fresh,
                 this::step,
-                what -> context.tell(new WorkEvent.Troubled(what)));
+                context::tell);
         this.renewal = RenewalEvents.renewal(context, context.role().label(), routine::wake);
         this.project = new FollowedLog(logs, this::wake, routine::wakeLater);
         this.checks = new CheckRunner(context, checker, project, fresh);
@@ -186,7 +186,7 @@ public final class Participant implements AutoCloseable {
                 .thenCompose(certified -> situation(founded)
                         .thenComposeAsync(
                                 situation -> enrolment
-                                        .perform(situation, certified)
+                                        .perform(situation, certified, routine::wake)
                                         .thenCompose(enrolled -> enrolment.renew(renewal, founded))
                                         .thenComposeAsync(enrolled -> perform(situation), context.executor()),
                                 context.executor()));

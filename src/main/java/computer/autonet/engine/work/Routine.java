@@ -4,8 +4,8 @@ import computer.autonet.base.Causes;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.Timer;
 import computer.autonet.engine.work.training.Duty;
+import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.process.Code;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -31,31 +31,35 @@ final class Routine {
     /** How soon a log is followed again that the network would not let it follow. */
     private static final long LOST_PAUSE_MILLIS = 1_000;
 
+    /** An {@link Error} may pass, as a shortage of memory can. After this many in a row it is taken to be permanent. */
+    private static final int MAX_ERRORS = 3;
+
     private final String name;
     private final Timer timer;
     private final Executor executor;
     private final BooleanSupplier open;
     private final BooleanSupplier fresh;
     private final Supplier<CompletionStage<Void>> step;
-    private final Consumer<String> troubled;
+    private final Consumer<WorkEvent> listener;
 
     /** Wakes since the last look; a look takes all of them, so any number of them waits as one. */
     private final AtomicInteger wakes = new AtomicInteger();
 
-    /** Looks that a pause will start. */
-    private final AtomicInteger pausing = new AtomicInteger();
+    /** Wakes and pauses that are outstanding. One counter, so that a hand-over between them never looks idle. */
+    private final AtomicInteger pending = new AtomicInteger();
 
     /** Looks that have ended without their step. Only the pause after the last of them starts another: else each wake would add a chain. */
     private final AtomicInteger unfinished = new AtomicInteger();
 
     private int failures;
+    private int errors;
 
     /**
      * @param name in the program's log
      * @param timer by which it pauses
      * @param open false once no further step is to be taken
      * @param fresh whether the network's answers can be relied on
-     * @param troubled is told of failures that another look may not mend
+     * @param listener is told of failures that another look may not mend
      */
     Routine(
             String name,
@@ -64,23 +68,27 @@ final class Routine {
             BooleanSupplier open,
             BooleanSupplier fresh,
             Supplier<CompletionStage<Void>> step,
-            Consumer<String> troubled) {
+            Consumer<WorkEvent> listener) {
         this.name = name;
         this.timer = timer;
         this.executor = executor;
         this.open = open;
         this.fresh = fresh;
         this.step = step;
-        this.troubled = troubled;
+        this.listener = listener;
     }
 
     /** Nothing is being done, and nothing will be before a log grows. */
     boolean idle() {
-        return wakes.get() == 0 && pausing.get() == 0;
+        return pending.get() == 0;
     }
 
     void wake() {
-        if (open.getAsBoolean() && wakes.getAndIncrement() == 0) {
+        if (!open.getAsBoolean()) {
+            return;
+        }
+        pending.incrementAndGet();
+        if (wakes.getAndIncrement() == 0) {
             executor.execute(this::look);
         }
     }
@@ -97,49 +105,58 @@ final class Routine {
     }
 
     private void wakeAfter(long millis, BooleanSupplier due) {
-        pausing.incrementAndGet();
+        pending.incrementAndGet();
         timer.after(millis).execute(() -> {
             if (due.getAsBoolean()) {
                 wake();
             }
-            pausing.decrementAndGet();
+            pending.decrementAndGet();
         });
     }
 
     private void look() {
         int taken = wakes.get();
-        CompletionStage<Void> looked;
-        if (!open.getAsBoolean()) {
-            looked = Duty.NOTHING;
-        } else if (!fresh.getAsBoolean()) {
-            // WORK-12: no act on what may be an old state.
-            lookAgainAfter(STALE_PAUSE_MILLIS);
-            looked = Duty.NOTHING;
-        } else {
-            looked = taken();
-        }
-        looked.whenComplete((done, failure) -> {
-            if (failure == null) {
-                failures = 0;
-            } else if (open.getAsBoolean()) {
-                pause(failure);
-            }
-            if (wakes.addAndGet(-taken) > 0) {
-                executor.execute(this::look);
-            }
-        });
+        // Each part is a stage of its own, so that nothing that a step or the listener throws can skip the last.
+        Duty.NOTHING
+                .thenCompose(begun -> stepIfDue())
+                .whenComplete((done, failure) -> {
+                    if (failure == null) {
+                        failures = 0;
+                        errors = 0;
+                    } else if (open.getAsBoolean()) {
+                        pause(failure);
+                    }
+                })
+                .whenComplete((done, failure) -> {
+                    if (wakes.addAndGet(-taken) > 0) {
+                        executor.execute(this::look);
+                    }
+                    pending.addAndGet(-taken);
+                });
     }
 
-    private CompletionStage<Void> taken() {
-        try {
-            return step.get();
-        } catch (RuntimeException e) {
-            return CompletableFuture.failedFuture(e);
+    private CompletionStage<Void> stepIfDue() {
+        if (!open.getAsBoolean()) {
+            return Duty.NOTHING;
         }
+        if (!fresh.getAsBoolean()) {
+            // WORK-12: no act on what may be an old state.
+            lookAgainAfter(STALE_PAUSE_MILLIS);
+            return Duty.NOTHING;
+        }
+        return step.get();
     }
 
     private void pause(Throwable failure) {
         Throwable cause = Causes.of(failure);
+        errors = cause instanceof Error ? errors + 1 : 0;
+        if (errors >= MAX_ERRORS) {
+            // WORK-32: a new entry still wakes it, because the next duty may succeed.
+            if (errors == MAX_ERRORS) {
+                listener.accept(new WorkEvent.Failed(cause + "; fix the cause and start again", cause));
+            }
+            return;
+        }
         long pause = Math.min(LONGEST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(failures, 16));
         failures++;
         LOG.debug("{} looks again in {} ms", name, pause, cause);
@@ -148,9 +165,11 @@ final class Routine {
                 && (refused.is(Code.WRONG_PHASE)
                         || refused.is(Code.ALREADY_DONE)
                         || (refused.is(Code.NO_SUCH_PROCESS) && failures <= NEWBORN_LOOKS));
-        if (!overtaken) {
-            troubled.accept(String.valueOf(cause.getMessage()));
-        }
         lookAgainAfter(pause);
+        if (!overtaken) {
+            String message = cause.getMessage();
+            listener.accept(
+                    new WorkEvent.Troubled(cause instanceof Error || message == null ? cause.toString() : message));
+        }
     }
 }

@@ -128,8 +128,10 @@ public final class AutoJoiner implements AutoCloseable {
     private void reporting(Runnable action) {
         try {
             action.run();
-        } catch (RuntimeException e) {
-            String trouble = String.valueOf(Causes.of(e).getMessage());
+        } catch (RuntimeException | Error e) {
+            String trouble = e instanceof Error
+                    ? e.toString()
+                    : String.valueOf(Causes.of(e).getMessage());
             if (!trouble.equals(lastTrouble) && !timer.isShutdown()) {
                 console.say(
                         "trouble",

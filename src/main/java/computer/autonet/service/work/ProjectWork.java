@@ -6,7 +6,8 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
-import computer.autonet.client.Subscription;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.UnreachableException;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.engine.work.Participant;
@@ -16,6 +17,7 @@ import computer.autonet.port.training.ProjectName;
 import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.committee.CommitteeEvent;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectEvent;
@@ -52,6 +54,9 @@ public final class ProjectWork implements AutoCloseable {
     private static final long COMMITTEE_SECONDS = 5;
 
     private static final long LOOK_AGAIN_MILLIS = 500;
+
+    /** A start holds a thread while it waits for the network, so its retries become rare. */
+    private static final long LONGEST_RETRY_MILLIS = 60_000;
 
     /** A project exists a moment after its account's receipt; after this many tries its absence is reported. */
     private static final int NEWBORN_LOOKS = 10;
@@ -106,12 +111,12 @@ public final class ProjectWork implements AutoCloseable {
     private final int most;
 
     /** Of the sponsors' accounts and the committee. */
-    private final List<Subscription> watches = new ArrayList<>();
+    private final List<ResumingWatch> watches = new ArrayList<>();
 
     private final AtomicBoolean followsCommittee = new AtomicBoolean();
 
     /** Projects worked for and not complete, with the watch of those that are founded. */
-    private final Map<ProcessId, Optional<Subscription>> underWay = new HashMap<>();
+    private final Map<ProcessId, Optional<ResumingWatch>> underWay = new HashMap<>();
 
     /** Ids alone, and no more than the sponsors' logs name. */
     private final Set<ProcessId> queue = new LinkedHashSet<>();
@@ -157,14 +162,18 @@ public final class ProjectWork implements AutoCloseable {
     public void sponsor(Hash address) {
         client.network().whenComplete((network, failure) -> {
             if (failure == null) {
-                keep(client.watch(network.owned(Kind.ACCOUNT, address), 0, this::founded));
+                keep(watch(network.owned(Kind.ACCOUNT, address), 0, this::founded));
             } else if (!closed) {
                 later(() -> sponsor(address));
             }
         });
     }
 
-    private void keep(Subscription watch) {
+    private ResumingWatch watch(ProcessId process, long fromSlot, Consumer<SealedEntry> consumer) {
+        return new ResumingWatch(client, process, fromSlot, consumer, why -> listener.waiting(process, why));
+    }
+
+    private void keep(ResumingWatch watch) {
         synchronized (this) {
             if (!closed) {
                 watches.add(watch);
@@ -211,7 +220,7 @@ public final class ProjectWork implements AutoCloseable {
         client.network()
                 .thenAcceptBoth(client.committee(), (network, seen) -> {
                     ProcessId committee = ProcessId.committee(network.id());
-                    keep(client.watch(
+                    keep(watch(
                             committee,
                             seen.nextSlot(),
                             entry -> entry.draft().events().forEach(event -> count(committee, event))));
@@ -295,13 +304,13 @@ public final class ProjectWork implements AutoCloseable {
 
     /** A complete project needs nothing more, and makes room for the next. */
     private void complete(ProcessId project) {
-        Optional<Subscription> watch;
+        Optional<ResumingWatch> watch;
         synchronized (this) {
             watch = underWay.remove(project);
         }
         paused.remove(project);
         if (watch != null) {
-            watch.ifPresent(Subscription::close);
+            watch.ifPresent(ResumingWatch::close);
             next();
         }
     }
@@ -367,24 +376,52 @@ public final class ProjectWork implements AutoCloseable {
                     && jobs.size() > 1) {
                 continue;
             }
-            try {
-                Optional<String> objection = courtObjection(founded.terms());
-                // A stake that is already locked carries duties, whatever the operator accepts now.
-                if (objection.isPresent()
-                        && Collections.disjoint(participants, founded.roster().keySet())) {
-                    listener.failed(project, new IllegalStateException(objection.get()));
-                    return;
-                }
-                starter.requireDrawable(job, founded);
-                var unused = starter.start(job, project, founded.terms());
-            } catch (RuntimeException e) {
-                listener.failed(project, Causes.of(e));
+            Optional<String> objection = courtObjection(founded.terms());
+            // A stake that is already locked carries duties, whatever the operator accepts now.
+            if (objection.isPresent()
+                    && Collections.disjoint(participants, founded.roster().keySet())) {
+                listener.failed(project, new IllegalStateException(objection.get()));
+                return;
             }
+            start(job, project, founded, LOOK_AGAIN_MILLIS);
         }
     }
 
+    /** WORK-32. A start that fails has created no participant, so a retry cannot stake twice. */
+    private void start(ParticipantConfig job, ProcessId project, ProjectState.Founded founded, long retryMillis) {
+        try {
+            starter.requireDrawable(job, founded);
+            var unused = starter.start(job, project, founded.terms());
+
+        } catch (RuntimeException | Error e) {
+            Throwable cause = Causes.of(e);
+            if (!isTransient(cause)) {
+                listener.failed(project, cause);
+                return;
+            }
+            if (retryMillis == LOOK_AGAIN_MILLIS) {
+                listener.waiting(project, job.identity() + " cannot start yet: " + cause.getMessage());
+            }
+            client.timer().after(retryMillis).execute(() -> {
+                if (isUnderWay(project)) {
+                    executor.execute(
+                            () -> start(job, project, founded, Math.min(LONGEST_RETRY_MILLIS, 2 * retryMillis)));
+                }
+            });
+        }
+    }
+
+    private static boolean isTransient(Throwable cause) {
+        return cause instanceof UnreachableException
+                || (cause instanceof RefusedException refused && refused.is(Code.FULL));
+    }
+
+    private synchronized boolean isUnderWay(ProcessId project) {
+        return !closed && underWay.containsKey(project);
+    }
+
     private void follow(ProcessId project, long nextSlot) {
-        Subscription watch = client.watch(project, nextSlot, entry -> follow(project, entry));
+        ResumingWatch watch = watch(project, nextSlot, entry -> follow(project, entry));
         boolean needed;
         synchronized (this) {
             // Its first entries may have said already that it is complete.
@@ -479,7 +516,7 @@ public final class ProjectWork implements AutoCloseable {
 
     @Override
     public void close() {
-        List<Subscription> open = new ArrayList<>();
+        List<ResumingWatch> open = new ArrayList<>();
         synchronized (this) {
             closed = true;
             open.addAll(watches);
@@ -487,6 +524,6 @@ public final class ProjectWork implements AutoCloseable {
             underWay.clear();
         }
         engine.close();
-        open.forEach(Subscription::close);
+        open.forEach(ResumingWatch::close);
     }
 }

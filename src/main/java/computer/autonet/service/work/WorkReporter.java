@@ -42,6 +42,13 @@ public final class WorkReporter implements WorkListener {
             trouble(name, troubled.what());
             return;
         }
+        if (event instanceof WorkEvent.Failed failed) {
+            console.say(
+                    "failed",
+                    name + " gave up: " + failed.what(),
+                    report -> report.with("who", name).with("what", failed.what()));
+            return;
+        }
         if (event instanceof WorkEvent.Halted halted) {
             Instant since = Instant.ofEpochMilli(halted.sinceMillis());
             isNew(name, "halted");

@@ -13,6 +13,10 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.Witness;
+import computer.autonet.codec.KnownVersions;
+import computer.autonet.engine.work.FastTimer;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.engine.work.training.Duties;
@@ -36,6 +40,9 @@ import computer.autonet.testkit.InMemoryNetwork;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.TinyProject;
+import computer.autonet.v1.GatewayService;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -49,6 +56,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -85,7 +93,7 @@ class ProjectWorkTest {
         allocations.put(OWNER.identity(), Amount.ofTokens(100_000));
         allocations.put(ME.identity(), Amount.ofTokens(100_000));
         OTHERS.forEach(other -> allocations.put(other.identity(), Amount.ofTokens(10_000)));
-        Law dear = Law.FIRST.with(Parameter.AGGREGATOR_STAKE, 1_500_000_000);
+        Law dear = KnownVersions.latest().with(Parameter.AGGREGATOR_STAKE, 1_500_000_000);
         var genesis = new Genesis("work", dear, 1, allocations, Tables.empty(), OWNER.identity(), List.of());
         network = new InMemoryNetwork(genesis, local.materializer());
         client = new NetworkClient(new NodeGateway(network, local.materializer()));
@@ -295,6 +303,56 @@ class ProjectWorkTest {
             assertThat(network.tickNext()).isTrue();
 
             assertThat(moved.poll(SECONDS, TimeUnit.SECONDS)).isEqualTo("COORDINATOR CHARGED 5");
+        }
+    }
+
+    /** Work whose own calls of one method get {@code answer} while {@code broken} is set. Its engine is not affected. */
+    private ProjectWork disturbed(ParticipantConfig job, String call, AtomicBoolean broken, Object answer) {
+        var gateway = (GatewayService) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {GatewayService.class},
+                (proxy, method, arguments) ->
+                        broken.get() && method.getName().equals(call) ? answer : method.invoke(network, arguments));
+        var own = new NetworkClient(new NodeGateway(gateway, local.materializer()), Witness.NONE, new FastTimer(20));
+        return new ProjectWork(own, engine, new Mine(), List.of(job), threads, new Told(told, moved));
+    }
+
+    @Test
+    void work32AStartThatGetsNoAnswerIsRepeatedAndStakesOnce() throws Exception {
+        ProcessId project =
+                new TinyProject(1, 1, 3, PhaseTimes.each(60_000), Optional.of(ME.identity())).found(client, OWNER);
+        var proposer = ParticipantConfig.of(
+                Role.PROPOSER, "me", Stake.USUAL, Optional.of(new ParticipantConfig.Data("digits", 1, 0, 1, "iid")));
+        var broken = new AtomicBoolean(true);
+        try (var own =
+                disturbed(proposer, "getNetwork", broken, CompletableFuture.failedFuture(new IOException("down")))) {
+            own.project(project);
+            await("joined " + project);
+            assertThat(told.poll(SECONDS, TimeUnit.SECONDS))
+                    .startsWith("waits for")
+                    .contains("me cannot start yet");
+            broken.set(false);
+            assertThat(moved.poll(SECONDS, TimeUnit.SECONDS)).startsWith("PROPOSER STAKED");
+            assertThat(Local.await(client.account(ME.identity().address()), SECONDS)
+                            .state()
+                            .locks())
+                    .hasSize(1);
+        }
+    }
+
+    @Test
+    void work32ARefusedWatchOfASponsorIsReportedAndReopened() throws Exception {
+        var aggregator = ParticipantConfig.of(Role.AGGREGATOR, "me", Stake.USUAL, Optional.empty());
+        var broken = new AtomicBoolean(true);
+        try (var own = disturbed(
+                aggregator,
+                "watch",
+                broken,
+                Source.failed(new RefusedException("NOT_AUTHORISED", "not now", "wait")))) {
+            own.sponsor(OWNER.identity().address());
+            assertThat(told.poll(SECONDS, TimeUnit.SECONDS)).contains("not now");
+            broken.set(false);
+            await("joined " + project());
         }
     }
 

@@ -54,7 +54,7 @@ final class Memoizer<K, V> {
     private static <V> CompletionStage<V> begun(Supplier<? extends CompletionStage<V>> work) {
         try {
             return work.get();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             return CompletableFuture.failedFuture(e);
         }
     }

@@ -7,7 +7,7 @@ import computer.autonet.base.ProcessId;
 import java.util.List;
 import java.util.SortedMap;
 
-/** A progress event of a participant, for display only. */
+/** A progress event of a participant. All but {@link Failed} are for display only. */
 public sealed interface WorkEvent {
     /**
      * It is about to lock a stake (JOIN-08).
@@ -107,6 +107,13 @@ public sealed interface WorkEvent {
 
     /** Something failed; it tries again. */
     record Troubled(String what) implements WorkEvent {}
+
+    /**
+     * Something failed repeatedly, and no further retry is scheduled (WORK-32). A caller that needs this participant should stop waiting.
+     *
+     * @param what the cause and the remedy, for people
+     */
+    record Failed(String what, Throwable cause) implements WorkEvent {}
 
     /** The project has published all its rounds. */
     record Finished() implements WorkEvent {}
