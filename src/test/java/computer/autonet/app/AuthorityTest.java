@@ -7,6 +7,7 @@ import computer.autonet.adapter.keystore.TlsAuthority;
 import computer.autonet.service.settings.Settings;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
+import computer.autonet.testkit.TestSystems;
 import computer.autonet.testkit.TlsFiles;
 import computer.autonet.wire.NetworkCheck;
 import java.io.IOException;
@@ -36,7 +37,7 @@ class AuthorityTest {
     private Path folder;
 
     private static ActorSystem member(Path tls) {
-        return ActorSystem.create(
+        return TestSystems.classic(
                 "autonet",
                 Settings.load(null, Map.of("cluster.tls", tls.toString()), Map.of())
                         .withValue(NetworkCheck.NETWORK_ID, ConfigValueFactory.fromAnyRef("00")));

@@ -130,7 +130,8 @@ class ClusterTest {
                 System.out.println("the node was back " + (back - killed) / 1_000_000 + " ms after the kill, and acted "
                         + (System.nanoTime() - back) / 1_000_000 + " ms later");
 
-                assertThat(Local.await(course.over, FINISH_SECONDS)).isEmpty();
+                assertThat(course.await(course.over, FINISH_SECONDS, cluster::report))
+                        .isEmpty();
                 payments.stop();
                 System.out.println("finished " + (System.nanoTime() - killed) / 1_000_000 + " ms after the kill, "
                         + payments.count() + " payments acknowledged");

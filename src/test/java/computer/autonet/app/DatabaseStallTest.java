@@ -62,7 +62,7 @@ class DatabaseStallTest {
             SigningKey owner = TinyProject.owner(cluster.network(""));
             ProcessId project = new TinyProject(2, 6, 3, COMMITS_AFTER_THE_STALL).found(client, owner);
             try (var course = new Course(client, project)) {
-                ProcessId task = Local.await(course.training, 60);
+                ProcessId task = course.await(course.training, 60, cluster::report);
                 var opened = new CompletableFuture<Void>();
                 var lost = new CompletableFuture<Long>();
                 Consumer<SealedEntry> ofTask = losses(lost);
@@ -75,7 +75,7 @@ class DatabaseStallTest {
                             .as("what the host says was lost, of %s", watch)
                             .isLessThanOrEqualTo((STALL_SECONDS + 15) * 1_000);
                 }
-                assertThat(Local.await(course.over, 240)).isEmpty();
+                assertThat(course.await(course.over, 240, cluster::report)).isEmpty();
                 assertThat(course.published).extracting(RoundSummary::round).containsExactly(1, 2);
             }
             TinyProject.requireChargedNoneBut(client, project, Set.of());

@@ -11,6 +11,7 @@ import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.testkit.Course;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Payments;
+import computer.autonet.testkit.PenguinProject;
 import computer.autonet.testkit.TestCassandra;
 import computer.autonet.testkit.ThreeNodes;
 import computer.autonet.testkit.TinyProject;
@@ -33,12 +34,15 @@ class DisasterTest {
 
     private static final long SECONDS = 240;
 
+    /** More than can be published while a backup is written. */
+    private static final int TRAIN_ROUNDS = 8;
+
     @TempDir
     private Path folder;
 
     @Test
     void audit11AProjectGoesOnAfterAllNodesAndTheirDatabaseAreLost() throws Exception {
-        String backup = folder.resolve("backup").toString();
+
         try (ThreeNodes cluster = ThreeNodes.lenient(folder, TestCassandra.shared(), "lost", true, SHORT_LEAD);
                 var stranger = new Local()) {
             SigningKey owner = TinyProject.owner(cluster.network(""));
@@ -49,23 +53,15 @@ class DisasterTest {
             before.stop();
             ProcessId project = new TinyProject(2, 3, 3, PHASES).found(client, owner);
             try (var course = new Course(client, project)) {
-                Local.await(course.replay, SECONDS);
+                course.await(course.replay, SECONDS, cluster::report);
             }
-            assertThat(Main.run("backup", "--gateway=" + gateway, "--out=" + backup))
-                    .isZero();
-
-            cluster.lose("found");
-            assertThat(Main.run("restore", backup, "--config=" + cluster.settings(0)))
-                    .isZero();
-            for (int node = 0; node < ThreeNodes.NAMES.size(); node++) {
-                cluster.start(node);
-            }
-            cluster.whole();
+            backUp(gateway);
+            loseAndRestore(cluster, "found");
 
             var again = stranger.gateway("127.0.0.1", cluster.gateways.get(1));
             NetworkClient after = stranger.client(again);
             try (var course = new Course(after, project)) {
-                assertThat(Local.await(course.over, SECONDS)).isEmpty();
+                assertThat(course.await(course.over, SECONDS, cluster::report)).isEmpty();
             }
             TinyProject.requireChargedNoneBut(after, project, Set.of());
             var since = new Payments(after, owner, 1);
@@ -76,5 +72,46 @@ class DisasterTest {
                     folder.resolve("export"),
                     List.of(before, since));
         }
+    }
+
+    @Test
+    void audit11AProjectOfTrainGoesOnWithItsOwnersDataFromTheBackup() throws Exception {
+        try (ThreeNodes cluster = ThreeNodes.lenient(folder, TestCassandra.shared(), "lost_train", true, SHORT_LEAD);
+                var stranger = new Local()) {
+            String gateway = "127.0.0.1:" + cluster.gateways.get(0);
+            NetworkClient client = stranger.client(stranger.gateway("127.0.0.1", cluster.gateways.get(0)));
+            var project = PenguinProject.create(
+                    folder, cluster.network(""), gateway, TRAIN_ROUNDS, PHASES.commitMillis() / 1_000);
+            try (var course = new Course(client, project.id())) {
+                course.await(course.firstRound, SECONDS, cluster::report);
+                backUp(gateway);
+                assertThat(course.published)
+                        .as("the backup is of a running project")
+                        .hasSizeLessThan(TRAIN_ROUNDS);
+            }
+            loseAndRestore(cluster, "found_train");
+
+            NetworkClient after = stranger.client(stranger.gateway("127.0.0.1", cluster.gateways.get(1)));
+            try (var course = new Course(after, project.id())) {
+                assertThat(course.await(course.over, SECONDS, cluster::report)).isEmpty();
+            }
+            TinyProject.requireChargedNoneBut(after, project.id(), Set.of());
+            project.requireDelivered(after, gateway);
+        }
+    }
+
+    private void backUp(String gateway) {
+        assertThat(Main.run("backup", "--gateway=" + gateway, "--out=" + folder.resolve("backup")))
+                .isZero();
+    }
+
+    private void loseAndRestore(ThreeNodes cluster, String keyspace) throws Exception {
+        cluster.lose(keyspace);
+        assertThat(Main.run("restore", folder.resolve("backup").toString(), "--config=" + cluster.settings(0)))
+                .isZero();
+        for (int node = 0; node < ThreeNodes.NAMES.size(); node++) {
+            cluster.start(node);
+        }
+        cluster.whole();
     }
 }

@@ -43,7 +43,7 @@ class HonestStopTest {
             ProcessId project = new TinyProject(4, 4, 3, PHASES).found(first, TinyProject.owner(cluster.network("")));
             Identity proposer;
             try (var course = new Course(first, project)) {
-                proposer = proposer(first, Local.await(course.training, 60));
+                proposer = proposer(first, course.await(course.training, 60, cluster::report));
             }
             int stopped = IntStream.range(0, ThreeNodes.NAMES.size())
                     .filter(i -> cluster.keys(i).signer("proposer").identity().equals(proposer))
@@ -58,7 +58,7 @@ class HonestStopTest {
                 // It says what it waits for only after a second, which a round need not last: WorkerTest holds it up.
                 assertThat(node.text()).contains("stopped");
                 cluster.again(stopped);
-                assertThat(Local.await(course.over, 300)).isEmpty();
+                assertThat(course.await(course.over, 300, cluster::report)).isEmpty();
                 assertThat(course.published).extracting(RoundSummary::round).containsExactly(1, 2, 3, 4);
             }
             TinyProject.requireChargedNoneBut(client, project, Set.of());

@@ -15,6 +15,7 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.service.node.NodeKeystore;
 import computer.autonet.terminal.GatewayLogSource;
+import computer.autonet.testkit.Course;
 import computer.autonet.testkit.Guide;
 import computer.autonet.testkit.Kubernetes;
 import computer.autonet.testkit.Local;
@@ -22,6 +23,7 @@ import computer.autonet.testkit.MetricsAdapter;
 import computer.autonet.testkit.PacedRounds;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Payments;
+import computer.autonet.testkit.PenguinProject;
 import computer.autonet.testkit.TestCassandra;
 import computer.autonet.testkit.TinyProject;
 import java.io.IOException;
@@ -220,7 +222,7 @@ class KubernetesTest {
         int before = rounds.published();
         rounds.begin(trained);
         change.make();
-        rounds.await();
+        rounds.await(KubernetesTest::nodeOutput);
         long took = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begun);
         long waited = Payments.almostAll(senders, begun).toMillis();
         System.out.println(what + " after " + took + " s, rounds " + before + " to " + rounds.published()
@@ -275,11 +277,7 @@ class KubernetesTest {
     private static void logs() throws Exception {
         kubernetes.signal("apiserver", "CONT");
         System.out.println(kubernetes.does("kubectl", "-n", SPACE, "get", "pods,events"));
-        for (int node = 0; node < MOST_NODES; node++) {
-            System.out.println(kubernetes
-                    .tryTo("kubectl", "-n", SPACE, "logs", "autonet-" + node, "--tail=40")
-                    .text());
-        }
+        System.out.println(nodeOutput());
         for (int disk = 0; disk < MOST_NODES; disk++) {
             Path log = folder.resolve("state/disks/" + disk + "/node.log");
             if (Files.exists(log)) {
@@ -289,6 +287,17 @@ class KubernetesTest {
                         .forEach(System.out::println);
             }
         }
+    }
+
+    private static String nodeOutput() throws Exception {
+        var all = new StringBuilder();
+        for (int node = 0; node < MOST_NODES; node++) {
+            all.append(kubernetes
+                            .tryTo("kubectl", "-n", SPACE, "logs", "autonet-" + node, "--tail=40")
+                            .text())
+                    .append('\n');
+        }
+        return all.toString();
     }
 
     private static void withLogs(Change change) throws Exception {
@@ -315,6 +324,13 @@ class KubernetesTest {
 
     @Test
     @Order(2)
+    void aProjectOfTrainOutlivesAKilledNode() throws Exception {
+        assumeTrained();
+        withLogs(KubernetesTest::trainWhileANodeIsKilled);
+    }
+
+    @Test
+    @Order(3)
     void onlyMembersReachThePortForMembersAndAllReachTheGateway() throws Exception {
         assumeTrained();
         assumeTrue(kubernetes.enforcePolicies(), "left out: network policies, which nobody enforces here");
@@ -322,7 +338,7 @@ class KubernetesTest {
     }
 
     @Test
-    @Order(3)
+    @Order(4)
     void theNetworkGoesOnAfterItsChartWasRemovedAndAllOfTheGuideHasRun() throws Exception {
         Trained before = assumeTrained();
         withLogs(() -> {
@@ -369,7 +385,7 @@ class KubernetesTest {
             try (var rounds = new PacedRounds(client, owner, project, BETWEEN_ROUNDS)) {
                 assertThat(guide.does("helm test")).contains("Succeeded");
                 assertThat(guide.does("cluster show")).contains(KILLED, CUT);
-                rounds.await();
+                rounds.await(KubernetesTest::nodeOutput);
                 step("the first round is published", begun);
                 senders = senders(() -> stranger.client(gateway));
                 for (Payments sender : senders) {
@@ -400,9 +416,7 @@ class KubernetesTest {
                 senders.forEach(sender -> sender.pauseFor(PAUSE_MILLIS));
                 during("one killed", senders, rounds, 1, () -> {
                     long settled = System.nanoTime() + TimeUnit.SECONDS.toNanos(SETTLING_SECONDS);
-                    kubernetes.kill(address(KILLED));
-                    kubernetes.does("kubectl", "-n", SPACE, "delete", "pod", KILLED, "--grace-period=0", "--force");
-                    ready(KILLED);
+                    killAndAwaitSuccessor();
                     guide.does("kubectl wait autonetcluster", "--for=jsonpath={.status.ready}=" + NODES);
                     TimeUnit.NANOSECONDS.sleep(settled - System.nanoTime());
                     even(addresses(NODES));
@@ -433,6 +447,36 @@ class KubernetesTest {
         }
         step("all payments found", begun);
         trained = Optional.of(new Trained(before, version));
+    }
+
+    private static void killAndAwaitSuccessor() throws Exception {
+        kubernetes.kill(address(KILLED));
+        kubernetes.does("kubectl", "-n", SPACE, "delete", "pod", KILLED, "--grace-period=0", "--force");
+        ready(KILLED);
+    }
+
+    private static void trainWhileANodeIsKilled() throws Exception {
+        long begun = System.nanoTime();
+        rolledOut();
+        String gateway = service() + ":" + GATEWAY;
+        var project = PenguinProject.create(folder, network(""), gateway, ROUNDS, PHASES.commitMillis() / 1_000);
+        try (var stranger = new Local()) {
+            // A watch through the service could be served by the node that is killed.
+            NetworkClient client = stranger.client(stranger.gateway(address("autonet-0"), GATEWAY));
+            try (var course = new Course(client, project.id())) {
+                course.await(course.firstRound, 120, KubernetesTest::nodeOutput);
+                assertThat(course.published)
+                        .as("the kill hits a running project")
+                        .hasSizeLessThan(ROUNDS);
+                killAndAwaitSuccessor();
+                assertThat(course.await(course.over, 240, KubernetesTest::nodeOutput))
+                        .isEmpty();
+            }
+            // The validator set's log still has the charges of the node that was cut off earlier.
+            TinyProject.requireChargedNoneBut(client, project.id(), identities(KILLED, CUT));
+            project.requireDelivered(client, gateway);
+        }
+        step("the project of train is delivered", begun);
     }
 
     /** What needs a database that asks who calls, and an image of it. */

@@ -58,7 +58,7 @@ class ManyProjectsTest {
             Node node = working.node;
             found(node, WorkingNode.OWNER);
             assertThat(complete.await(MINUTES, TimeUnit.MINUTES))
-                    .as("%s of %s projects left", complete.getCount(), PROJECTS)
+                    .as("%s of %s projects left%n%s", complete.getCount(), PROJECTS, working.report())
                     .isTrue();
             working.stopWork();
             String measured = PROJECTS + " projects in " + (System.nanoTime() - began) / 1_000_000_000 + " s, "

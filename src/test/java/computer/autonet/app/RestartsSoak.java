@@ -59,7 +59,7 @@ class RestartsSoak {
                     new TinyProject(ROUNDS, 4, 3, PHASES).found(client, TinyProject.owner(cluster.network("")));
             var payments = new Payments(client, cluster.keys(0).signer("proposer"));
             try (var course = new Course(client, project)) {
-                Local.await(course.training, 60);
+                course.await(course.training, 60, cluster::report);
                 for (int turn = 0; turn < ring.size(); turn++) {
                     CassandraServer server = ring.get(Math.floorMod(seed + turn, ring.size()));
                     payments.await(payments.count() + 20, 60);
@@ -69,7 +69,7 @@ class RestartsSoak {
                     Duration answered = cluster.answerAgain(stranger, -1, System.nanoTime(), Payments::payees);
                     answeredMillis.add(answered.toMillis());
                 }
-                assertThat(Local.await(course.over, 240)).isEmpty();
+                assertThat(course.await(course.over, 240, cluster::report)).isEmpty();
                 assertThat(course.published).hasSize(ROUNDS);
             }
             payments.stop();

@@ -79,7 +79,7 @@ class SporeClusterTest {
                     "--password-file=" + cluster.network("owner.password"),
                     "--as=owner");
             try (var course = new Course(client, project)) {
-                assertThat(Local.await(course.over, SECONDS)).isEmpty();
+                assertThat(course.await(course.over, SECONDS, cluster::report)).isEmpty();
             }
             byte[] model = fetch(gateway, "model", "get", project + "");
 

@@ -12,6 +12,7 @@ import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.testkit.Course;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Local;
+import computer.autonet.testkit.PenguinProject;
 import computer.autonet.testkit.TestCassandra;
 import computer.autonet.testkit.ThreeNodes;
 import computer.autonet.testkit.TinyProject;
@@ -60,23 +61,44 @@ class StallTest {
         run(folder, "stall_node", List.of(new Stall(1, 5), new Stall(0, 20)));
     }
 
+    @Test
+    void aProjectOfTrainOutlivesStallsOfTheDatabaseAndOfANode() throws Exception {
+        CassandraServer cassandra = TestCassandra.shared();
+        try (ThreeNodes cluster = ThreeNodes.onLoopback(folder, cassandra, "stall_train", true);
+                var stranger = new Local()) {
+            String gateway = "127.0.0.1:" + cluster.gateways.get(ASKED);
+            var project =
+                    PenguinProject.create(folder, cluster.network(""), gateway, ROUNDS, PHASES.commitMillis() / 1_000);
+            String made = outlive(
+                    cluster, cassandra, stranger, project.id(), List.of(new Stall(DATABASE, 5), new Stall(0, 20)));
+            assertThat(made).as("the stalls hit a running project").doesNotContain("after " + ROUNDS + " rounds");
+            project.requireDelivered(client(cluster, stranger), gateway);
+        }
+    }
+
     /** @return what stood still, for how long, and after how many rounds */
     static String run(Path folder, String keyspace, List<Stall> stalls) throws Exception {
         CassandraServer cassandra = TestCassandra.shared();
         try (ThreeNodes cluster = ThreeNodes.onLoopback(folder, cassandra, keyspace, true);
                 var stranger = new Local()) {
-            return project(cluster, cassandra, stranger, stalls);
+            ProcessId project = new TinyProject(ROUNDS, 4, 3, PHASES)
+                    .found(client(cluster, stranger), TinyProject.owner(cluster.network("")));
+            return outlive(cluster, cassandra, stranger, project, stalls);
         }
     }
 
-    private static String project(ThreeNodes cluster, CassandraServer cassandra, Local stranger, List<Stall> stalls)
+    private static NetworkClient client(ThreeNodes cluster, Local stranger) {
+        return stranger.client(stranger.gateway("127.0.0.1", cluster.gateways.get(ASKED)));
+    }
+
+    private static String outlive(
+            ThreeNodes cluster, CassandraServer cassandra, Local stranger, ProcessId project, List<Stall> stalls)
             throws Exception {
-        NetworkClient client = stranger.client(stranger.gateway("127.0.0.1", cluster.gateways.get(ASKED)));
-        ProcessId project = new TinyProject(ROUNDS, 4, 3, PHASES).found(client, TinyProject.owner(cluster.network("")));
+        NetworkClient client = client(cluster, stranger);
         Map<Identity, Integer> stopped = new HashMap<>();
         List<String> made = new ArrayList<>();
         try (var course = new Course(client, project)) {
-            Local.await(course.training, 60);
+            course.await(course.training, 60, cluster::report);
             for (Stall stall : stalls) {
                 made.add(stall.seconds() + " s after " + course.published.size() + " rounds");
                 if (stall.who() == DATABASE) {
@@ -90,7 +112,7 @@ class StallTest {
                 }
                 cluster.wholeAgain();
             }
-            assertThat(Local.await(course.over, 600)).isEmpty();
+            assertThat(course.await(course.over, 600, cluster::report)).isEmpty();
             assertThat(course.published).hasSize(ROUNDS);
         }
         var state =

@@ -3,7 +3,6 @@ package computer.autonet.cli;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.blob.Zstandard;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.base.Amount;
@@ -12,6 +11,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Identity;
 import computer.autonet.client.NodeGateway;
+import computer.autonet.codec.KnownVersions;
 import computer.autonet.ml.data.NamedImages;
 import computer.autonet.ml.selection.InitialModel;
 import computer.autonet.ml.training.cpu1.PyTorchTrainer;
@@ -22,8 +22,8 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.Connector;
 import computer.autonet.terminal.Session;
-import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.InMemoryNetwork;
+import computer.autonet.testkit.TestSystems;
 import computer.autonet.v1.GatewayService;
 import java.io.FilterWriter;
 import java.io.IOException;
@@ -55,10 +55,7 @@ public final class Shell implements AutoCloseable {
     private static final List<String> USERS = List.of("alice", "bob");
     private static byte[] keystore = {};
 
-    public final ActorSystem system = ActorSystem.create(
-            "shell",
-            ConfigFactory.parseString("pekko.fail-mixed-versions = off\npekko.http.server.enable-http2 = on")
-                    .withFallback(ConfigFactory.defaultReference()));
+    public final ActorSystem system = TestSystems.classic("shell");
     public final InMemoryNetwork network;
     public final Genesis genesis;
 
@@ -89,7 +86,7 @@ public final class Shell implements AutoCloseable {
 
     /** On a network with these guardians. */
     public Shell(Path folder, List<String> guardians) throws IOException {
-        this(folder, guardians, Law.FIRST);
+        this(folder, guardians, KnownVersions.latest());
     }
 
     public Shell(Path folder, List<String> guardians, Law law) throws IOException {
@@ -104,7 +101,7 @@ public final class Shell implements AutoCloseable {
         var treasury = Ed25519Key.ofSeed(Hash.digest("treasury").toArray()).identity();
         var gold = new TreeMap<Asset, SortedMap<Identity, Amount>>();
         gold.put(Asset.parse(GOLD), new TreeMap<>(Map.of(identity("alice"), new Amount(BigInteger.valueOf(1_000)))));
-        genesis = FirstGenesis.of(
+        genesis = new Genesis(
                 "shell",
                 law,
                 1_000_000,

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
-import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
@@ -25,6 +24,7 @@ import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.InMemoryNetwork;
+import computer.autonet.testkit.TestSystems;
 import computer.autonet.v1.GatewayService;
 import computer.autonet.v1.GetBlobRequest;
 import computer.autonet.v1.GetBlobResponse;
@@ -68,10 +68,7 @@ class NetworkClientTest {
 
     @BeforeEach
     void begin() {
-        system = ActorSystem.create(
-                "client",
-                ConfigFactory.parseString("pekko.fail-mixed-versions = off")
-                        .withFallback(ConfigFactory.defaultReference()));
+        system = TestSystems.classic("client");
         materializer = Materializer.createMaterializer(system);
         var allocations = new TreeMap<Identity, Amount>();
         allocations.put(ALICE.identity(), Amount.ofTokens(100));

@@ -3,10 +3,10 @@ package computer.autonet.gateway;
 import static computer.autonet.gateway.Answers.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.BlobId;
 import computer.autonet.port.BlobException;
 import computer.autonet.port.Blobs;
+import computer.autonet.testkit.TestSystems;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.time.Duration;
@@ -71,10 +71,7 @@ class BlobTransferTest {
     /** An engine in the node counts such an update as withheld, and must not take it for a node that does not answer. */
     @Test
     void work09AMissingBlobIsRefusedAlsoToCallersWithinTheNode() {
-        ActorSystem system = ActorSystem.create(
-                "edge",
-                ConfigFactory.parseString("pekko.fail-mixed-versions = off")
-                        .withFallback(ConfigFactory.defaultReference()));
+        ActorSystem system = TestSystems.classic("edge");
         BlobId id = BlobId.of(new byte[0]);
         var transfer = new BlobTransfer(new Late(
                 new CompletableFuture<>(),
@@ -89,10 +86,7 @@ class BlobTransferTest {
 
     @Test
     void gate09TheFileOfAReaderWhoLeftBeforeItWasOpenIsClosed() {
-        ActorSystem system = ActorSystem.create(
-                "edge",
-                ConfigFactory.parseString("pekko.fail-mixed-versions = off")
-                        .withFallback(ConfigFactory.defaultReference()));
+        ActorSystem system = TestSystems.classic("edge");
         var asked = new CompletableFuture<Done>();
         var opened = new CompletableFuture<Blobs.Content>();
         var closed = new CompletableFuture<Done>();

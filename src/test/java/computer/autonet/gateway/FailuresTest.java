@@ -38,6 +38,7 @@ import computer.autonet.protocol.project.Escrow;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.testkit.LoneStorage;
+import computer.autonet.testkit.TestSystems;
 import computer.autonet.v1.GatewayService;
 import computer.autonet.v1.GatewayServiceClient;
 import computer.autonet.v1.GetConstitutionRequest;
@@ -103,10 +104,7 @@ class FailuresTest {
 
     @BeforeAll
     static void start() throws IOException {
-        system = ActorSystem.create(
-                Behaviors.empty(),
-                "edge",
-                ConfigFactory.parseString("pekko.fail-mixed-versions = off").withFallback(ConfigFactory.load()));
+        system = TestSystems.typed(Behaviors.empty(), "edge", ConfigFactory.load());
         blobs = DiskBlobs.open(directory.resolve("blobs"), 1 << 20, 2);
         trainer = new PyTorchTrainer(PyTorchTrainer.defaultCache());
         var storage = LoneStorage.start(system, directory, blobs, Settlers.GENESIS.networkId(), LOG, CLOCK);

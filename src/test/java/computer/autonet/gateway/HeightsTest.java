@@ -2,7 +2,6 @@ package computer.autonet.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -23,6 +22,7 @@ import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Kernel;
 import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.testkit.Local;
+import computer.autonet.testkit.TestSystems;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -84,10 +84,7 @@ class HeightsTest {
 
     @Test
     void aMessageHasTheNumberOfTheLastCertificateBeforeIt() {
-        ActorSystem system = ActorSystem.create(
-                "heights",
-                ConfigFactory.parseString("pekko.fail-mixed-versions = off")
-                        .withFallback(ConfigFactory.defaultReference()));
+        ActorSystem system = TestSystems.classic("heights");
         try {
             var access = new ScriptedLog();
             access.entries = slot ->

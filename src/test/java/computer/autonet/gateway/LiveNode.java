@@ -16,6 +16,7 @@ import computer.autonet.protocol.constitution.ConstitutionGuard;
 import computer.autonet.protocol.law.LawSchedule;
 import computer.autonet.protocol.process.Horizon;
 import computer.autonet.testkit.LoneStorage;
+import computer.autonet.testkit.TestSystems;
 import computer.autonet.v1.GatewayServiceClient;
 import computer.autonet.v1.NodeMember;
 import java.io.IOException;
@@ -60,7 +61,7 @@ public final class LiveNode implements AutoCloseable {
     public static final Supplier<LawSchedule> LAWS = () -> LawSchedule.unchanged(Settlers.GENESIS.law());
 
     public LiveNode(Path directory) throws IOException {
-        system = ActorSystem.create(Behaviors.empty(), "autonet", config(directory));
+        system = TestSystems.typed(Behaviors.empty(), "autonet", config(directory));
         Cluster cluster = Cluster.get(system);
         cluster.manager().tell(Join.create(cluster.selfMember().address()));
         blobs = DiskBlobs.open(directory.resolve("blobs"), MAX_BLOB, 2);

@@ -3,7 +3,7 @@ package computer.autonet.gateway;
 import static computer.autonet.gateway.Answers.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
+import computer.autonet.testkit.TestSystems;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -19,10 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Callers who stall. */
 class OpenStreamsTest {
-    private final ActorSystem system = ActorSystem.create(
-            "edge",
-            ConfigFactory.parseString("pekko.fail-mixed-versions = off")
-                    .withFallback(ConfigFactory.defaultReference()));
+    private final ActorSystem system = TestSystems.classic("edge");
     private final OpenStreams streams = new OpenStreams(Duration.ofSeconds(1));
 
     @AfterEach

@@ -3,8 +3,10 @@ package computer.autonet.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import com.typesafe.config.ConfigFactory;
 import computer.autonet.port.BlobException;
 import computer.autonet.port.BlobException.Reason;
+import computer.autonet.testkit.TestSystems;
 import io.grpc.Status;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.ActorSystem;
@@ -31,7 +33,7 @@ class ProblemsTest {
     /** GATE-05: nothing went wrong in a node that was told to stop, so there is no incident to look for in its log. */
     @Test
     void gate05_aStreamThatBeginsTooLateIsNoIncident() throws Exception {
-        ActorSystem system = ActorSystem.create("stopping");
+        ActorSystem system = TestSystems.classic("stopping", ConfigFactory.load());
         Materializer ended = Materializer.createMaterializer(system);
         ended.shutdown();
         Throwable late = catchThrowable(() -> Source.single(1).runWith(Sink.head(), ended));

@@ -8,6 +8,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.codec.KnownVersions;
 import computer.autonet.codec.MessageCodec;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.Ed25519Key;
@@ -18,7 +19,6 @@ import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
-import computer.autonet.testkit.FirstGenesis;
 import java.util.List;
 import java.util.Map;
 
@@ -29,8 +29,9 @@ public final class Settlers {
     public static final SigningKey EVE = Secp256k1Key.ofSeed(Hash.digest("eve").toArray());
     public static final Recipe RECIPE = new Recipe("mlp", 8, 8, 10, 7, 10, 16, 3_000, 32);
     public static final Asset GOLD = new Asset(Hash.digest("gold"));
-    public static final Genesis GENESIS = FirstGenesis.of(
+    public static final Genesis GENESIS = new Genesis(
             "gateway-test",
+            KnownVersions.latest(),
             1,
             Tables.copyOf(Map.of(
                     ADA.identity(), Amount.parseTokens("1000"),

@@ -1,5 +1,6 @@
 package computer.autonet.testkit;
 
+import computer.autonet.app.Main;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.spi.ToolProvider;
@@ -40,6 +42,20 @@ final class ClassArchive {
             known = found;
         }
         return found;
+    }
+
+    /** The same for any main class. The tests' classes follow the archived ones, as CDS requires. */
+    static List<String> arguments(Class<?> main) throws IOException {
+        List<String> all = new ArrayList<>(arguments());
+        if (!all.isEmpty() && !main.equals(Main.class)) {
+            int last = all.size() - 1;
+            all.set(
+                    last,
+                    all.get(last)
+                            + File.pathSeparator
+                            + CLASSES.resolveSibling("test-classes").toAbsolutePath());
+        }
+        return all;
     }
 
     private static List<String> made() throws IOException {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -29,11 +30,15 @@ public final class Course implements AutoCloseable {
     /** Completes when a committee begins to repeat what solvers did. */
     public final CompletableFuture<Void> replay = new CompletableFuture<>();
 
+    /** Completes when the first round is published. */
+    public final CompletableFuture<Void> firstRound = new CompletableFuture<>();
+
     /** Completes when there are no more rounds, with the reason if some were to come. */
     public final CompletableFuture<String> over = new CompletableFuture<>();
 
     public final List<RoundSummary> published = Collections.synchronizedList(new ArrayList<>());
     private final NetworkClient client;
+    private final ProcessId project;
     private final List<Subscription> watches = new CopyOnWriteArrayList<>();
     private Set<Identity> awaited = Set.of();
     private long afterMillis;
@@ -41,6 +46,7 @@ public final class Course implements AutoCloseable {
 
     public Course(NetworkClient client, ProcessId project) {
         this.client = client;
+        this.project = project;
         watches.add(client.watch(project, 0, this::follow));
     }
 
@@ -50,6 +56,15 @@ public final class Course implements AutoCloseable {
         afterMillis = after.toEpochMilli();
         acted = new CompletableFuture<>();
         return acted;
+    }
+
+    /** Waits for a milestone of the project. A timeout has a {@link StallReport}, which includes {@code participants}. */
+    public <T> T await(CompletableFuture<T> milestone, long seconds, Callable<String> participants) {
+        try {
+            return Local.await(milestone, seconds);
+        } catch (AssertionError e) {
+            throw StallReport.of(e, client, project, participants);
+        }
     }
 
     private void follow(SealedEntry entry) {
@@ -62,6 +77,7 @@ public final class Course implements AutoCloseable {
             } else if (event instanceof ProjectEvent.AttemptEnded ended
                     && ended.summary().voided().isEmpty()) {
                 published.add(ended.summary());
+                firstRound.complete(null);
             } else if (event instanceof ProjectEvent.Completed) {
                 over.complete("");
             } else if (event instanceof ProjectEvent.Paused paused) {

@@ -76,7 +76,7 @@ public final class Forked implements AutoCloseable {
         System.getProperties().stringPropertyNames().stream()
                 .filter(name -> name.startsWith("keystore.pkcs12."))
                 .forEach(name -> flags.add("-D" + name + "=" + System.getProperty(name)));
-        List<String> archive = main.equals(Main.class) && changed.isEmpty() ? ClassArchive.arguments() : List.of();
+        List<String> archive = changed.isEmpty() ? ClassArchive.arguments(main) : List.of();
         List<String> classes =
                 new ArrayList<>(changed.stream().map(Path::toString).toList());
         classes.add(System.getProperty("java.class.path"));
@@ -143,6 +143,9 @@ public final class Forked implements AutoCloseable {
                 return found.get();
             }
             if (!alive || System.nanoTime() > deadline) {
+                if (alive) {
+                    dumpThreads();
+                }
                 throw new AssertionError("no line " + what + " in " + Patience.seconds(seconds) + " s, alive: "
                         + process.isAlive() + "\n" + text());
             }
@@ -244,10 +247,16 @@ public final class Forked implements AutoCloseable {
     }
 
     /** Has the JVM write what each of its threads does to its output. */
-    private void dumpThreads() throws IOException, InterruptedException {
+    void dumpThreads() throws IOException, InterruptedException {
         Process kill = new ProcessBuilder("kill", "-QUIT", Long.toString(process.pid())).start();
         kill.waitFor();
-        await("JNI global refs", DUMP_SECONDS);
+        long deadline = Patience.until(DUMP_SECONDS);
+        // A suspended JVM never answers, and the failure that asked for the dump must still be reported.
+        while (line("JNI global refs").isEmpty() && System.nanoTime() < deadline) {
+            if (ends(50, TimeUnit.MILLISECONDS)) {
+                return;
+            }
+        }
     }
 
     @Override

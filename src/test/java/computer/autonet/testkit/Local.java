@@ -31,7 +31,6 @@ import org.apache.pekko.stream.SystemMaterializer;
 public final class Local implements AutoCloseable {
     private static final String CONFIG = """
             pekko.loglevel = ERROR
-            pekko.fail-mixed-versions = off
             pekko.daemonic = on
             """;
 
@@ -40,7 +39,7 @@ public final class Local implements AutoCloseable {
     private static final AtomicInteger NEXT =
             new AtomicInteger((int) (ProcessHandle.current().pid() * 31 % PORTS));
 
-    final ActorSystem system = ActorSystem.create(
+    final ActorSystem system = TestSystems.classic(
             "stranger", ConfigFactory.parseString(CONFIG).withFallback(ConfigFactory.defaultReference()));
     private final List<GatewayServiceClient> open = new ArrayList<>();
     private final IdentityHashMap<GatewayServiceClient, HostPort> places = new IdentityHashMap<>();

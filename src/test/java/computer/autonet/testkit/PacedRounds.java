@@ -1,7 +1,5 @@
 package computer.autonet.testkit;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Kind;
@@ -13,6 +11,8 @@ import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
 import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
@@ -90,12 +90,22 @@ public final class PacedRounds implements AutoCloseable {
         return published;
     }
 
-    /** Until all that were begun are published. */
-    public void await() {
+    /**
+     * Until all that were begun are published.
+     *
+     * @param participants their errors, for the message of a timeout
+     */
+    public void await(Callable<String> participants) throws InterruptedException {
         long deadline = Patience.until(ROUND_SECONDS);
-        while (published() < wanted.get()) {
-            assertThat(owning).as("the owner's work").isNotDone();
-            Patience.pauseBefore(deadline, "round " + wanted + " is published");
+        try {
+            while (published() < wanted.get()) {
+                if (owning.isDone()) {
+                    owning.get();
+                }
+                Patience.pauseBefore(deadline, "round " + wanted + " is published");
+            }
+        } catch (ExecutionException | AssertionError e) {
+            throw StallReport.of(e, client, project, participants);
         }
     }
 

@@ -167,6 +167,19 @@ public final class ThreeNodes implements AutoCloseable {
         whole();
     }
 
+    /** All that the nodes have printed, which includes their participants' errors, and their threads. */
+    public String report() throws IOException, InterruptedException {
+        var all = new StringBuilder();
+        for (int i = 0; i < nodes.size(); i++) {
+            Forked node = nodes.get(i);
+            if (node.isAlive()) {
+                node.dumpThreads();
+            }
+            all.append("node ").append(NAMES.get(i)).append(":\n").append(node.text());
+        }
+        return all.toString();
+    }
+
     /** The last that each node told its user. */
     private String said() throws IOException {
         var all = new StringBuilder();

@@ -5,11 +5,14 @@ import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.base.Tables;
+import computer.autonet.codec.KnownVersions;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.WorkEngine;
-import computer.autonet.engine.work.training.WorkListener;
+import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.service.node.Node;
 import computer.autonet.service.settings.Settings;
 import computer.autonet.service.work.ParticipantConfig;
@@ -19,7 +22,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -37,6 +43,8 @@ public final class WorkingNode implements AutoCloseable {
     public final Node node;
     private final ExecutorService threads = Executors.newFixedThreadPool(2);
     private final ProjectWork work;
+    private final Set<String> errors = new CopyOnWriteArraySet<>();
+    private final Map<String, WorkEvent> lastEvents = new ConcurrentHashMap<>();
 
     /** @param settings as in a file */
     public WorkingNode(Path folder, String settings, ProjectWork.Listener listener) {
@@ -48,7 +56,14 @@ public final class WorkingNode implements AutoCloseable {
                         ConfigFactory.parseString(settings),
                         Map.of("data-dir", folder.resolve("node") + "", "gateway.port", 0, "operator.port", -1),
                         Map.of()),
-                FirstGenesis.of("working", 10_080, allocations, key("treasury").identity(), List.of(OWNER.identity())),
+                new Genesis(
+                        "working",
+                        KnownVersions.latest(),
+                        10_080,
+                        allocations,
+                        Tables.empty(),
+                        key("treasury").identity(),
+                        List.of(OWNER.identity())),
                 new PyTorchTrainer(PyTorchTrainer.defaultCache()));
         List<ParticipantConfig> jobs = new ArrayList<>();
         for (String name : PARTICIPANTS) {
@@ -63,13 +78,25 @@ public final class WorkingNode implements AutoCloseable {
                 new WorkFolder(folder.resolve("work")),
                 threads,
                 node.awareness()::fresh,
-                WorkListener.NONE);
+                (who, role, event) -> {
+                    String name = role.label() + " " + who.brief();
+                    lastEvents.put(name, event);
+                    if (event instanceof WorkEvent.Troubled || event instanceof WorkEvent.Failed) {
+                        errors.add(name + ": " + event);
+                    }
+                });
         work = new ProjectWork(node.client(), engine, node.keys(), jobs, threads, listener);
         work.sponsor(OWNER.identity().address());
     }
 
     private static Ed25519Key key(String name) {
         return Ed25519Key.ofSeed(Hash.digest("working/" + name).toArray());
+    }
+
+    /** Every distinct error of the participants, and the last event of each. */
+    public String report() {
+        return "errors: " + errors + "\nlast events: " + lastEvents + "\n"
+                + node.awareness().surroundings();
     }
 
     /** The node goes on. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import computer.autonet.port.journal.Revisions;
+import computer.autonet.testkit.TestSystems;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +46,7 @@ abstract class JournalBehaviour {
 
     @BeforeEach
     void start() throws Exception {
-        system = ActorSystem.create(SpawnProtocol.create(), "journal", settings());
+        system = TestSystems.typed(SpawnProtocol.create(), "journal", settings());
         claim(system, "a1");
     }
 

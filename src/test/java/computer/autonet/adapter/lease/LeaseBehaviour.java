@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import computer.autonet.testkit.TestSystems;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +31,7 @@ abstract class LeaseBehaviour {
     ActorSystem system() throws InterruptedException {
         // As short as a test can wait for, and long enough for a database that shares its disk.
         ActorSystem system =
-                ActorSystem.create("leases", ConfigFactory.parseString("""
+                TestSystems.classic("leases", ConfigFactory.parseString("""
                         autonet.lease {
                           heartbeat-timeout = 12s
                           heartbeat-interval = 500ms

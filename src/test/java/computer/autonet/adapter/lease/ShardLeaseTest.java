@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import computer.autonet.testkit.TestSystems;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -41,7 +42,7 @@ class ShardLeaseTest {
                 .withFallback(ConfigFactory.parseResourcesAnySyntax("journal-embedded"))
                 .withFallback(ConfigFactory.defaultReferenceUnresolved())
                 .resolve();
-        ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "autonet", settings);
+        ActorSystem<Void> system = TestSystems.typed(Behaviors.empty(), "autonet", settings);
         Cluster.get(system)
                 .manager()
                 .tell(Join.create(Cluster.get(system).selfMember().address()));

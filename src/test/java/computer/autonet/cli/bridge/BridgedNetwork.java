@@ -2,7 +2,6 @@ package computer.autonet.cli.bridge;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.chain.AnchorClient;
 import computer.autonet.adapter.chain.BridgeConnection;
 import computer.autonet.adapter.chain.BridgeFunds;
@@ -33,6 +32,7 @@ import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.terminal.Session;
 import computer.autonet.testkit.InMemoryNetwork;
 import computer.autonet.testkit.Patience;
+import computer.autonet.testkit.TestSystems;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,10 +46,7 @@ import org.apache.pekko.stream.Materializer;
 
 /** A network in memory with a bridge to anvil. Validators, signers and relayer act only when the test gives them a turn. */
 final class BridgedNetwork implements AutoCloseable {
-    private final ActorSystem system = ActorSystem.create(
-            "bridged",
-            ConfigFactory.parseString("pekko.fail-mixed-versions = off")
-                    .withFallback(ConfigFactory.defaultReference()));
+    private final ActorSystem system = TestSystems.classic("bridged");
     private final InMemoryNetwork network;
     private final Certifier validators;
     private final List<Runnable> duties = new ArrayList<>();

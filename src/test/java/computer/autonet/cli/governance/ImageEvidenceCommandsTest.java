@@ -7,6 +7,7 @@ import computer.autonet.cli.AtAShell;
 import computer.autonet.cli.Shell;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.port.llm.EvidenceImage;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.trial.Exhibit;
 import computer.autonet.protocol.trial.TrialState;
 import computer.autonet.testkit.Pictures;
@@ -143,7 +144,7 @@ class ImageEvidenceCommandsTest extends AtAShell {
     @Test
     void anOlderNetworkIsToldHowToUpgrade() throws IOException {
         shell.close();
-        shell = new Shell(temp);
+        shell = new Shell(temp, List.of(), Law.FIRST);
         refused("rules-version=2", "judge", "ask", "Red?", "--court", court(2), "--image", file(PNG), "--as", "bob");
         assertThat(shell.run("court", "create", "--as", "alice", "--name=fair", "--models=2", "--images")
                         .err())

@@ -11,7 +11,6 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.Shell;
 import computer.autonet.protocol.account.AccountState;
-import computer.autonet.protocol.law.Law;
 import computer.autonet.v1.GatewayService;
 import computer.autonet.v1.GatewayServiceHandlerFactory;
 import computer.autonet.v1.SubmitRequest;
@@ -37,7 +36,7 @@ final class ServedNetwork implements AutoCloseable {
     /** @param guardians different ones give a different network */
     ServedNetwork(Path folder, String... guardians) throws IOException {
         this.folder = Files.createDirectories(folder);
-        shell = new Shell(folder, List.of(guardians), Law.FIRST);
+        shell = new Shell(folder, List.of(guardians));
         gateway = "127.0.0.1:"
                 + Http.get(shell.system)
                         .newServerAt("127.0.0.1", 0)

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
-import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
@@ -29,6 +28,7 @@ import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.InMemoryNetwork;
+import computer.autonet.testkit.TestSystems;
 import computer.autonet.testkit.VisionEndpoint;
 import computer.autonet.testkit.VisionEndpoint.Sight;
 import computer.autonet.v1.GatewayServiceHandlerFactory;
@@ -60,10 +60,7 @@ class JudgeCommandTest {
     private static final SigningKey JUDGE =
             Ed25519Key.ofSeed(Hash.digest("judge").toArray());
 
-    private final ActorSystem system = ActorSystem.create(
-            "judge",
-            ConfigFactory.parseString("pekko.fail-mixed-versions = off\npekko.http.server.enable-http2 = on")
-                    .withFallback(ConfigFactory.defaultReference()));
+    private final ActorSystem system = TestSystems.classic("judge");
     private final Genesis genesis = FirstGenesis.of(
             "judge",
             Law.FIRST.with(Parameter.RULES_VERSION, RulesFeature.LATEST_VERSION),

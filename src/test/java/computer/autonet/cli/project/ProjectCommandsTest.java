@@ -7,7 +7,9 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.cli.AtAShell;
 import computer.autonet.cli.Shell;
 import computer.autonet.client.NodeGateway;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.terminal.Session;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -214,12 +216,19 @@ class ProjectCommandsTest extends AtAShell {
     }
 
     @Test
+    void aSafeguardUnderRulesVersion1SaysHowToUpgrade() throws IOException {
+        shell.close();
+        shell = new Shell(temp, List.of(), Law.FIRST);
+        assertThat(shell.run("project", "create", "--as", "alice", "--name", "x", "--aggregation=median")
+                        .err())
+                .contains("rules-version=2");
+    }
+
+    @Test
     void safeguardsThatCannotApplyAreRefused() {
         Map.of(
                         "--aggregation=mode",
                         "is not one of fedavg, median",
-                        "--aggregation=median",
-                        "rules-version=2",
                         "--challenge-window=1h",
                         "needs a court",
                         "--court=" + "ab".repeat(32),

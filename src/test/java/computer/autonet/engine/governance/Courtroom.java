@@ -2,7 +2,6 @@ package computer.autonet.engine.governance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Bytes;
@@ -44,6 +43,7 @@ import computer.autonet.protocol.trial.TrialState.Stage;
 import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.InMemoryNetwork;
 import computer.autonet.testkit.Injection;
+import computer.autonet.testkit.TestSystems;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -64,10 +64,7 @@ abstract class Courtroom {
     static final Amount BOND = Amount.ofTokens(6);
     static final int PEOPLE = 30;
 
-    final ActorSystem system = ActorSystem.create(
-            "court",
-            ConfigFactory.parseString("pekko.fail-mixed-versions = off")
-                    .withFallback(ConfigFactory.defaultReference()));
+    final ActorSystem system = TestSystems.classic("court");
     final Genesis genesis = genesis(law());
     final InMemoryNetwork network = new InMemoryNetwork(genesis, Materializer.createMaterializer(system));
     final NetworkClient client = new NetworkClient(new NodeGateway(network, Materializer.createMaterializer(system)));

@@ -1,7 +1,6 @@
 package computer.autonet.engine.governance;
 
 import com.google.protobuf.ByteString;
-import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -29,6 +28,7 @@ import computer.autonet.protocol.process.Event;
 import computer.autonet.testkit.InMemoryNetwork;
 import computer.autonet.testkit.MemorySnapshot;
 import computer.autonet.testkit.Patience;
+import computer.autonet.testkit.TestSystems;
 import computer.autonet.v1.ReadEntriesRequest;
 import computer.autonet.v1.WatchRequest;
 import java.lang.reflect.Proxy;
@@ -49,10 +49,7 @@ import org.junit.jupiter.api.BeforeEach;
 
 /** A network whose committee has three members, over the real rules and logs, and what tests do in it. */
 abstract class ThreeMembers {
-    private final ActorSystem system = ActorSystem.create(
-            "certifier",
-            ConfigFactory.parseString("pekko.fail-mixed-versions = off")
-                    .withFallback(ConfigFactory.defaultReference()));
+    private final ActorSystem system = TestSystems.classic("certifier");
     final Materializer materializer = Materializer.createMaterializer(system);
     final List<SigningKey> members = List.of(key("a"), key("b"), key("c"));
     final Genesis genesis = genesis();

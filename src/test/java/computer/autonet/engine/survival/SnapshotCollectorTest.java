@@ -2,7 +2,6 @@ package computer.autonet.engine.survival;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
@@ -21,6 +20,7 @@ import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.HeldBlobs;
 import computer.autonet.testkit.InMemoryNetwork;
 import computer.autonet.testkit.Local;
+import computer.autonet.testkit.TestSystems;
 import java.io.ByteArrayInputStream;
 import java.time.Duration;
 import java.util.List;
@@ -60,10 +60,7 @@ class SnapshotCollectorTest {
 
     @Test
     void prog18AnImageIsDeletedWhenTheLogNamesANewerOne() {
-        ActorSystem system = ActorSystem.create(
-                "images",
-                ConfigFactory.parseString("pekko.fail-mixed-versions = off")
-                        .withFallback(ConfigFactory.defaultReference()));
+        ActorSystem system = TestSystems.classic("images");
         try {
             var materializer = SystemMaterializer.get(system).materializer();
             var genesis = FirstGenesis.of(

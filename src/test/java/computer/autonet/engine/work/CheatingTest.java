@@ -26,6 +26,7 @@ import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.Member;
 import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.Stage;
@@ -221,12 +222,12 @@ class CheatingTest {
             town.await(state -> state.roster()
                     .containsKey(new MemberKey(Role.SOLVER, Town.key(3).identity())));
             var copied = Town.stripes(3, 400).select(IntStream.range(0, 300).toArray());
-            engine.solver(
+            town.participants.add(engine.solver(
                     Town.key(8),
                     town.project,
                     Town.STAKE,
                     GreyImages.union(List.of(copied, Town.stripes(8, 100))),
-                    Behaviour.HONEST);
+                    Behaviour.HONEST));
             town.finishes();
             assertThat(town.state().summaries().get(0).rejected())
                     .containsExactly(Town.key(8).identity());
@@ -246,12 +247,12 @@ class CheatingTest {
             Identity later = Town.key(8).identity();
             town.await(state -> state.roster().containsKey(new MemberKey(Role.SOLVER, first)));
             var copied = Town.stripes(3, 400).select(IntStream.range(0, 196).toArray());
-            engine.solver(
+            town.participants.add(engine.solver(
                     Town.key(8),
                     town.project,
                     Town.STAKE,
                     GreyImages.union(List.of(copied, Town.stripes(8, 204))),
-                    Behaviour.HONEST);
+                    Behaviour.HONEST));
             town.finishes();
             var task = (TaskState.Decided)
                     town.network.state(town.state().summaries().get(0).task().orElseThrow());
@@ -264,20 +265,30 @@ class CheatingTest {
         }
     }
 
+    /** Nobody replays private training, and a random step can lower the loss by chance. So only the sum over seeds is bounded. */
     @Test
-    void work08WhereDataIsPrivateRandomUpdatesAreRejectedAndNobodyIsAccused() {
-        try (var town = new Town(1, 3, 3, true)) {
-            var engine = town.engine();
-            town.staff(engine, 2, 3);
-            town.solver(engine, 8, Behaviour.RANDOM);
-            town.finishes();
-            Member member = town.member(Role.SOLVER, 8);
-            assertThat(member.earned()).isEqualTo(Amount.ZERO);
-            assertThat(member.charged()).isEqualTo(Amount.ZERO);
-            assertThat(town.state().summaries().get(0).rejected())
-                    .containsExactly(Town.key(8).identity());
-            assertThat(town.member(Role.SOLVER, 3).earned()).isGreaterThan(Amount.ZERO);
+    void work08WhereDataIsPrivateRandomUpdatesEarnLittleAndNobodyIsAccused() {
+        List<Amount> random = new ArrayList<>();
+        Amount honest = Amount.ZERO;
+        for (int seed = 1; seed <= 8; seed++) {
+            try (var town = new Town("town " + seed, 1, 3, 3, true, 1, 0, ProjectTerms.USUAL_SHARE)) {
+                var engine = town.engine();
+                town.staff(engine, 2, 3);
+                town.solver(engine, 8, Behaviour.RANDOM);
+                town.finishes();
+                assertThat(town.state().summaries().get(0).wrong())
+                        .as("seed %s", seed)
+                        .isEmpty();
+                town.chargedNobody(Role.SOLVER);
+                Amount earned = town.member(Role.SOLVER, 3).earned();
+                assertThat(earned).as("seed %s", seed).isGreaterThan(Amount.ZERO);
+                honest = honest.plus(earned);
+                random.add(town.member(Role.SOLVER, 8).earned());
+            }
         }
+        assertThat(random.stream().reduce(Amount.ZERO, Amount::plus))
+                .as("by seed: %s", random)
+                .isLessThan(honest.share(1, 4));
     }
 
     @Test

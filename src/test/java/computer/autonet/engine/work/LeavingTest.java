@@ -2,8 +2,7 @@ package computer.autonet.engine.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.client.NetworkClient;
-import computer.autonet.client.NodeGateway;
+import computer.autonet.client.Timer;
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Duty;
@@ -71,7 +70,7 @@ class LeavingTest {
                     (proxy, method, arguments) -> arguments[0] instanceof WatchRequest watch
                             ? Source.completionStageSource(heard.thenApply(now -> town.network.watch(watch)))
                             : method.invoke(town.network, arguments));
-            WorkEngine engine = town.engine(new NetworkClient(new NodeGateway(slow, town.materializer)));
+            WorkEngine engine = town.engine(slow, Timer.MACHINE);
             Participant solver = town.solver(engine, 3, Behaviour.HONEST);
             town.awaitEvent("Staked");
             CompletionStage<Void> left = engine.leave().thenRun(engine::close);

@@ -9,8 +9,8 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
-import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
+import computer.autonet.client.Timer;
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.engine.work.training.CoordinatorDuty;
 import computer.autonet.engine.work.training.Duties;
@@ -114,8 +114,7 @@ class ResumeTest {
                 assertThat(life).as(String.join("\n", town.events)).isLessThan(200);
                 // Before all seven have joined, nobody stores anything.
                 var wire = new OneAct(town.network, () -> town.state().roster().size() == 7);
-                try (WorkEngine engine =
-                        town.engine(new NetworkClient(new NodeGateway(wire.gateway(), town.materializer)))) {
+                try (WorkEngine engine = town.engine(wire.gateway(), Timer.MACHINE)) {
                     all(town, engine);
                     town.run(state -> wire.isCut() || state.stage() instanceof Stage.Complete);
                 }
@@ -271,7 +270,7 @@ class ResumeTest {
                     };
                 }
             };
-            town.engine().coordinator(Town.key(15), town.project, Town.STAKE, missesOnce);
+            town.participants.add(town.engine().coordinator(Town.key(15), town.project, Town.STAKE, missesOnce));
             town.await(state -> state.stage() instanceof Stage.Complete);
             assertThat(town.event("differ from the committed vote")).isPresent();
             assertThat(town.member(Role.COORDINATOR, 15).earned()).isGreaterThan(Amount.ZERO);

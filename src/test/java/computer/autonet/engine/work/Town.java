@@ -2,7 +2,6 @@ package computer.autonet.engine.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
@@ -13,6 +12,9 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
+import computer.autonet.client.Timer;
+import computer.autonet.client.Witness;
+import computer.autonet.codec.KnownVersions;
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Recipes;
@@ -35,8 +37,11 @@ import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
-import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.InMemoryNetwork;
+import computer.autonet.testkit.Patience;
+import computer.autonet.testkit.StallReport;
+import computer.autonet.testkit.TestSystems;
+import computer.autonet.v1.GatewayService;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,6 +56,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.stream.Materializer;
@@ -61,13 +68,10 @@ public final class Town implements AutoCloseable {
     public static final Stake STAKE = Stake.fixed(Amount.ofTokens(2_000));
 
     private static final int PEOPLE = 24;
-    private static final long QUIET_MILLIS = 60;
+    private static final long POLL_MILLIS = 5;
+    private static final long PATIENCE_SECONDS = 25;
 
-    public final ActorSystem system = ActorSystem.create(
-            "town",
-            ConfigFactory.parseString(
-                            "pekko.fail-mixed-versions = off\npekko.logger-startup-timeout = 60s\npekko.http.server.enable-http2 = on")
-                    .withFallback(ConfigFactory.defaultReference()));
+    public final ActorSystem system = TestSystems.classic("town");
     public final Materializer materializer = Materializer.createMaterializer(system);
     public final ExecutorService executor = Executors.newFixedThreadPool(2);
     public final SoftmaxTrainer trainer = new SoftmaxTrainer();
@@ -77,7 +81,11 @@ public final class Town implements AutoCloseable {
     public final InMemoryNetwork network;
     public final NetworkClient client;
     public final ProcessId project;
+
+    /** Time waits for these alone, so add any participant that a test starts directly on an engine. */
     public final List<Participant> participants = new ArrayList<>();
+
+    private final WatchTracker watches;
     private final List<WorkEngine> engines = new ArrayList<>();
 
     private final long privateWeight;
@@ -109,14 +117,35 @@ public final class Town implements AutoCloseable {
 
     /** @param privateWeight counts where data is private */
     Town(int rounds, int solvers, int coordinators, boolean privateData, int truths, int samples, long privateWeight) {
+        this("town", rounds, solvers, coordinators, privateData, truths, samples, privateWeight);
+    }
+
+    /** @param name of the network, from which all draws and salts follow */
+    Town(
+            String name,
+            int rounds,
+            int solvers,
+            int coordinators,
+            boolean privateData,
+            int truths,
+            int samples,
+            long privateWeight) {
         this.privateWeight = privateWeight;
         var allocations = new TreeMap<Identity, Amount>();
         for (int i = 0; i < PEOPLE; i++) {
             allocations.put(key(i).identity(), Amount.ofTokens(10_000));
         }
-        genesis = FirstGenesis.of("town", 1_000_000, allocations, key(PEOPLE).identity(), List.of());
+        genesis = new Genesis(
+                name,
+                KnownVersions.latest(),
+                1_000_000,
+                allocations,
+                Tables.empty(),
+                key(PEOPLE).identity(),
+                List.of());
         network = new InMemoryNetwork(genesis, materializer);
-        client = new NetworkClient(new NodeGateway(network, materializer));
+        watches = new WatchTracker(network);
+        client = client(network, Timer.MACHINE);
         project = found(
                 Parameters.of(trainer.initial(MODEL, 0)), rounds, solvers, coordinators, privateData, truths, samples);
     }
@@ -215,8 +244,12 @@ public final class Town implements AutoCloseable {
     }
 
     /** One that reaches the network by a client of its own. */
-    public WorkEngine engine(NetworkClient own) {
-        return engine(own, new Folder(), trainer);
+    public WorkEngine engine(GatewayService gateway, Timer timer) {
+        return engine(client(gateway, timer), new Folder(), trainer);
+    }
+
+    private NetworkClient client(GatewayService gateway, Timer timer) {
+        return new NetworkClient(watches.track(new NodeGateway(gateway, materializer)), Witness.NONE, timer);
     }
 
     private WorkEngine engine(NetworkClient reached, WorkStore store, SoftmaxTrainer machine) {
@@ -293,68 +326,43 @@ public final class Town implements AutoCloseable {
     }
 
     /** Lets time pass, whenever all are idle, until the project is like that. */
-    public void run(java.util.function.Predicate<ProjectState.Founded> until) {
-        var clock = Executors.newSingleThreadScheduledExecutor();
-        try {
-            long[] seen = {-1, System.nanoTime()};
-            var done = new java.util.concurrent.CompletableFuture<Void>();
-            var unused = clock.scheduleWithFixedDelay(
-                    () -> {
-                        try {
-                            if (until.test(state())) {
-                                done.complete(null);
-                                return;
-                            }
-                            // In this order: what a watcher was given wakes its participant before it asks for more.
-                            boolean quiet = network.allCaughtUp()
-                                    && participants.stream().allMatch(Participant::idle)
-                                    && network.allCaughtUp();
-                            if (!quiet || network.entries() != seen[0]) {
-                                seen[0] = network.entries();
-                                seen[1] = System.nanoTime();
-                            } else if (System.nanoTime() - seen[1] > QUIET_MILLIS * 1_000_000) {
-                                network.tickNext();
-                            }
-                        } catch (RuntimeException | Error e) {
-                            done.completeExceptionally(e);
-                        }
-                    },
-                    5,
-                    5,
-                    TimeUnit.MILLISECONDS);
-            done.get(60, TimeUnit.SECONDS);
-        } catch (TimeoutException e) {
-            throw new AssertionError("the project stands at " + state().stage() + "\n" + String.join("\n", events), e);
-        } catch (Exception e) {
-            throw new AssertionError(String.join("\n", events), e);
-        } finally {
-            clock.shutdownNow();
-        }
+    public void run(Predicate<ProjectState.Founded> until) {
+        await(unused -> {
+            // In this order, so that time never moves past a state that the test waits for.
+            boolean idle = isIdle();
+            boolean reached = until.test(state());
+            if (idle && !reached) {
+                network.tickNext();
+            }
+            return reached;
+        });
+    }
+
+    /** Whether nothing happens until time passes. A broken watch is not waited for, so tests of those use {@link #await}. */
+    boolean isIdle() {
+        return watches.isQuietAnd(() -> participants.stream()
+                .allMatch(one ->
+                        one.idle() || one.finished().toCompletableFuture().isDone()));
     }
 
     /** Waits until the project is like that, while time stands still. */
-    public void await(java.util.function.Predicate<ProjectState.Founded> until) {
-        var over = new java.util.concurrent.CompletableFuture<Void>();
-        try (var unused = watching(() -> {
-            if (until.test(state())) {
-                over.complete(null);
+    public void await(Predicate<ProjectState.Founded> until) {
+        long deadline = Patience.until(PATIENCE_SECONDS);
+        while (!until.test(state())) {
+            if (Thread.interrupted() || System.nanoTime() > deadline) {
+                throw StallReport.of(
+                        new TimeoutException("the project did not reach the awaited state"),
+                        client,
+                        project,
+                        () -> String.join("\n", events));
             }
-        })) {
-            over.get(90, TimeUnit.SECONDS);
-        } catch (Exception e) {
-            throw new AssertionError("the project stands at " + state().stage() + "\n" + String.join("\n", events), e);
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
         }
     }
 
     /** Waits until a participant has told this, while time stands still. */
     public void awaitEvent(String part) {
         await(state -> event(part).isPresent());
-    }
-
-    private static AutoCloseable watching(Runnable look) {
-        var clock = Executors.newSingleThreadScheduledExecutor();
-        var unused = clock.scheduleWithFixedDelay(look, 5, 5, TimeUnit.MILLISECONDS);
-        return clock::shutdownNow;
     }
 
     public Optional<String> event(String... parts) {

@@ -133,10 +133,8 @@ class WorkEngineTest {
             town.await(state -> state.roster().containsKey(left) && solver.idle());
             Town.get(town.client.submit(Town.key(3), town.project, new ProjectCommand.Leave(Role.SOLVER)));
             Participant other = town.solver(engine, 4, Behaviour.HONEST);
-            town.await(state -> state.roster().containsKey(new MemberKey(Role.SOLVER, other.identity()))
-                    && town.network.allCaughtUp()
-                    && solver.idle()
-                    && other.idle());
+            town.await(
+                    state -> state.roster().containsKey(new MemberKey(Role.SOLVER, other.identity())) && town.isIdle());
             assertThat(town.state().roster()).doesNotContainKey(left);
             var account = (AccountState) town.network.state(town.owned(Kind.ACCOUNT, 3));
             assertThat(account.locks()).hasSize(1);
@@ -153,8 +151,8 @@ class WorkEngineTest {
                 }
             };
             WorkEngine engine = town.engine();
-            Participant solver = town.solver(engine, 3, Behaviour.HONEST);
-            town.await(state -> town.event("Staked").isPresent() && town.network.allCaughtUp() && solver.idle());
+            town.solver(engine, 3, Behaviour.HONEST);
+            town.await(state -> town.event("Staked").isPresent() && town.isIdle());
             assertThat(town.state().roster()).isEmpty();
             var account = (AccountState) town.network.state(town.owned(Kind.ACCOUNT, 3));
             assertThat(account.locks())

@@ -34,6 +34,7 @@ import computer.autonet.process.host.Question;
 import computer.autonet.protocol.constitution.ConstitutionGuard;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.testkit.LoneStorage;
+import computer.autonet.testkit.TestSystems;
 import computer.autonet.v1.AccountCommand;
 import computer.autonet.v1.ActRequest;
 import computer.autonet.v1.InferRequest;
@@ -70,10 +71,7 @@ class EndpointTest {
 
     @BeforeEach
     void start(@TempDir Path directory) throws IOException {
-        system = ActorSystem.create(
-                Behaviors.empty(),
-                "within",
-                ConfigFactory.parseString("pekko.fail-mixed-versions = off").withFallback(ConfigFactory.load()));
+        system = TestSystems.typed(Behaviors.empty(), "within", ConfigFactory.load());
         blobs = DiskBlobs.open(directory, 1 << 20, 1);
         endpoint = new GatewayEndpoint(
                 system,

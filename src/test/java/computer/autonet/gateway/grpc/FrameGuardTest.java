@@ -4,8 +4,8 @@ import static computer.autonet.gateway.Answers.await;
 import static computer.autonet.gateway.Answers.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import computer.autonet.gateway.PartialMessages;
+import computer.autonet.testkit.TestSystems;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -29,10 +29,7 @@ class FrameGuardTest {
     private static final int MOST = 1_000;
     private static final Duration LONG = Duration.ofHours(1);
 
-    private final ActorSystem system = ActorSystem.create(
-            "edge",
-            ConfigFactory.parseString("pekko.fail-mixed-versions = off")
-                    .withFallback(ConfigFactory.defaultReference()));
+    private final ActorSystem system = TestSystems.classic("edge");
 
     @AfterEach
     void stop() {

@@ -4,7 +4,9 @@ import static computer.autonet.gateway.Answers.await;
 import static computer.autonet.gateway.Answers.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.ConfigFactory;
 import computer.autonet.gateway.PartialMessages;
+import computer.autonet.testkit.TestSystems;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -25,7 +27,7 @@ class BodiesTest {
 
     @BeforeAll
     static void start() {
-        system = ActorSystem.create(Behaviors.empty(), "bodies");
+        system = TestSystems.typed(Behaviors.empty(), "bodies", ConfigFactory.load());
     }
 
     @AfterAll

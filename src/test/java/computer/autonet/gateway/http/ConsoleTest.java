@@ -31,14 +31,8 @@ import computer.autonet.protocol.problem.Plan;
 import computer.autonet.protocol.problem.ProblemCommand;
 import computer.autonet.protocol.problem.ProblemTerms;
 import computer.autonet.protocol.problem.Reducer;
-import computer.autonet.protocol.project.PhaseTimes;
-import computer.autonet.service.work.Console;
-import computer.autonet.terminal.OutputOptions;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Local;
-import computer.autonet.testkit.PacedRounds;
-import computer.autonet.testkit.TinyProject;
-import computer.autonet.testkit.WorkingNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -54,7 +48,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /** What people see of a network in their browser. */
 @Tag("integration")
@@ -149,29 +142,15 @@ class ConsoleTest {
 
     @Test
     void http10AProjectIsFoundByItsIdAndItsPageShowsARoundAsItIsPublished() throws Exception {
-        OutputOptions output = CommandLine.populateCommand(new Printing()).output;
-        try (var working = new WorkingNode(directory, "autonet.http.port = 0", new Console(output))) {
-            NetworkClient client = working.node.client();
-            ProcessId project = new TinyProject(2, 2, 3, PhaseTimes.each(300_000), Optional.of(WorkingNode.PROPOSER))
-                    .found(client, WorkingNode.OWNER, 1);
-            String address =
-                    "http://127.0.0.1:" + working.node.http().orElseThrow().getPort();
-            try (var rounds = new PacedRounds(client, WorkingNode.OWNER, project, Duration.ZERO)) {
-                rounds.await();
-                assertThat(run(
-                                "/console-rounds.mjs",
-                                () -> rounds.begin(1),
-                                address,
-                                project.hash().toHex()))
-                        .isEqualTo("passed\n");
-            }
-        }
-    }
-
-    /** Output goes where that of its command does. */
-    private static final class Printing {
-        @CommandLine.Mixin
-        OutputOptions output = new OutputOptions();
+        FirstRound.publish(directory, (node, project, rounds) -> {
+            String address = "http://127.0.0.1:" + node.http().orElseThrow().getPort();
+            assertThat(run(
+                            "/console-rounds.mjs",
+                            () -> rounds.begin(1),
+                            address,
+                            project.hash().toHex()))
+                    .isEqualTo("passed\n");
+        });
     }
 
     /** A demo of two rounds that goes on answering. */

@@ -9,6 +9,7 @@ import computer.autonet.adapter.blob.DiskBlobs;
 import computer.autonet.base.BlobId;
 import computer.autonet.port.BlobException;
 import computer.autonet.testkit.Patience;
+import computer.autonet.testkit.TestSystems;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -77,7 +78,7 @@ class PeerBlobsTest {
         }
 
         Node(Path directory, Duration search, ActorSystem<?>... first) throws IOException {
-            system = ActorSystem.create(Behaviors.empty(), "autonet", config());
+            system = TestSystems.typed(Behaviors.empty(), "autonet", config());
             Cluster cluster = Cluster.get(system);
             TestProbe<SelfUp> up = TestProbe.create(system);
             cluster.subscriptions().tell(Subscribe.create(up.ref(), SelfUp.class));
@@ -345,7 +346,7 @@ class PeerBlobsTest {
     @Test
     void gate16WhatAMemberMayHaveWhoseKeeperIsNotKnownYetIsNotAbsent() throws Exception {
         try (var one = new Node(directory.resolve("one"))) {
-            ActorSystem<Void> starting = ActorSystem.create(Behaviors.empty(), "autonet", Node.config());
+            ActorSystem<Void> starting = TestSystems.typed(Behaviors.empty(), "autonet", Node.config());
             try {
                 Cluster seed = Cluster.get(one.system);
                 Cluster.get(starting)
@@ -372,7 +373,7 @@ class PeerBlobsTest {
     /** It sees no other member, and knows nothing of a cluster that may be there without it. */
     @Test
     void gate16ANodeThatIsNoMemberAcknowledgesNothing() throws Exception {
-        var system = ActorSystem.create(Behaviors.<Void>empty(), "autonet", Node.config());
+        var system = TestSystems.typed(Behaviors.<Void>empty(), "autonet", Node.config());
         try (var disk = DiskBlobs.open(directory.resolve("one"), 1 << 22, 2)) {
             var blobs = new PeerBlobs(system, disk, PeerBlobsTest::name, member -> true, Duration.ofSeconds(1));
             assertThatThrownBy(() -> await(blobs.put(new ByteArrayInputStream(content(1, 1_000)))))

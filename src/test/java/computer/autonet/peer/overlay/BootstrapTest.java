@@ -2,11 +2,11 @@ package computer.autonet.peer.overlay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.HostPort;
 import computer.autonet.peer.overlay.PastryActor.Introduce;
 import computer.autonet.peer.overlay.PastryActor.Introduced;
 import computer.autonet.testkit.Patience;
+import computer.autonet.testkit.TestSystems;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
@@ -25,7 +25,7 @@ class BootstrapTest {
 
     @Test
     void over11ANodeThatIsTooBusyToSayWhereItIsIsAskedAgain() throws InterruptedException {
-        ActorTestKit kit = ActorTestKit.create(ConfigFactory.parseString("pekko.fail-mixed-versions = off"));
+        ActorTestKit kit = TestSystems.kit("overlay");
         try {
             TestProbe<PastryActor.Message> one = kit.createTestProbe(PastryActor.Message.class);
             // It misses the first question, and does not know its address at the second.

@@ -2,11 +2,11 @@ package computer.autonet.peer.overlay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.overlay.Card;
+import computer.autonet.testkit.TestSystems;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -29,8 +29,7 @@ class EndedCardsTest {
 
     @Test
     void over10Over13WhoNeverSignsANewCardIsForgottenWhenItsOldOneEnds() {
-        ActorTestKit kit =
-                ActorTestKit.create("ended-cards", ConfigFactory.parseString("pekko.fail-mixed-versions = off"));
+        ActorTestKit kit = TestSystems.kit("ended-cards");
         try {
             var wire = new MemoryWire(ForkJoinPool.commonPool());
             Overlay host = start(kit, wire, "host", 1, Duration.ofMillis(50));

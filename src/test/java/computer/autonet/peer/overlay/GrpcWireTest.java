@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.HostPort;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
+import computer.autonet.testkit.TestSystems;
 import computer.autonet.v1.AskRequest;
 import java.time.Duration;
 import java.util.Optional;
@@ -21,8 +22,7 @@ class GrpcWireTest {
     @Test
     void over09AQuestionWhileTheNodeEndsFailsAsOneThatNobodyAnswers() throws Exception {
         var nobody = new HostPort("127.0.0.1", Local.freePort());
-        ActorTestKit node = ActorTestKit.create(
-                ConfigFactory.parseString("pekko.fail-mixed-versions = off").withFallback(ConfigFactory.load()));
+        ActorTestKit node = TestSystems.kit("overlay", ConfigFactory.load());
         var wire = new GrpcWire(node.system(), Optional.empty());
         assertThat(wire.ask(nobody, QUESTION)).isNotNull();
 

@@ -2,7 +2,6 @@ package computer.autonet.peer.overlay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.protocol.crypto.Ed25519Key;
@@ -12,6 +11,7 @@ import computer.autonet.protocol.overlay.KnownNodes;
 import computer.autonet.protocol.overlay.OverlayId;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.testkit.TestSystems;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -68,8 +68,7 @@ class InventedNodesTest {
                 .mapToObj(i -> Ed25519Key.ofSeed(Hash.digest("tried " + i).toArray()))
                 .sorted(Comparator.comparing(key -> place(key).distance(WANTED)))
                 .toList();
-        ActorTestKit kit =
-                ActorTestKit.create("invented", ConfigFactory.parseString("pekko.fail-mixed-versions = off"));
+        ActorTestKit kit = TestSystems.kit("invented");
         try {
             Overlay invented = start(kit, keys.get(0), 1, PeerAdmission.open());
             Overlay liar = start(kit, keys.get(1), 2, PeerAdmission.open());

@@ -2,7 +2,6 @@ package computer.autonet.peer.overlay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
@@ -18,6 +17,7 @@ import computer.autonet.protocol.overlay.OverlayId;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.testkit.Patience;
+import computer.autonet.testkit.TestSystems;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -51,7 +51,7 @@ class PastryActorTest {
     static void start() {
         // As a node does: a hundred of them sign and check all the time.
         SignatureScheme.hasten();
-        kit = ActorTestKit.create("pastry-test", ConfigFactory.parseString("pekko.fail-mixed-versions = off"));
+        kit = TestSystems.kit("pastry-test");
         wire = new MemoryWire(ForkJoinPool.commonPool());
         for (int i = 0; i < NODES; i++) {
             HostPort address = new HostPort("127.0.0.1", 10_000 + i);

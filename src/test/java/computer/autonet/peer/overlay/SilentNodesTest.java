@@ -2,11 +2,11 @@ package computer.autonet.peer.overlay;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.port.storage.Neighbourhood.Acquaintance;
 import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.testkit.TestSystems;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,8 +45,7 @@ class SilentNodesTest {
 
     @Test
     void over12WhoDoesNotAnswerIsSeenToBeSilentAndDoesNotHoldUpTheOthers() {
-        ActorTestKit kit =
-                ActorTestKit.create("silent-nodes", ConfigFactory.parseString("pekko.fail-mixed-versions = off"));
+        ActorTestKit kit = TestSystems.kit("silent-nodes");
         try {
             var memory = new MemoryWire(ForkJoinPool.commonPool());
             var unheard = new AtomicInteger(-1);

@@ -22,6 +22,7 @@ import computer.autonet.port.storage.BlobAccess;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SignatureScheme;
 import computer.autonet.testkit.HeldBlobs;
+import computer.autonet.testkit.TestSystems;
 import computer.autonet.v1.ListMembersResponse;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,11 +50,10 @@ final class DistantStorers implements AutoCloseable {
         }
     }
 
-    private final ActorSystem<Void> system = ActorSystem.create(
+    private final ActorSystem<Void> system = TestSystems.typed(
             Behaviors.empty(),
             "storers",
-            ConfigFactory.parseString("pekko.fail-mixed-versions = off\npekko.loglevel = ERROR")
-                    .withFallback(ConfigFactory.defaultReference()));
+            ConfigFactory.parseString("pekko.loglevel = ERROR").withFallback(ConfigFactory.defaultReference()));
 
     final List<Storer> here = new ArrayList<>();
 

@@ -1,6 +1,5 @@
 package computer.autonet.peer.storage;
 
-import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.blob.RecordFolder;
 import computer.autonet.adapter.blob.ShardFolder;
 import computer.autonet.adapter.blob.Zstandard;
@@ -22,6 +21,7 @@ import computer.autonet.port.storage.StoredBlob;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.storage.Claim;
 import computer.autonet.protocol.storage.Policy;
+import computer.autonet.testkit.TestSystems;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -85,7 +85,7 @@ final class Storers implements AutoCloseable {
         this.folder = folder;
         this.capacity = capacity;
         this.quotas = quotas;
-        this.kit = ActorTestKit.create("storers", ConfigFactory.parseString("pekko.fail-mixed-versions = off"));
+        this.kit = TestSystems.kit("storers");
         for (int i = 0; i < count; i++) {
             start(i);
         }

@@ -7,6 +7,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.testkit.TestSystems;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -29,7 +30,7 @@ class RestoredLogsTest {
 
     /** Each time another program. */
     private void restoring(Work work) {
-        ActorSystem<SpawnProtocol.Command> system = ActorSystem.create(
+        ActorSystem<SpawnProtocol.Command> system = TestSystems.typed(
                 SpawnProtocol.create(), "autonet", TestNode.config(directory, "pekko.actor.provider = local"));
         try {
             work.run(system);

@@ -13,6 +13,7 @@ import computer.autonet.protocol.law.LawSchedule;
 import computer.autonet.protocol.process.Horizon;
 import computer.autonet.testkit.HeldBlobs;
 import computer.autonet.testkit.People;
+import computer.autonet.testkit.TestSystems;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -42,7 +43,7 @@ final class TestNode implements AutoCloseable {
 
     /** @param seed whose cluster to join */
     TestNode(Path directory, InstantSource clock, String overrides, List<HostedKind> kinds, Optional<TestNode> seed) {
-        this.system = ActorSystem.create(Behaviors.empty(), "autonet", config(directory, overrides));
+        this.system = TestSystems.typed(Behaviors.empty(), "autonet", config(directory, overrides));
         Cluster cluster = Cluster.get(system);
         cluster.manager()
                 .tell(Join.create(seed.map(node -> Cluster.get(node.system))

@@ -2,8 +2,8 @@ package computer.autonet.process.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import computer.autonet.testkit.Patience;
+import computer.autonet.testkit.TestSystems;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -15,10 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class EndedRegionsTest {
-    private final ActorSystem system = ActorSystem.create(
-            "regions",
-            ConfigFactory.parseString("pekko.fail-mixed-versions = off")
-                    .withFallback(ConfigFactory.defaultReference()));
+    private final ActorSystem system = TestSystems.classic("regions");
     private final List<ActorRef> told = new CopyOnWriteArrayList<>();
     private final EndedRegions ended = new EndedRegions(Adapter.toTyped(system), "account", told::add);
 

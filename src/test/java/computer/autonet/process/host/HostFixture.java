@@ -16,6 +16,7 @@ import computer.autonet.protocol.law.LawSchedule;
 import computer.autonet.protocol.process.Horizon;
 import computer.autonet.testkit.HeldBlobs;
 import computer.autonet.testkit.People;
+import computer.autonet.testkit.TestSystems;
 import computer.autonet.wire.ParsedBytes;
 import java.time.Duration;
 import java.time.Instant;
@@ -109,7 +110,7 @@ public final class HostFixture implements AutoCloseable {
                 .withFallback(ConfigFactory.parseResourcesAnySyntax("cluster"))
                 .withFallback(ConfigFactory.defaultReferenceUnresolved())
                 .resolve();
-        this.kit = ActorTestKit.create("host", config);
+        this.kit = TestSystems.kit("host", config);
         ProcessRegions.requireListed(kit.system());
         this.journal = PersistenceTestKit.create(kit.system());
         this.snapshots = SnapshotTestKit.create(kit.system());

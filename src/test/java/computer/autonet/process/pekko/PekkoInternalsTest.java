@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
+import computer.autonet.testkit.TestSystems;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -29,11 +30,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PekkoInternalsTest {
     @Test
     void everyPathLeadsToAnActor() {
-        ActorSystem<Void> system = ActorSystem.create(
+        ActorSystem<Void> system = TestSystems.typed(
                 Behaviors.empty(),
                 "internals",
                 ConfigFactory.parseString("""
-                pekko.fail-mixed-versions = off
                 pekko.actor.provider = cluster
                 pekko.remote.artery.canonical { hostname = "127.0.0.1", port = 0 }
                 pekko.cluster { roles = [host], jmx.enabled = off }

@@ -7,6 +7,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Identity;
 import computer.autonet.client.RefusedException;
+import computer.autonet.codec.KnownVersions;
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.protocol.committee.Candidate;
 import computer.autonet.protocol.committee.CommitteeCommand;
@@ -30,7 +31,7 @@ class HeartbeatTest {
     /** Not the law's day: the committee writes several entries in each minute that it waits. */
     private static final long PATIENCE_MILLIS = 60 * MINUTE;
 
-    private static final Law LAW = Law.FIRST
+    private static final Law LAW = KnownVersions.latest()
             .with(Parameter.HEARTBEAT, 90_000)
             .with(Parameter.CERTIFICATE_PAUSE, 5_000)
             .with(Parameter.BEACON_PATIENCE, PATIENCE_MILLIS);

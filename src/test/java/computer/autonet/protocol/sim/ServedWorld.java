@@ -22,6 +22,7 @@ import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Receipt;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.LoneStorage;
+import computer.autonet.testkit.TestSystems;
 import computer.autonet.v1.AccountPosting;
 import computer.autonet.v1.ListEarningsRequest;
 import computer.autonet.v1.ListEarningsResponse;
@@ -61,10 +62,7 @@ final class ServedWorld implements AutoCloseable {
 
     ServedWorld(World world, Path folder) throws IOException {
         this.world = world;
-        system = ActorSystem.create(
-                Behaviors.empty(),
-                "served",
-                ConfigFactory.parseString("pekko.fail-mixed-versions = off").withFallback(ConfigFactory.load()));
+        system = TestSystems.typed(Behaviors.empty(), "served", ConfigFactory.load());
         var logs = new Logs();
         InstantSource clock = () -> Instant.ofEpochMilli(world.nowMillis());
         var blobs = DiskBlobs.open(folder.resolve("blobs"), 1 << 20, 2);

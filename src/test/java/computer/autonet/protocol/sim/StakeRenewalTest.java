@@ -9,6 +9,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.codec.KnownVersions;
 import computer.autonet.engine.stake.JurorPosition;
 import computer.autonet.engine.stake.ProviderRenewal;
 import computer.autonet.engine.stake.RenewalListener;
@@ -69,7 +70,7 @@ class StakeRenewalTest {
             FUNDS,
             List.of(key(OWNER).identity()),
             World.Faults.NONE,
-            Law.FIRST,
+            KnownVersions.latest(),
             true);
     private final Map<Hash, byte[]> blobs = new HashMap<>();
     private final List<WorkEvent> events = new ArrayList<>();

@@ -10,6 +10,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.codec.KnownVersions;
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.engine.work.SoftmaxTrainer;
 import computer.autonet.engine.work.Stake;
@@ -87,7 +88,7 @@ final class Workshop {
     private static final PhaseTimes PHASES = PhaseTimes.each(120_000);
 
     /** Nor is a member of the committee: with the usual 20 s, two lost answers in a row cost it the charge for silence. */
-    private static final Law LAW = Law.FIRST.with(Parameter.BEACON_TIME, 120_000);
+    private static final Law LAW = KnownVersions.latest().with(Parameter.BEACON_TIME, 120_000);
 
     private final long seed;
     private final boolean peaceful;

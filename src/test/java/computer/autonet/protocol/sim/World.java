@@ -12,6 +12,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.codec.KindCodec;
+import computer.autonet.codec.KnownVersions;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.constitution.ConstitutionGuard;
@@ -70,7 +71,7 @@ final class World extends SimulatedLedger<Host<?, ?, ?>> {
                 each,
                 guardians,
                 faults,
-                Law.FIRST
+                KnownVersions.latest()
                         .with(Parameter.ENACTMENT_NOTICE, 20_000)
                         .with(Parameter.BEACON_TIME, 2_000)
                         .with(Parameter.BEACON_PATIENCE, 60_000),

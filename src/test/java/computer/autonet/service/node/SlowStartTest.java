@@ -13,6 +13,7 @@ import computer.autonet.service.log.LogOptions;
 import computer.autonet.service.settings.Settings;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
+import computer.autonet.testkit.TestSystems;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -82,7 +83,7 @@ class SlowStartTest {
                             () -> Node.system(config, Hash.digest("any"), LogFile.open(folder, LogOptions.of(config))))
                     .isInstanceOf(UserError.class)
                     .hasMessageStartingWith("PORT_IN_USE: the cluster cannot listen at 127.0.0.1:" + port);
-            ActorSystem<Void> system = ActorSystem.create(
+            ActorSystem<Void> system = TestSystems.typed(
                     Behaviors.empty(),
                     "late",
                     config.withValue("pekko.actor.provider", ConfigValueFactory.fromAnyRef("local")));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.testkit.Local;
+import computer.autonet.testkit.TestSystems;
 import java.util.concurrent.CountDownLatch;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -14,9 +15,8 @@ import org.junit.jupiter.api.Test;
 class SystemEndTest {
     private static final long LIMIT_SECONDS = 30;
 
-    private final ActorSystem<Void> system = ActorSystem.create(
+    private final ActorSystem<Void> system = TestSystems.typed(
             Behaviors.empty(), "ending", ConfigFactory.parseString("""
-                    pekko.fail-mixed-versions = off
                     pekko.coordinated-shutdown.phases.actor-system-terminate.timeout = 300 ms
                     """).withFallback(ConfigFactory.defaultReference()));
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.testkit.Local;
+import computer.autonet.testkit.TestSystems;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -13,11 +14,8 @@ import org.junit.jupiter.api.Test;
 class TurnedAwayTest {
     private final Exception failed = new IllegalStateException("nothing runs here any more");
 
-    private final ActorSystem<Void> system = ActorSystem.create(
-            Behaviors.empty(),
-            "starting",
-            ConfigFactory.parseString("pekko.fail-mixed-versions = off")
-                    .withFallback(ConfigFactory.defaultReference()));
+    private final ActorSystem<Void> system =
+            TestSystems.typed(Behaviors.empty(), "starting", ConfigFactory.defaultReference());
 
     @AfterEach
     void stop() {

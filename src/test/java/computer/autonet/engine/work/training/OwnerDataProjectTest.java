@@ -2,7 +2,6 @@ package computer.autonet.engine.work.training;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.audit.ExportFolder;
 import computer.autonet.audit.Exporter;
@@ -47,6 +46,7 @@ import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.Sampling;
 import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.testkit.InMemoryNetwork;
+import computer.autonet.testkit.TestSystems;
 import computer.autonet.v1.GatewayServiceHandlerFactory;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -86,10 +86,7 @@ class OwnerDataProjectTest {
     private static final ExampleSchema.Features INPUT = new ExampleSchema.Features(4, List.of());
     private static final ExampleSchema CLASSES = new ExampleSchema(INPUT, new ExampleSchema.Classes(2));
 
-    private final ActorSystem system = ActorSystem.create(
-            "owner-data",
-            ConfigFactory.parseString("pekko.fail-mixed-versions = off, pekko.http.server.enable-http2 = on")
-                    .withFallback(ConfigFactory.defaultReference()));
+    private final ActorSystem system = TestSystems.classic("owner-data");
     private final Materializer materializer = Materializer.createMaterializer(system);
     private final InMemoryNetwork network = new InMemoryNetwork(genesis(), materializer);
     private final NodeGateway gateway = new NodeGateway(network, materializer);

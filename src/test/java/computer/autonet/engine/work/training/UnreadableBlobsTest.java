@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.NetworkClient;
-import computer.autonet.client.NodeGateway;
-import computer.autonet.client.Witness;
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.engine.work.FastTimer;
 import computer.autonet.engine.work.Town;
@@ -122,8 +119,7 @@ class UnreadableBlobsTest {
             };
             town.staff(town.engine(), 2, 0);
             town.solver(town.engine(folder), 8, Behaviour.HONEST);
-            WorkEngine hasty = town.engine(new NetworkClient(
-                    new NodeGateway(town.network, town.materializer), Witness.NONE, new FastTimer(10)));
+            WorkEngine hasty = town.engine(town.network, new FastTimer(10));
             for (int i = 13; i < 16; i++) {
                 town.coordinator(hasty, i, Behaviour.HONEST);
             }
@@ -179,7 +175,7 @@ class UnreadableBlobsTest {
         try (var town = new Town(1, 3, 3)) {
             var engine = town.engine();
             town.staff(engine, 2, 3);
-            engine.solver(Town.key(10), town.project, Town.STAKE, Town.stripes(10, 400), bloating);
+            town.solver(engine, 10, bloating);
             town.finishes();
             assertThat(town.network.sent()).isLessThan(parameters);
             assertThat(town.state().summaries())
@@ -214,7 +210,7 @@ class UnreadableBlobsTest {
         try (var town = new Town(1, 3, 3)) {
             var engine = town.engine();
             town.staff(engine, 2, 3);
-            engine.solver(Town.key(10), town.project, Town.STAKE, Town.stripes(10, 400), bloating);
+            town.solver(engine, 10, bloating);
             town.finishes();
             assertThat(town.network.sent()).isLessThan(GreyImages.size(GreyImages.most(4, 4), 4, 4));
             assertThat(town.member(Role.SOLVER, 10).charged()).isGreaterThan(Amount.ZERO);
