@@ -3,8 +3,10 @@ package computer.autonet.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.testkit.Patience;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,6 +106,23 @@ class AutonetTest {
             thread.join(30_000);
             assertThat(thread.isAlive()).as(thread.getName()).isFalse();
         }
+    }
+
+    /** Every participant refers to the listener. A request that was open at the end holds it until its retries are used up. */
+    @Test
+    void aFinishedTrainingIsGarbageCollected() {
+        WeakReference<?> events = eventsOfATraining();
+
+        Patience.await("the collection of the training", 60, () -> {
+            System.gc();
+            return events.get() == null;
+        });
+    }
+
+    private WeakReference<?> eventsOfATraining() {
+        List<Progress> events = new ArrayList<>();
+        Autonet.train(options(PENGUINS, "model"), events::add);
+        return new WeakReference<>(events);
     }
 
     @Test

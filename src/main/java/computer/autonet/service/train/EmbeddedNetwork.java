@@ -7,6 +7,8 @@ import computer.autonet.base.HostPort;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.Witness;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.engine.work.training.Duties;
@@ -69,6 +71,7 @@ final class EmbeddedNetwork implements AutoCloseable {
 
     private final List<LocalWorker> workers = new ArrayList<>();
     private final ExecutorService threads = Executors.newFixedThreadPool(2, DaemonThreads.named("autonet-work"));
+    private final RunTimer timer = new RunTimer();
     private final TrainingOrder order;
     private final EmbeddedHost host;
     private final Session session;
@@ -102,10 +105,10 @@ final class EmbeddedNetwork implements AutoCloseable {
         host = hosts.apply(folder, genesis(fingerprint, rulesVersion));
         session = new Session(host.api(), new HostPort("localhost", 0), PATIENCE, () -> {});
         var store = new WorkFolder(folder.resolve("work"));
+        var client = new NetworkClient(host.api(), Witness.NONE, timer);
         engineFor = role -> engines.computeIfAbsent(
                 trainers.apply(role),
-                trainer -> new WorkEngine(session.client(), trainer, store, threads, () -> true, events)
-                        .withoutSpeedTest());
+                trainer -> new WorkEngine(client, trainer, store, threads, () -> true, events).withoutSpeedTest());
         host.certifyWith(() -> engines.values().stream()
                 .flatMap(engine -> engine.members().stream())
                 .toList());
@@ -221,7 +224,8 @@ final class EmbeddedNetwork implements AutoCloseable {
     public void close() {
         boolean interrupted = Thread.interrupted();
         try {
-            try (host) {
+            try (host;
+                    timer) {
                 engines.values().forEach(WorkEngine::close);
             } finally {
                 threads.shutdownNow();
