@@ -1,6 +1,7 @@
 package computer.autonet.ml.federation;
 
 import computer.autonet.base.Hash;
+import computer.autonet.ml.data.Cancellation;
 import computer.autonet.port.federation.SecureSums;
 import java.util.function.Supplier;
 
@@ -24,6 +25,7 @@ public final class SingleMemberSums implements SecureSums {
 
     @Override
     public long[] sum(Request request, Supplier<long[]> contribution) {
+        Cancellation.check();
         return contribution.get();
     }
 }
