@@ -11,7 +11,11 @@ import computer.autonet.engine.federation.FederationMember;
 import computer.autonet.engine.federation.Study;
 import computer.autonet.port.federation.SecureSums;
 import computer.autonet.port.federation.StudySettings;
+import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.testkit.Local;
 import computer.autonet.testkit.People;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -51,6 +55,26 @@ class LocalFederationTest {
             });
             long[] expected = LongStream.range(0, length).map(i -> (i - 7) * 15).toArray();
             assertThat(totals).hasSize(5).allMatch(total -> Arrays.equals(total, expected));
+        }
+    }
+
+    @Test
+    void aUsedFolderWithoutARecordedRulesVersionKeepsVersion3() throws IOException {
+        Files.createDirectory(folder.resolve("network"));
+
+        assertThat(openedRulesVersion()).isEqualTo(3);
+        assertThat(openedRulesVersion()).as("reopened").isEqualTo(3);
+    }
+
+    @Test
+    void aNewFolderKeepsTheLatestRulesVersion() {
+        assertThat(openedRulesVersion()).isEqualTo(RulesFeature.LATEST_VERSION);
+        assertThat(openedRulesVersion()).as("reopened").isEqualTo(RulesFeature.LATEST_VERSION);
+    }
+
+    private int openedRulesVersion() {
+        try (var network = LocalFederation.open(folder, 3)) {
+            return Local.await(new NetworkClient(network.gateway()).law(), 60).rulesVersion();
         }
     }
 
