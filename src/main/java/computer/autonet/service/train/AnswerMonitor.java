@@ -59,7 +59,7 @@ final class AnswerMonitor {
         return sampled;
     }
 
-    /** Reports a few greedy answers and a summary of sampled ones, and returns those. The listener escapes control characters. */
+    /** Reports a few greedy answers and a summary of sampled ones, and returns those. Control characters are not escaped. */
     List<Group> report(float[] parameters, TrainingListener listener) {
         List<Answer> answers = model.answer(parameters, shown);
         for (int i = 0; i < answers.size(); i++) {

@@ -50,7 +50,7 @@ public record RoundWork(
                 MIN_PHASE_MILLIS, commit, commit, vote, phase(law, sharing, uploadMillis(model)), average);
     }
 
-    /** PROPOSE-10: adds the time to listener hidden tasks and to measure them. */
+    /** PROPOSE-10: adds the time to screen hidden tasks and to measure them. */
     static PhaseTimes withHiddenTasks(PhaseTimes times, HiddenTaskTime hidden, Law law) {
         return new PhaseTimes(
                 phase(law, 1, hidden.proposerMillis()),
