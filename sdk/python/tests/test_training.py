@@ -2,12 +2,12 @@
 
 import datetime
 import json
+import multiprocessing
 import os
 import pickle
 import pty
 import re
 import select
-import shutil
 import signal
 import struct
 import subprocess
@@ -29,7 +29,7 @@ from sklearn.pipeline import make_pipeline
 from sklearn.preprocessing import OneHotEncoder, StandardScaler
 
 import autonet
-from autonet import AutonetClassifier, AutonetError, AutonetRegressor, AutonetWarning
+from autonet import AutonetClassifier, AutonetError, AutonetRegressor, AutonetWarning, connection
 from autonet.frames import json_lines
 from autonet.labels import Labels
 
@@ -63,6 +63,24 @@ def table(rows=150):
 
 def config(model):
     return json.loads((model.folder / "config.json").read_bytes())
+
+
+def running():
+    """The program that the next call would use."""
+    (only,) = [each for each in connection._connections.copy() if not each.retired]
+    return only.process
+
+
+def script(name, text):
+    Path(name).write_text(text)
+    Path(name).chmod(0o700)
+    return f"./{name}"
+
+
+def fake_program(result):
+    """A program whose result is this expression of the message."""
+    imports = f"import pathlib, sys; sys.path.insert(0, {str(SDK / 'tests')!r}); import fake_program"
+    return script("fake.py", f"#!{sys.executable}\n{imports}\nfake_program.serve(lambda message: {result})\n")
 
 
 class InFolder(unittest.TestCase):
@@ -163,25 +181,54 @@ class WithoutProgram(InFolder):
     def test_another_program_or_folder_is_refused(self):
         self.refusal("PROGRAM_FAILED", autonet.train, "a.csv", program="true")
         self.refusal("PROGRAM_FAILED", autonet.train, "a.csv", program="false")
+        earlier = script("earlier", '#!/bin/sh\necho "USAGE: Unknown options: $1; see --help" >&2; exit 2')
+        self.refusal("PROGRAM_OUTDATED", autonet.train, "a.csv", program=earlier)
         self.refusal("MODEL_NOT_FOUND", autonet.load, "nothing")
         Path("config.json").write_text('{"model_type": "bert"}')
         self.refusal("MODEL_MALFORMED", autonet.load, ".")
 
     def test_keywords_become_flags_and_the_password_does_not(self):
-        echo = Path("echo.py")
-        echo.write_text(
-            f"#!{sys.executable}\nimport json, os, sys\n"
-            "print(json.dumps({'line': sys.argv[1:], 'password': os.environ['AUTONET_KEYSTORE_PASSWORD']}))"
-        )
-        echo.chmod(0o700)
+        echo = fake_program("message")
         options = {"as_": "a; b", "new_option": [0, Path("@p")], "seed": None, "ignore": ["a,b", 0], "numeric": "c,d"}
-        result = autonet.train("-a.csv", detach=np.True_, password="secret", program="./echo.py", **options)
+        result = autonet.train("-a.csv", detach=np.True_, password="secret", program=echo, **options)
         self.assertEqual(result["password"], "secret")
         self.assertCountEqual(
-            result["line"],
+            result["words"],
             ["train", "--json", "--detach", "--as=a; b", "--new-option=0", "--new-option=@p", "--ignore=a\\,b"]
             + ["--ignore=0", "--numeric=c", "--numeric=d", "--model=auto", "--out=model", "--", "./-a.csv"],
         )
+
+    def test_a_program_is_reused_until_the_directory_or_the_environment_changes(self):
+        fake = Path(fake_program("dict(home=str(pathlib.Path.home()), cwd=str(pathlib.Path.cwd()))")).absolute()
+
+        def call():
+            return autonet.train("a.csv", estimate=True, program=fake), running()
+
+        first = call()
+        self.assertEqual(call(), first)
+        os.chdir(self.temporary)
+        self.assertEqual(call()[0]["cwd"], str(Path.cwd()))
+        self.assertEqual(first[1].wait(60), 0)
+        with mock.patch.dict(os.environ, HOME="/elsewhere"):
+            self.assertEqual(call()[0]["home"], "/elsewhere")
+
+    def test_an_idle_or_dead_program_is_replaced(self):
+        fake, used = fake_program("{}"), []
+
+        def call():
+            return autonet.train("a.csv", estimate=True, program=fake)
+
+        for _ in range(5):
+            self.assertEqual(call(), {})
+            used.append(running())
+            used[-1].kill()
+        self.assertEqual(len(set(used)), 5)
+        call()
+        idle = running()
+        with mock.patch.object(connection, "IDLE_SECONDS", 0.01):
+            call()
+            self.assertEqual(idle.wait(60), 0)
+        self.assertEqual(call(), {})
 
     def test_a_model_whose_folder_was_replaced_is_never_used(self):
         def saved(scale):
@@ -190,12 +237,10 @@ class WithoutProgram(InFolder):
             return json.dumps({"format": "autonet-model-1", "preprocessing": {"target": target}, **fields})
 
         # Stands for a run that ends with the model "cd", while another training writes the folder.
-        racing = Path("racing.sh")
-        racing.write_text(f"#!/bin/sh\necho '{saved(2)}' >model/config.json\necho '{json.dumps({'model': 'cd'})}'\n")
-        racing.chmod(0o700)
+        racing = fake_program(f"pathlib.Path('model/config.json').write_text({saved(2)!r}) and dict(model='cd')")
         Path("model").mkdir()
         Path("model/config.json").write_text(saved(1))
-        model = autonet.load("model", program="./racing.sh")
+        model = autonet.load("model", program=racing)
 
         self.refusal("MODEL_CHANGED", model.report, "a.csv")
         self.assertEqual(autonet.load("model").hash, model.hash)
@@ -203,7 +248,7 @@ class WithoutProgram(InFolder):
         self.refusal("MODEL_CHANGED", model.save, "copy")
         self.refusal("MODEL_CHANGED", model.in_memory)
         self.refusal("MODEL_CHANGED", autonet.train, "a.csv", from_=model, program="false")
-        self.refusal("MODEL_CHANGED", autonet.train, "a.csv", program="./racing.sh")
+        self.refusal("MODEL_CHANGED", autonet.train, "a.csv", program=racing)
 
     def test_estimators_have_the_parameters_that_scikit_learn_expects(self):
         estimator = AutonetClassifier(rounds=2).set_params(seed=3, model="mlp")
@@ -232,6 +277,89 @@ class RoundTrip(InFolder):
         self.assertEqual(predicted.dtype, frame["y"].dtype)
         self.assertGreater((predicted == frame["y"]).mean(), 0.9)
         self.assertEqual(from_file.predict("table.csv"), predicted.tolist())
+
+
+class OneProgram(InFolder):
+    def test_a_prediction_during_a_training_and_a_cancellation_use_the_same_program(self):
+        frame = table()
+        first = autonet.train(frame, label="y", out="frame", **QUICK)
+        expected, program = first.predict_proba(frame), running()
+        copy = pickle.loads(pickle.dumps(first.in_memory()))
+
+        def predict_and_cancel(event):
+            if event.text.startswith("project"):
+                with ThreadPoolExecutor() as threads:
+                    for result in threads.map(lambda model: model.predict_proba(frame), [first, copy] * 3):
+                        pd.testing.assert_frame_equal(result, expected)
+                raise KeyboardInterrupt
+
+        with self.assertRaises(KeyboardInterrupt):
+            autonet.train(frame, label="y", model="mlp", rounds=100, steps=5000, progress=predict_and_cancel)
+        self.assertFalse(Path("model").exists())
+        self.refusal("USAGE", first.predict, "/dev/stdin")
+        self.refusal("USAGE", first.generate, "a" * connection.MAX_MESSAGE_BYTES)
+        self.refusal("COLUMN_UNSUPPORTED", first.predict, frame.assign(x=b"raw"))
+
+        second = autonet.train(frame.assign(y=-frame["y"]), label="y", out="frame", **QUICK)
+        self.assertGreater((second.predict(frame) == -frame["y"]).mean(), 0.9)
+        self.refusal("MODEL_CHANGED", first.predict, frame)
+        self.assertEqual([row["probabilities"] for row in copy.report(frame)["predictions"]], expected.values.tolist())
+        self.assertIs(running(), program)
+
+
+class Lifetime(InFolder):
+    def test_a_cancelled_training_continues_in_the_same_program(self):
+        def cancel(event):
+            if event.text.startswith("project"):
+                raise KeyboardInterrupt
+
+        options, events = {"label": "y", "model": "mlp", "rounds": 4}, []
+        self.assertRaises(KeyboardInterrupt, autonet.train, table(), progress=cancel, **options)
+        program = running()
+        model = autonet.train(table(), progress=events.append, **options)
+        self.assertIn("resuming", [event.text.partition(" ")[0] for event in events])
+        self.assertEqual(model.hash, autonet.train(table(), out="whole", progress=False, **options).hash)
+        self.assertIs(running(), program)
+
+    def test_a_fork_uses_its_own_program(self):
+        frame = table()
+        model = autonet.train(frame, label="y", **QUICK).in_memory()
+        program = running()
+        with multiprocessing.get_context("fork").Pool(1) as pool:
+            pd.testing.assert_series_equal(pool.apply(model.predict, [frame]), model.predict(frame))
+        self.assertIs(running(), program)
+
+    def test_the_program_ends_with_a_killed_parent_whose_fork_keeps_the_pipe(self):
+        # C's fork runs none of Python's handlers. Both processes then wait for the end of their input.
+        source = """
+import autonet, ctypes, os
+try: autonet.train(no_such_flag=1)
+except autonet.AutonetError: (only,) = autonet.connection._connections
+libc = ctypes.PyDLL(None)
+if libc.fork(): print(only.process.pid, flush=True)
+libc.getchar()
+os._exit(0)
+"""
+        with subprocess.Popen([sys.executable, "-c", source], stdin=subprocess.PIPE, stdout=subprocess.PIPE) as python:
+            program = os.pidfd_open(int(python.stdout.readline()))
+            self.addCleanup(os.close, program)
+            python.kill()
+            self.assertEqual(select.select([program], [], [], 60)[0], [program])
+
+    def test_a_program_that_is_killed_in_a_fit_leaves_no_data_and_is_replaced(self):
+        scratch = Path("scratch").absolute()
+        scratch.mkdir()
+        self.enterContext(mock.patch.dict(os.environ, JAVA_TOOL_OPTIONS=f"-Djava.io.tmpdir={scratch}"))
+
+        def kill(event):
+            if event.text.startswith("project"):
+                running().kill()
+
+        frame = table()
+        estimator = AutonetClassifier("mlp", rounds=100, steps=5000, progress=kill)
+        self.refusal("INTERRUPTED", estimator.fit, frame[["x"]], frame["y"])
+        self.assertEqual(list(scratch.glob(".autonet-*/*")), [])
+        self.refusal("USAGE", autonet.train, no_such_flag=1)
 
 
 class Local(InFolder):
@@ -306,15 +434,15 @@ class Interruption(InFolder):
 import sys; sys.path.insert(0, {str(SDK / "tests")!r})
 import signal; signal.signal(signal.SIGINT, signal.default_int_handler)
 import autonet, test_training
-autonet.train(test_training.table(), label="y", model="mlp", rounds=12, steps=300)
+frame, options = test_training.table(), dict(model="mlp", rounds=12, steps=300, progress=True)
 """
 
-    def start(self):
+    def start(self, call):
         """Returns Python and a descriptor of the program's process, once the status shows a later round."""
         terminal, device = pty.openpty()
         self.addCleanup(os.close, terminal)
         python = subprocess.Popen(
-            [sys.executable, "-c", self.SOURCE], stderr=device, env=os.environ | {"TMPDIR": str(self.temporary)}
+            [sys.executable, "-c", self.SOURCE + call], stderr=device, env=os.environ | {"TMPDIR": str(self.temporary)}
         )
         self.addCleanup(python.kill)
         os.close(device)
@@ -328,12 +456,11 @@ autonet.train(test_training.table(), label="y", model="mlp", rounds=12, steps=30
         return python, program
 
     def test_ctrl_c_stops_the_program_and_the_same_call_continues(self):
-        python, program = self.start()
-        (staged,) = self.temporary.iterdir()
-        self.assertEqual(staged.stat().st_mode & 0o777, 0o700)
+        python, program = self.start("autonet.train(frame, label='y', **options)")
+        self.assertEqual(list(self.temporary.iterdir()), [])
         python.send_signal(signal.SIGINT)
         self.assertEqual(python.wait(60), -signal.SIGINT)
-        self.assertEqual(select.select([program], [], [], 0)[0], [program])
+        self.assertEqual(select.select([program], [], [], 60)[0], [program])
         self.assertFalse(Path("model").exists())
 
         events = []
@@ -345,14 +472,13 @@ autonet.train(test_training.table(), label="y", model="mlp", rounds=12, steps=30
         self.assertEqual(len(model.result["rounds"]), 12)
 
     def test_a_killed_python_leaves_no_program_and_no_data(self):
-        python, program = self.start()
+        python, program = self.start("autonet.AutonetClassifier(**options).fit(frame[['x']], frame['y'])")
+        (journal,) = self.temporary.iterdir()
+        self.assertEqual(journal.stat().st_mode & 0o777, 0o700)
         python.kill()
         python.wait()
         self.assertEqual(select.select([program], [], [], 60)[0], [program])
-        self.assertFalse(Path("model").exists())
-        (staged,) = self.temporary.iterdir()
-        self.assertEqual([file.is_symlink() for file in staged.iterdir()], [True])
-        shutil.rmtree(staged)
+        self.assertFalse(journal.exists())
 
 
 class Estimators(InFolder):
@@ -452,6 +578,9 @@ class Network(InFolder):
     def test_a_project_is_funded_through_a_gateway_and_found_again_with_a_profile(self):
         frame, job = table(), {"label": "y", "budget": 500, **QUICK}
         self.refusal("CONSENT_MISSING", autonet.train, frame, profile="owner", **job)
+        self.assertRaisesRegex(
+            AutonetError, "password", autonet.train, frame, publish_data=True, profile="owner", password="wrong", **job
+        )
         funded = autonet.train(frame, publish_data=True, detach=True, **self.keys("owner", "owner"), **job)
 
         model = autonet.train(frame, publish_data=True, profile="owner", **job)

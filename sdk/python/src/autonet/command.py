@@ -1,31 +1,36 @@
-"""Runs the autonet program, and turns its output into results, progress, warnings and errors."""
+"""Turns keywords into a command of the autonet program, and runs it."""
 
 import json
 import os
 import shutil
-import subprocess
-import sys
 import tempfile
-import warnings
-from collections import deque
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from contextlib import contextmanager
+from dataclasses import dataclass, field
 from functools import cache
-from types import FrameType
 from typing import Any
 
-from .errors import AutonetError, AutonetWarning, parse_error
-from .progress import Listener, Progress
-from .staging import Staging
+from .call import opened
+from .errors import AutonetError
+from .progress import Listener
 
 PathLike = str | os.PathLike[str]
 
-# Time for the program to close its journal.
-STOP_SECONDS = 30
-KEPT_ERROR_LINES = 500
-OUT_OF_MEMORY = 3
+# The launcher chooses the JVM's environment by this flag.
+DJL = "--engine=djl"
 
-# Prefixes of the JVM's own lines, which look like error codes.
-JVM_PREFIXES = ("WARNING:", "NOTE:", "SLF4J")
+
+@dataclass(frozen=True)
+class Piped:
+    """An argument whose files reach the program through the pipe, and stay in its memory.
+
+    Attributes:
+        on_request: The files of a model that are sent only if the program has not loaded it.
+    """
+
+    name: str
+    files: Mapping[str, Iterable[bytes]]
+    on_request: Mapping[str, Iterable[bytes]] = field(default_factory=dict)
 
 
 def find_program(program: PathLike | None = None) -> str:
@@ -65,118 +70,60 @@ def _flags(program: str, command: str, options: Mapping[str, Any]) -> Iterator[s
             elif value is False:
                 _require_switch(program, command, flag(keyword))
             else:
-                yield f"{flag(keyword)}={os.fspath(value) if isinstance(value, os.PathLike) else value}"
+                yield f"{flag(keyword)}={_word(value)}"
+
+
+def _word(value: object) -> str:
+    if isinstance(value, Piped):
+        return "\0" + value.name
+    word = f"{os.fspath(value) if isinstance(value, os.PathLike) else value}"
+    if "\0" in word:
+        raise AutonetError("USAGE", "an option has a NUL character, which no command can take; remove it")
+    # In an ASCII locale, Python escapes the other bytes of a file name.
+    return word.encode("utf-8", "surrogateescape").decode(errors="replace")
 
 
 @cache
 def _require_switch(program: str, command: str, name: str) -> None:
     """False leaves a flag out, so the program would not notice a wrong name such as forced_errors."""
-    _execute([program, command, f"{name}=false", "--help"], {}, Staging(), lambda event: None)
+    with opened(program, [], lambda event: None) as call:
+        call.ask("run", words=[command, f"{name}=false", "--help"])
 
 
 def run(
     program: str,
     command: str,
-    arguments: Sequence[str],
+    arguments: Sequence[str | Piped],
     options: Mapping[str, Any],
-    staging: Staging,
     progress: Listener = lambda event: None,
     password: str | None = None,
+    outputs: bool = False,
 ) -> dict[str, Any]:
-    """Runs a command with --json, and returns its result."""
-    line = [program, command, "--json", *_flags(program, command, options), "--", *arguments]
-    environment = {} if password is None else {"AUTONET_KEYSTORE_PASSWORD": password}
-    output = _execute(line, environment, staging, progress)
+    """Runs a command with --json, and returns its result. With outputs, predict returns only vectors and warnings."""
+    words = [command, "--json", *_flags(program, command, options), "--", *map(_word, arguments)]
+    piped = [value for value in (*arguments, *options.values()) if isinstance(value, Piped)]
+    with opened(program, [DJL] if DJL in words else [], progress) as call:
+        for argument in piped:
+            for name, parts in argument.files.items():
+                call.upload(name, parts)
+        call.send("run", words=words, password=password, outputs=outputs)
+        while call.receive()[0] == "model":
+            for argument in piped:
+                for name, parts in argument.on_request.items():
+                    call.upload(name, parts)
+            call.send("sent")
     try:
-        return dict(json.loads(staging.shorten(output)))
+        return dict(json.loads(call.text("out"), parse_int=float if outputs else None))
     except (TypeError, ValueError):
-        raise AutonetError(
-            "PROGRAM_FAILED", f"{program} printed no JSON result; check that it is the Autonet program"
-        ) from None
+        raise AutonetError("PROGRAM_FAILED", f"{program} gave no JSON result; check the options") from None
 
 
-def _execute(line: Sequence[str], environment: Mapping[str, str], staging: Staging, progress: Listener) -> str:
-    if any("\0" in word for word in line):
-        raise AutonetError("USAGE", "an option has a NUL character, which no command can take; remove it")
-    errors: deque[str] = deque(maxlen=KEPT_ERROR_LINES)
-    with tempfile.TemporaryFile() as output:
+@contextmanager
+def temporary_folder(program: str, progress: Listener) -> Iterator[str]:
+    """A private folder that the program deletes if Python is killed, and Python if the program is."""
+    with opened(program, [], progress) as call:
+        folder = call.ask("folder", parent=_word(tempfile.gettempdir()))
         try:
-            child = subprocess.Popen(
-                [word.encode("utf-8", "surrogateescape") for word in line],
-                stdin=subprocess.DEVNULL,
-                stdout=output,
-                stderr=subprocess.PIPE,
-                pass_fds=staging.descriptors,
-                env={**os.environ, **environment, "AUTONET_PROGRESS": "json", "LC_ALL": "C.UTF-8"},
-            )
-        except OSError as error:
-            raise AutonetError("PROGRAM_FAILED", f"{line[0]} cannot be started; {error.strerror}") from error
-        try:
-            for raw in child.stderr or ():
-                text = staging.shorten(raw.decode(errors="replace").rstrip("\n"))
-                if not _relay(text, progress):
-                    errors.append(text)
-                    # Such as the launcher's build of a checkout.
-                    progress(Progress("status", text))
-            child.wait()
+            yield folder
         finally:
-            _stop(child)
-            progress(Progress("status", ""))
-        if child.returncode != 0:
-            raise _failure(child.returncode, errors)
-        output.seek(0)
-        return output.read().decode(errors="replace")
-
-
-def _relay(text: str, progress: Listener) -> bool:
-    """Passes on a progress event (CLI-20). Returns False for any other line."""
-    try:
-        event = json.loads(text)
-    except ValueError:
-        return False
-    match event:
-        case {"type": "warning", "text": str(message)}:
-            progress(Progress("status", ""))
-            warn(message)
-        case {"type": "line" | "status" as kind, "text": str(message)}:
-            progress(Progress(kind, message))
-        case _:
-            return False
-    return True
-
-
-def _stop(child: subprocess.Popen[bytes]) -> None:
-    """Ends the child if it still runs. A second Ctrl-C kills it, which its journal also survives."""
-    try:
-        child.terminate()
-        if child.stderr:
-            child.stderr.close()
-        child.wait(STOP_SECONDS)
-    except subprocess.TimeoutExpired:
-        pass
-    finally:
-        child.kill()
-        child.wait()
-
-
-def _failure(status: int, lines: Sequence[str]) -> AutonetError:
-    if status == OUT_OF_MEMORY:
-        return AutonetError("OUT_OF_MEMORY", "the program ran out of memory; set AUTONET_HEAP, for example to 4g")
-    if status < 0 or status > 128:
-        return AutonetError("INTERRUPTED", "the program was stopped by a signal; repeat the call to continue")
-    output = "\n".join(lines)
-    for line in reversed(lines):
-        if not line.startswith(JVM_PREFIXES) and (error := parse_error(line, "")).code:
-            if error.code == "INTERNAL":
-                error.add_note(output)
-            return error
-    return AutonetError("PROGRAM_FAILED", f"the program ended with status {status}; it printed:\n{output}")
-
-
-def warn(message: str) -> None:
-    """Issues an AutonetWarning at the first caller outside this package."""
-    level = 1
-    frame: FrameType | None = sys._getframe()
-    while frame and frame.f_globals.get("__package__") == __package__:
-        frame, level = frame.f_back, level + 1
-    warnings.warn(message, AutonetWarning, stacklevel=level)
+            shutil.rmtree(folder, ignore_errors=True)

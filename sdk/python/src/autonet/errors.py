@@ -1,6 +1,9 @@
 """The exception and the warning of this package."""
 
 import re
+import sys
+import warnings
+from types import FrameType
 
 
 class AutonetError(Exception):
@@ -23,3 +26,12 @@ class AutonetWarning(UserWarning):
 def parse_error(text: str, default_code: str, transient: bool = False) -> AutonetError:
     match = re.fullmatch(r"([A-Z][A-Z0-9_]+): (.*)", text, re.DOTALL)
     return AutonetError(match[1], match[2], transient) if match else AutonetError(default_code, text, transient)
+
+
+def warn(message: str) -> None:
+    """Issues an AutonetWarning at the first caller outside this package."""
+    level = 1
+    frame: FrameType | None = sys._getframe()
+    while frame and frame.f_globals.get("__package__") == __package__:
+        frame, level = frame.f_back, level + 1
+    warnings.warn(message, AutonetWarning, stacklevel=level)

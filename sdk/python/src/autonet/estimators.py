@@ -1,6 +1,5 @@
 """Estimators for scikit-learn."""
 
-import tempfile
 from pathlib import Path
 from typing import Any, Self
 
@@ -13,11 +12,11 @@ from sklearn.utils.multiclass import check_classification_targets
 from sklearn.utils.validation import check_array, check_consistent_length, check_is_fitted, column_or_1d, validate_data
 
 from .columns import column_key, column_name, unused_name
-from .command import PathLike, as_list
+from .command import PathLike, as_list, find_program, temporary_folder
 from .errors import AutonetError
 from .frames import MAX_COLUMNS
 from .labels import survive
-from .progress import Listener
+from .progress import Listener, listener
 from .trained import TrainedModel
 from .training import FIXING_OPTIONS, column_list, train
 
@@ -104,11 +103,12 @@ class _Estimator(BaseEstimator):  # type: ignore[misc]  # scikit-learn has no ty
                 uses["numeric"] += [name for name in frame.select_dtypes("number").columns if name not in named]
             uses["categorical" if task == "classification" else "numeric"].append(label)
             options |= {**uses, "task": task}
-        with tempfile.TemporaryDirectory(prefix="autonet-") as folder:
+        progress = listener(self.progress)
+        with temporary_folder(find_program(self.program), progress) as folder:
             self.model_ = train(
                 pd.concat([frame.reset_index(drop=True), pd.Series(y, name=label)], axis="columns"),
                 out=Path(folder, "model"),
-                progress=self.progress,
+                progress=progress,
                 program=self.program,
                 **{"label": label, "data_dir": Path(folder, "run"), **options},
             ).in_memory()

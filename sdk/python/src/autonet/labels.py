@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from .columns import clean
-from .command import warn
+from .errors import warn
 
 if TYPE_CHECKING:
     import pandas as pd

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import copy
-import csv
 import json
 import os
 import shutil
@@ -13,10 +12,9 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, TypeGuard, overload
 
 from .columns import column_key
-from .command import PathLike, find_program, run, warn
-from .errors import AutonetError
+from .command import PathLike, Piped, find_program, run
+from .errors import AutonetError, warn
 from .labels import Labels
-from .staging import Staging
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -29,12 +27,12 @@ def is_frame(data: object) -> TypeGuard[pd.DataFrame]:
     return pandas is not None and isinstance(data, pandas.DataFrame)
 
 
-def data_path(data: object, name: str, staging: Staging, keep_empty_rows: bool = False) -> str:
-    """The path at which the program finds a frame or a file."""
+def data_argument(data: object, name: str, keep_empty_rows: bool = False) -> str | Piped:
+    """A frame or a path as an argument of the program."""
     if is_frame(data):
         from .frames import json_lines
 
-        return staging.write(name, json_lines(data, keep_empty_rows))
+        return Piped(name, {name: map(str.encode, json_lines(data, keep_empty_rows))})
     if not isinstance(data, str | os.PathLike):
         raise TypeError(f"data must be a pandas DataFrame or a path, not {type(data).__name__}")
     path = os.path.expanduser(data)
@@ -47,7 +45,7 @@ def load(folder: PathLike, *, program: PathLike | None = None) -> TrainedModel:
 
 
 class TrainedModel:
-    """A model folder. Each prediction starts the program, so predict many rows at once.
+    """A model folder. The program keeps it loaded between predictions, and threads can share it.
 
     Attributes:
         folder: None if the model is held in memory, as an estimator's is.
@@ -126,13 +124,11 @@ class TrainedModel:
 
     def report(self, data: PathLike | pd.DataFrame, **options: Any) -> dict[str, Any]:
         """The output of predict --json, with each input's line or file name, and the score if the data has labels."""
-        with Staging() as staging:
-            return self._run(staging, [data_path(data, "frame", staging, keep_empty_rows=True)], options)
+        return self._run([data_argument(data, "frame", keep_empty_rows=True)], options)
 
     def generate(self, prompt: str, **options: Any) -> str:
         """A language model's continuation of the prompt, or with chat=True its answer."""
-        with Staging() as staging:
-            return str(self._run(staging, [], {**options, "prompt": prompt})["text"])
+        return str(self._run([], {**options, "prompt": prompt})["text"])
 
     def save(self, folder: PathLike) -> TrainedModel:
         """Copies the model to a new or empty folder, and returns the copy."""
@@ -173,36 +169,28 @@ class TrainedModel:
         if self.folder is not None and _read_config(self.folder) != self._config:
             raise model_changed(self.folder)
 
-    def _run(self, staging: Staging, inputs: list[str], options: Mapping[str, Any]) -> dict[str, Any]:
-        folder = self.folder or staging.folder / "model"
-        self._write_files(folder)
+    def _argument(self) -> str | Piped:
+        if self.folder is not None:
+            return str(self.folder)
+        files = {f"model/{name.replace(os.sep, '/')}": [content] for name, content in self._files.items()}
+        configs = {name: files.pop(name) for name in list(files) if name.endswith("/config.json")}
+        return Piped("model", configs, on_request=files)
+
+    def _run(self, inputs: list[str | Piped], options: Mapping[str, Any], outputs: bool = False) -> dict[str, Any]:
         self._require_unchanged()
-        result = run(find_program(self._program), "predict", [str(folder), *inputs], options, staging)
-        self._require_unchanged()  # Another training may have ended while the program started.
+        result = run(find_program(self._program), "predict", [self._argument(), *inputs], options, outputs=outputs)
+        self._require_unchanged()  # Another training may have ended meanwhile.
         for message in result.get("warnings", []):
             warn(message)
         return result
 
     def _outputs(self, data: object, options: Mapping[str, Any]) -> list[list[float]]:
-        """The model's output vector for each input. They pass through a file, because printed results are limited."""
+        """The model's output vector for each input."""
         if unusable := sorted({"out", "keep"} & options.keys()):
             raise AutonetError("OPTIONS_INVALID", f"{unusable[0]} does not apply to returned predictions; use report")
         if is_frame(data) and len(data) == 0:
             return []
-        with Staging() as staging:
-            file = staging.folder / "predictions.csv"
-            wanted = {"out": file, "probabilities": True if self._names else None}
-            self._run(staging, [data_path(data, "frame", staging, keep_empty_rows=True)], {**options, **wanted})
-            with file.open(encoding="utf-8", newline="") as text:
-                rows = csv.reader(text)
-                header = next(rows)
-                if self._names:
-                    columns = slice(-len(self._names), None)
-                elif self.task == "regression":
-                    columns = slice(header.index("value"), header.index("value") + 1)
-                else:
-                    columns = slice(header.index("e0"), None)
-                return [[float(cell) for cell in row[columns]] for row in rows]
+        return list(self._run([data_argument(data, "frame", keep_empty_rows=True)], options, outputs=True)["outputs"])
 
 
 def model_changed(folder: PathLike) -> AutonetError:

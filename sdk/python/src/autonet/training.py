@@ -8,8 +8,7 @@ from typing import TYPE_CHECKING, Any, Literal, overload
 from .columns import column_key, column_name
 from .command import PathLike, as_list, find_program, run
 from .progress import Listener, listener
-from .staging import Staging
-from .trained import TrainedModel, data_path, is_frame, model_changed
+from .trained import TrainedModel, data_argument, is_frame, model_changed
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -54,7 +53,7 @@ def train(
         data: A pandas frame, or the path of a file or folder.
         out: The model folder to write.
         progress: Whether to show progress, or a function that receives each Progress.
-        password: The keystore's password, which is passed in the environment.
+        password: The keystore's password, which is used for this call only.
         program: The autonet launcher. Default: AUTONET_PROGRAM, or else the one on PATH.
         **options: Any option of the command: label="y", learning_rate=0.1, ignore=["a", "b"], publish_data=True,
             as_="alice", test=frame. The default model is "auto".
@@ -77,10 +76,9 @@ def train(
         options[name] = [column.replace(",", "\\,") for column in options.get(name, [])]
     options["out"] = os.path.expanduser(out)
 
-    with Staging() as staging:
-        options |= {name: data_path(value, name, staging) for name, value in options.items() if is_frame(value)}
-        arguments = [] if data is None else [data_path(data, "frame", staging)]
-        result = run(launcher, "train", arguments, options, staging, listener(progress), password)
+    options |= {name: data_argument(value, name) for name, value in options.items() if is_frame(value)}
+    arguments = [] if data is None else [data_argument(data, "frame")]
+    result = run(launcher, "train", arguments, options, listener(progress), password)
     if options.get("estimate") or options.get("detach"):
         return result
     model = TrainedModel(out, program=program)

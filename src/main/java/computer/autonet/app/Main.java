@@ -32,6 +32,7 @@ import computer.autonet.cli.node.SoakCommand;
 import computer.autonet.cli.node.TestCommand;
 import computer.autonet.cli.node.WatchdogCommand;
 import computer.autonet.cli.node.WorkerCommand;
+import computer.autonet.cli.pipe.PipeServer;
 import computer.autonet.cli.project.InferCommand;
 import computer.autonet.cli.serve.ServeCommand;
 import computer.autonet.cli.train.DataCommand;
@@ -43,6 +44,8 @@ import computer.autonet.ml.selection.InitialModel;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.file.NativeLoadFailure;
 import computer.autonet.terminal.CliContext;
+import java.io.PrintWriter;
+import java.nio.charset.Charset;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -81,28 +84,37 @@ public final class Main implements Runnable {
         int status = OUR_FAULT;
         try {
             NameCache.shorten();
-            status = run(arguments);
-        } catch (UnsatisfiedLinkError e) {
+            status = arguments.length > 1 && arguments[0].equals(PipeServer.FLAG)
+                    ? PipeServer.serve(arguments[1], Main::report)
+                    : run(arguments);
+        } catch (Error e) {
+            status = report(e, new PrintWriter(System.err, true, Charset.defaultCharset()));
+        } finally {
+            // Whatever happened: the threads of a node would keep the program alive without it.
+            System.exit(status);
+        }
+    }
+
+    /** Prints an error of the JVM, and returns the exit status. */
+    private static int report(Error error, PrintWriter err) {
+        if (error instanceof UnsatisfiedLinkError e) {
             var failure = NativeLoadFailure.of(
                     e,
                     "the folder " + System.getProperty("java.io.tmpdir")
                             + " must have room and may not be mounted noexec: name another"
                             + " with JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=DIR");
-            System.err.println("LIBRARY_UNUSABLE: a native library cannot be loaded (" + failure.cause() + "); "
+            err.println("LIBRARY_UNUSABLE: a native library cannot be loaded (" + failure.cause() + "); "
                     + failure.remedy());
-            status = THEIR_FAULT;
-        } catch (Error e) {
-            Optional<UnfitKindException> unfit = UnfitKindException.behind(e);
-            if (unfit.isPresent()) {
-                System.err.println(unfit.get().getMessage());
-            } else {
-                System.err.println("INTERNAL: " + e + "; this is a bug or a system failure, see the trace");
-                e.printStackTrace();
-            }
-        } finally {
-            // Whatever happened: the threads of a node would keep the program alive without it.
-            System.exit(status);
+            return THEIR_FAULT;
         }
+        Optional<UnfitKindException> unfit = UnfitKindException.behind(error);
+        if (unfit.isPresent()) {
+            err.println(unfit.get().getMessage());
+        } else {
+            err.println("INTERNAL: " + error + "; this is a bug or a system failure, see the trace");
+            error.printStackTrace(err);
+        }
+        return OUR_FAULT;
     }
 
     public static int run(String... arguments) {

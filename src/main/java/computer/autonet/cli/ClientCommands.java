@@ -117,10 +117,16 @@ public final class ClientCommands {
         return shape(root);
     }
 
-    /** With --help, picocli itself takes no offence at a command that is not there, and shows the help of another. */
     private static int run(ParseResult parsed) {
+        prepare(parsed);
+        return new RunLast().execute(parsed);
+    }
+
+    /** Checks a parsed line and applies the profile. Returns false if the line only asks for help or the version. */
+    public static boolean prepare(ParseResult parsed) {
         CommandLine last =
                 parsed.asCommandLineList().get(parsed.asCommandLineList().size() - 1);
+        // With --help, picocli itself accepts a command that is not there, and shows the help of another.
         if (!last.getUnmatchedArguments().isEmpty()) {
             throw new UnmatchedArgumentException(last, last.getUnmatchedArguments());
         }
@@ -128,8 +134,9 @@ public final class ClientCommands {
         if (parsed.asCommandLineList().stream()
                 .noneMatch(command -> command.isUsageHelpRequested() || command.isVersionHelpRequested())) {
             ProfileOption.apply(last);
+            return true;
         }
-        return new RunLast().execute(parsed);
+        return false;
     }
 
     /**

@@ -38,6 +38,13 @@ public final class KeystoreOptions {
     private KeyFiles.@Nullable Store opened;
     private Optional<String> savedIdentity = Optional.empty();
 
+    private @Nullable String password;
+
+    /** Takes the place of {@link #PASSWORD} for this command. Call it before the profile is applied. */
+    public void usePassword(String given) {
+        password = given;
+    }
+
     /** Takes from the profile what neither a flag nor a variable sets. Its password and identity fit only its own keystore. */
     void fill(Profile saved, GivenFlags given) {
         if (!ProfileOption.isSet(given, "--keystore", "AUTONET_KEYSTORE")) {
@@ -45,7 +52,7 @@ public final class KeystoreOptions {
         } else if (!isKeystoreOf(saved)) {
             return;
         }
-        if (!ProfileOption.isSet(given, "--password-file", PASSWORD)) {
+        if (password == null && !ProfileOption.isSet(given, "--password-file", PASSWORD)) {
             passwordFile = saved.passwordFile().orElse(null);
         }
         savedIdentity = saved.identity();
@@ -87,6 +94,9 @@ public final class KeystoreOptions {
                     "FILE_MISSING",
                     "there is no keystore at " + keystore,
                     "make one with " + Program.called() + " key create NAME, or name yours with --keystore");
+        }
+        if (password != null && passwordFile == null) {
+            return files.open(keystore, Password.notEmpty(password, "the caller"));
         }
         return files.open(
                 keystore, Password.find(passwordFile, PASSWORD, "the keystore's", "Password of " + keystore + ": "));

@@ -68,7 +68,7 @@ public final class Password {
         return TextFile.read(file).lines().findFirst().orElse("");
     }
 
-    private static char[] notEmpty(String password, String where) {
+    static char[] notEmpty(String password, String where) {
         if (password.isEmpty()) {
             throw CliException.users("PASSWORD_MISSING", "the password from " + where + " is empty", "give one");
         }

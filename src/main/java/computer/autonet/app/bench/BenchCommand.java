@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -45,6 +46,7 @@ import picocli.CommandLine.Parameters;
             "train        matrix products, training steps and generation beside PyTorch; verification cost",
             "serve        SmolLM2-135M through serve beside llama.cpp; downloads it, so only if named",
             "federation   secure sums on Adult beside Flower's SecAgg+; needs the data, so only if named",
+            "python       predict and cross_val_score from Python; needs a checkout, so only if named",
             "scale        simulated speedup of 4 to 16 solvers and of a search; 4 minutes, so only if named",
             "inference    CPU time of paid and free inference; heap over 10,000 requests per --seconds",
             "             if named, otherwise 500",
@@ -87,6 +89,7 @@ public final class BenchCommand implements Callable<Integer> {
                 new Rounds(),
                 new SettlementBenchmark(),
                 new ServingBenchmark(),
+                new PythonBenchmark(Optional.ofNullable(baseline)),
                 new Overhead(phase()),
                 new FederationBenchmark(partsOf.apply("federation")),
                 new ScaleBenchmark(partsOf.apply("scale"), chart),
@@ -104,7 +107,7 @@ public final class BenchCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "NAME",
             arity = "0..*",
-            description = "What to measure; default: all but cloud, federation, scale, serve and settle.")
+            description = "What to measure; default: all but cloud, federation, python, scale, serve and settle.")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -138,6 +141,13 @@ public final class BenchCommand implements Callable<Integer> {
     @Nullable
     private Path chart;
 
+    @Option(
+            names = "--baseline",
+            paramLabel = "DIR",
+            description = "For python: another checkout to compare with, which runs with its own SDK.")
+    @Nullable
+    private Path baseline;
+
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
@@ -155,6 +165,9 @@ public final class BenchCommand implements Callable<Integer> {
                 && !names.contains("federation")
                 && chosen.stream().noneMatch(TrainingBenchmark.class::isInstance)) {
             throw new UserError("FLAG_INVALID", "--part without train", "add train or scale, or leave it out");
+        }
+        if (baseline != null && !names.contains("python")) {
+            throw new UserError("FLAG_INVALID", "--baseline without python", "add python, or leave it out");
         }
         if (chart != null) {
             checkChart(chart, chosen);
@@ -213,6 +226,7 @@ public final class BenchCommand implements Callable<Integer> {
                     .filter(benchmark -> !(benchmark instanceof CloudBenchmark
                             || benchmark instanceof ScaleBenchmark
                             || benchmark instanceof FederationBenchmark
+                            || benchmark instanceof PythonBenchmark
                             || benchmark instanceof ServingBenchmark
                             || benchmark instanceof SettlementBenchmark))
                     .toList();

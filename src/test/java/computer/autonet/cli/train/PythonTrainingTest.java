@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("integration")
 class PythonTrainingTest {
     @ParameterizedTest
-    @ValueSource(strings = {"WithoutProgram", "RoundTrip"})
+    @ValueSource(strings = {"WithoutProgram", "RoundTrip", "OneProgram"})
     void pythonTrainsAndPredicts(String testClass, @TempDir Path folder) throws Exception {
         PythonSdk.require();
         Path launcher = Files.writeString(folder.resolve("autonet"), """

@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.folder;
 
 import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.ScratchFolder;
@@ -199,6 +200,22 @@ public final class ModelFolder {
     /** Whether the folder, or zip archive, has the config of an Autonet model. */
     public static boolean holdsModel(Path source) {
         return config(source).isPresent();
+    }
+
+    /** A hash that changes with every file that affects predictions. It reads only the config, and checks nothing. */
+    public static Hash configHash(Path source) {
+        return ModelSource.with(
+                source, files -> Hash.digest(files.has(CONFIG) ? bytes(files, CONFIG, MAX_CONFIG_BYTES) : new byte[0]));
+    }
+
+    /** The stored size of the model's weights and tokenizer; 0 if there is no model. */
+    public static long weightBytes(Path source) {
+        return config(source)
+                .map(ModelConfig::manifest)
+                .map(manifest -> BlobRef.totalSize(manifest.frozen())
+                        + BlobRef.totalSize(manifest.preprocessing())
+                        + (long) Float.BYTES * manifest.parameterCount())
+                .orElse(0L);
     }
 
     /** Reads what {@link #write} wrote, or a zip archive of it. */

@@ -1,0 +1,101 @@
+package computer.autonet.cli.pipe;
+
+import computer.autonet.api.Model;
+import computer.autonet.base.Hash;
+import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.terminal.CliException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the most recently used models loaded. A model is identified by its config, which has the hashes of all its files. */
+final class LoadedModels {
+    /** Enough for the models of a ten-fold cross-validation. */
+    static final int MAX_MODELS = 16;
+
+    /** Completes a folder that so far has only its config. */
+    interface Fetch {
+        void run() throws InterruptedException;
+    }
+
+    /** The folder counts too, because large weights are read from it on first use. */
+    private record Key(String folder, Hash config) {}
+
+    private static final class Entry {
+        final Model model;
+        final long bytes;
+        int users;
+
+        Entry(Model model, long bytes) {
+            this.model = model;
+            this.bytes = bytes;
+        }
+    }
+
+    private final Map<Key, Entry> entries = new LinkedHashMap<>(MAX_MODELS, 0.75f, true);
+    private final long maxBytes;
+
+    /** @param maxBytes of weights; only models in use and the last one may exceed it */
+    LoadedModels(long maxBytes) {
+        this.maxBytes = maxBytes;
+    }
+
+    void use(Path folder, Fetch fetch, Consumer<Model> work) throws InterruptedException {
+        var key = new Key(folder.toString(), ModelFolder.configHash(folder));
+        Entry entry = find(key);
+        if (entry == null) {
+            fetch.run();
+            var loaded = new Entry(Model.load(folder), ModelFolder.weightBytes(folder));
+            if (!ModelFolder.configHash(folder).equals(key.config())) {
+                throw CliException.users("MODEL_CHANGED", folder + " now holds another model", "load it again");
+            }
+            entry = add(key, loaded);
+        }
+        try {
+            work.accept(entry.model);
+        } finally {
+            release(entry);
+        }
+    }
+
+    /** A training plans with the whole heap, so only small models stay. */
+    synchronized void makeRoomForTraining() {
+        trim(maxBytes / 16);
+    }
+
+    private synchronized @Nullable Entry find(Key key) {
+        Entry entry = entries.get(key);
+        if (entry != null) {
+            entry.users++;
+        }
+        return entry;
+    }
+
+    /** Another thread may have loaded the same model. The unused copy holds nothing that needs closing. */
+    private synchronized Entry add(Key key, Entry loaded) {
+        Entry entry = entries.computeIfAbsent(key, absent -> loaded);
+        entry.users++;
+        trim(maxBytes);
+        return entry;
+    }
+
+    private synchronized void release(Entry entry) {
+        trim(maxBytes);
+        entry.users--;
+    }
+
+    private void trim(long limit) {
+        long bytes = entries.values().stream().mapToLong(entry -> entry.bytes).sum();
+        var oldest = entries.values().iterator();
+        while (oldest.hasNext() && (bytes > limit || entries.size() > MAX_MODELS)) {
+            Entry entry = oldest.next();
+            if (entry.users == 0) {
+                oldest.remove();
+                bytes -= entry.bytes;
+                entry.model.close();
+            }
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package computer.autonet.cli.pipe;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.api.Model;
+import computer.autonet.api.PredictOptions;
+import computer.autonet.api.Prediction;
+import computer.autonet.api.Progress;
+import computer.autonet.cli.ClientCommands;
+import computer.autonet.cli.train.PredictCommand;
+import computer.autonet.cli.train.TrainCommand;
+import computer.autonet.support.JsonMappers;
+import computer.autonet.terminal.KeystoreOptions;
+import java.io.PrintWriter;
+import java.nio.file.FileSystems;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.ToIntBiFunction;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParseResult;
+
+/** Parses and runs the command line of one call, with the checks, results and errors of the commands. */
+record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBiFunction<Error, PrintWriter> errors) {
+    /** Returns the exit status. */
+    int run() {
+        try (PrintWriter out = call.replies.writer("out");
+                PrintWriter err = call.replies.writer("err")) {
+            try {
+                String[] words = request.required("words")
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .toArray(String[]::new);
+                var root = new CommandLine(CommandSpec.create().name("autonet"))
+                        .addSubcommand(words[0].equals("train") ? new TrainCommand() : new PredictCommand());
+                ClientCommands.shape(root)
+                        .registerConverter(Path.class, call::path)
+                        .setOut(out)
+                        .setErr(err)
+                        .setExecutionStrategy(this::execute);
+                return ClientCommands.execute(root, words);
+            } catch (Error e) {
+                return errors.applyAsInt(e, err);
+            }
+        }
+    }
+
+    private int execute(ParseResult parsed) {
+        CommandLine line = parsed.subcommand().commandSpec().commandLine();
+        for (CommandSpec mixin : line.getCommandSpec().mixins().values()) {
+            if (mixin.userObject() instanceof KeystoreOptions keystore && request.hasNonNull("password")) {
+                keystore.usePassword(request.get("password").asText());
+            }
+        }
+        if (!ClientCommands.prepare(parsed)) {
+            return 0;
+        }
+        try {
+            if (line.getCommand() instanceof TrainCommand train) {
+                models.makeRoomForTraining();
+                line.getOut().println(train.run(call::report));
+            } else {
+                predict(line.getCommand(), line.getOut());
+            }
+            return 0;
+        } catch (Exception e) {
+            throw new CommandLine.ExecutionException(line, "the call failed", e);
+        }
+    }
+
+    private void predict(PredictCommand command, PrintWriter out) throws InterruptedException {
+        PredictOptions options = command.options();
+        Path folder = command.folder();
+        LoadedModels.Fetch fetch =
+                folder.getFileSystem().equals(FileSystems.getDefault()) ? () -> {} : call::fetchModel;
+        models.use(folder, fetch, model -> {
+            if (request.path("outputs").asBoolean()) {
+                printOutputs(model, command.input().orElseThrow(), options, out);
+            } else {
+                command.print(model, options);
+            }
+        });
+    }
+
+    /** Streams each input's vector. The command's own result is held in memory, and so has a limit. */
+    private static void printOutputs(Model model, Path input, PredictOptions options, PrintWriter out) {
+        Function<Prediction, String> vector = switch (model.task()) {
+            case "classification" -> row -> Arrays.toString(row.probabilities());
+            case "regression" -> row -> "[" + row.value() + "]";
+            default -> row -> Arrays.toString(row.embedding());
+        };
+        Set<String> warnings = new LinkedHashSet<>();
+        var started = new AtomicBoolean();
+        out.print("{\"outputs\":[");
+        model.predict(
+                input,
+                options,
+                event -> {
+                    if (event instanceof Progress.Warning warning) {
+                        warnings.add(warning.message());
+                    } else if (event instanceof Progress.Note note) {
+                        warnings.add(note.message());
+                    }
+                },
+                row -> out.append(started.getAndSet(true) ? "," : "").append(vector.apply(row)));
+        out.print("],\"warnings\":" + JsonMappers.JSON.valueToTree(warnings) + "}");
+    }
+}
