@@ -6,7 +6,6 @@ import static computer.autonet.testkit.People.BOB;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
@@ -19,6 +18,7 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.testkit.InMemoryNetwork;
 import computer.autonet.testkit.People;
+import computer.autonet.testkit.TestSystems;
 import computer.autonet.v1.GetAccountResponse;
 import computer.autonet.v1.GetNetworkResponse;
 import computer.autonet.v1.ReadEntriesRequest;
@@ -49,10 +49,7 @@ class LyingGatewayTest {
     private static final AccountCommand.RegisterKey OWN = registration(ALICE, 0);
     private static final AccountCommand.RegisterKey FOREIGN = registration(BOB, 0);
 
-    private final ActorSystem system = ActorSystem.create(
-            "lies",
-            ConfigFactory.parseString("pekko.fail-mixed-versions = off")
-                    .withFallback(ConfigFactory.defaultReference()));
+    private final ActorSystem system = TestSystems.classic("lying");
     private final Materializer materializer = Materializer.createMaterializer(system);
     private final InMemoryNetwork network = new InMemoryNetwork(People.GENESIS, materializer);
 

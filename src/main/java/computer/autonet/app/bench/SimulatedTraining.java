@@ -151,6 +151,8 @@ final class SimulatedTraining {
                 new ProjectedTrainer(machine, job.costs(), job.proxy(), initial.count(), shards), (who, as, event) -> {
                     if (event instanceof WorkEvent.Troubled trouble) {
                         troubles.add(trouble.what());
+                    } else if (event instanceof WorkEvent.Failed failed) {
+                        troubles.add(failed.what());
                     }
                 });
         var unused = switch (role) {

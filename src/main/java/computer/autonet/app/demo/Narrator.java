@@ -33,6 +33,8 @@ record Narrator(DemoParticipants cast, Screen screen) implements WorkListener {
             screen.status("round %d  %s %s", m.round(), name, m.how());
         } else if (event instanceof WorkEvent.Troubled t) {
             screen.status("%s tries again: %s", name, t.what());
+        } else if (event instanceof WorkEvent.Failed failed) {
+            screen.line("%s gave up: %s", name, failed.what());
         } else if (event instanceof WorkEvent.Staked) {
             screen.status("%s locks its stake", name);
         }

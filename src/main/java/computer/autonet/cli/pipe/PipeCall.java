@@ -13,8 +13,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +37,7 @@ final class PipeCall {
     private final CountDownLatch model = new CountDownLatch(1);
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     private final List<PrivateFolder> folders = new ArrayList<>();
+    private final Map<String, PrivateFolder> spilled = new ConcurrentHashMap<>();
     private long bytes;
     private volatile @Nullable Thread thread;
     private volatile String status = "";
@@ -48,6 +52,11 @@ final class PipeCall {
     }
 
     void append(String name, byte[] data, long room) throws IOException {
+        // A model's files must stay in one folder, and have to fit in the heap anyway.
+        if (spilled.containsKey(name) || (data.length > room && name.matches("\\w+"))) {
+            spill(name, data);
+            return;
+        }
         if (data.length > room) {
             replies.send(
                     "refused",
@@ -62,10 +71,31 @@ final class PipeCall {
         replies.send("ok", "");
     }
 
+    /** Continues a frame that outgrows the heap in a file, which is deleted when the call or the program ends. */
+    private void spill(String name, byte[] data) {
+        try {
+            Path inMemory = files.path(name);
+            if (!spilled.containsKey(name)) {
+                spilled.put(name, PrivateFolder.temporary());
+            }
+            Path file = path(IN_MEMORY + name);
+            if (Files.exists(inMemory)) {
+                Files.move(inMemory, file);
+                bytes -= Files.size(file);
+            }
+            Files.write(file, data, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            replies.send("ok", "");
+        } catch (IOException e) {
+            replies.send("refused", "FILE_NOT_WRITTEN: " + IoFailure.of(e));
+        }
+    }
+
     /** The path that an argument names. */
     Path path(String argument) {
         if (argument.startsWith(IN_MEMORY)) {
-            return files.path(argument.substring(1));
+            String name = argument.substring(1);
+            PrivateFolder folder = spilled.get(name);
+            return folder == null ? files.path(name) : folder.path().resolve(name);
         }
         Path path = Path.of(argument);
         if (PIPES.contains(path)) {
@@ -137,17 +167,22 @@ final class PipeCall {
         if (!interrupt().isDone()) {
             return;
         }
-        for (PrivateFolder folder : folders) {
+        delete(folders);
+        end(CANCELLED);
+    }
+
+    private void delete(Collection<PrivateFolder> temporary) {
+        for (PrivateFolder folder : temporary) {
             try {
                 folder.close();
             } catch (IOException | UncheckedIOException e) {
                 replies.send("err", folder.path() + " was left behind: " + IoFailure.reason(e) + "\n");
             }
         }
-        end(CANCELLED);
     }
 
     private void end(int exit) {
+        delete(spilled.values());
         forget.run();
         ended.complete(true);
         replies.end(exit);

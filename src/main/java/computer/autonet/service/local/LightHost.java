@@ -168,7 +168,7 @@ final class LightHost extends DirectGateway implements EmbeddedHost {
                 throw refusal;
             } catch (IOException | UncheckedIOException | CompletionException e) {
                 failure = unusable(folder, Causes.of(e));
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
                 LOG.error("the embedded network failed", e);
                 failure =
                         new RefusedException("INTERNAL", "the embedded network failed", "this is a bug, see the trace");

@@ -25,6 +25,7 @@ public final class MemoryFiles {
     /** The working directory is unique, because the privacy ledger takes equal real paths for the same data. */
     private final FileSystem files = Jimfs.newFileSystem(Configuration.unix().toBuilder()
             .setWorkingDirectory("/memory-" + UUID.randomUUID())
+            .setMaxCacheSize(0)
             .setMaxSize(Runtime.getRuntime().maxMemory())
             .build());
 

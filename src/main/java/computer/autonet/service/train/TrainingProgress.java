@@ -27,7 +27,7 @@ final class TrainingProgress implements WorkListener {
     private final LongSupplier clockMillis;
     private final Map<Identity, Double> trained = new HashMap<>();
     private final Set<String> troubles = new HashSet<>();
-    private Optional<String> refusal = Optional.empty();
+    private Optional<UserError> refusal = Optional.empty();
     private int round;
     private int rounds;
     private int pending;
@@ -41,10 +41,10 @@ final class TrainingProgress implements WorkListener {
         this.clockMillis = clockMillis;
     }
 
-    /** Throws if an embedded participant has refused a project, which then could never start. */
+    /** Throws if an embedded participant has refused the project or given up, so that it could never end. */
     synchronized void requireWorkable() {
         if (refusal.isPresent()) {
-            throw new UserError("WORK_IMPOSSIBLE", refusal.get(), "use fewer --steps or --samples, or a smaller model");
+            throw refusal.get();
         }
     }
 
@@ -86,8 +86,12 @@ final class TrainingProgress implements WorkListener {
         } else if (event instanceof WorkEvent.Troubled trouble && troubles.add(trouble.what())) {
             listener.line("retrying   %s %s: %s", role.label(), who.brief(), trouble.what());
             if (trouble.what().startsWith("INVALID_ARGUMENT")) {
-                refusal = Optional.of(trouble.what());
+                refusal = Optional.of(new UserError(
+                        "WORK_IMPOSSIBLE", trouble.what(), "use fewer --steps or --samples, or a smaller model"));
             }
+        } else if (event instanceof WorkEvent.Failed failed && refusal.isEmpty()) {
+            refusal = Optional.of(new UserError(
+                    "WORK_IMPOSSIBLE", "the " + role.label() + " gave up: " + failed.what(), failed.cause()));
         }
     }
 

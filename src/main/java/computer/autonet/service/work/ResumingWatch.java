@@ -10,13 +10,15 @@ import org.jspecify.annotations.Nullable;
 
 /** Follows a log, and resumes where a {@link Subscription} ends: after a refusal, or after an entry whose consumer threw (WORK-32). */
 final class ResumingWatch implements AutoCloseable {
-    private static final long PAUSE_MILLIS = 1_000;
+    private static final long FIRST_PAUSE_MILLIS = 1_000;
+    private static final long LONGEST_PAUSE_MILLIS = 60_000;
 
     private final NetworkClient client;
     private final ProcessId process;
     private final Consumer<SealedEntry> consumer;
     private final Consumer<String> interrupted;
     private volatile long nextSlot;
+    private volatile long pauseMillis = FIRST_PAUSE_MILLIS;
     private volatile String reported = "";
     private volatile boolean closed;
     private volatile @Nullable Subscription current;
@@ -42,11 +44,15 @@ final class ResumingWatch implements AutoCloseable {
         }
         Subscription watch = client.watch(process, nextSlot, entry -> {
             nextSlot = entry.draft().slot() + 1;
+            pauseMillis = FIRST_PAUSE_MILLIS;
             consumer.accept(entry);
+            reported = "";
         });
         current = watch;
         watch.ended().exceptionally(failure -> {
-            client.timer().after(PAUSE_MILLIS).execute(this::connect);
+            long pause = pauseMillis;
+            pauseMillis = Math.min(LONGEST_PAUSE_MILLIS, 2 * pause);
+            client.timer().after(pause).execute(this::connect);
             String why = String.valueOf(Causes.of(failure).getMessage());
             if (!why.equals(reported)) {
                 reported = why;

@@ -39,13 +39,19 @@ class PipeTest {
     }
 
     @Test
-    void aFileBeyondTheRoomIsRefused() throws IOException {
+    void aFrameBeyondTheRoomIsOnDiskUntilTheCallEndsAndAModelIsRefused() throws IOException {
         var call = new PipeCall(new PipeReplies(out, 1), () -> {});
 
-        call.append("frame", new byte[8], 8);
-        call.append("frame", new byte[1], 0);
+        call.append("frame", new byte[] {1, 2}, 2);
+        call.append("frame", new byte[] {3}, 0);
+        call.append("frame", new byte[] {4}, 2);
+        call.append("model/weights", new byte[3], 2);
 
-        assertThat(call.path("\0frame")).hasSize(8);
+        Path frame = call.path("\0frame");
+        assertThat(frame.toFile()).hasBinaryContent(new byte[] {1, 2, 3, 4});
+        assertThat(call.bytes()).isZero();
+        call.cancel();
+        assertThat(frame.getParent()).doesNotExist();
         assertThat(sent.toString(StandardCharsets.UTF_8)).containsOnlyOnce("DATASET_TOO_LARGE");
     }
 

@@ -147,7 +147,7 @@ public final class PyTorchTrainer implements Trainer {
                     result.completeAsync(() -> value);
                 } catch (TrainingException e) {
                     failAsync(result, e);
-                } catch (RuntimeException | LinkageError e) {
+                } catch (RuntimeException | Error e) {
                     failAsync(
                             result,
                             new TrainingException(
