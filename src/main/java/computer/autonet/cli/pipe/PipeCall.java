@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 
 /** The state of one call: its files in memory, its temporary folder and its thread. The server's reader drives it. */
 final class PipeCall {
@@ -99,7 +100,7 @@ final class PipeCall {
         }
         Path path = Path.of(argument);
         if (PIPES.contains(path)) {
-            throw CliException.users("USAGE", argument + " is the program's connection to its caller", "name a file");
+            throw new CommandLine.TypeConversionException(argument + " is the program's connection to its caller");
         }
         return path;
     }

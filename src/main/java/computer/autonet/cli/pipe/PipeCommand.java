@@ -9,17 +9,14 @@ import computer.autonet.cli.ClientCommands;
 import computer.autonet.cli.train.PredictCommand;
 import computer.autonet.cli.train.TrainCommand;
 import computer.autonet.support.JsonMappers;
-import computer.autonet.terminal.Errors;
 import computer.autonet.terminal.KeystoreOptions;
 import java.io.PrintWriter;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToIntBiFunction;
 import picocli.CommandLine;
@@ -28,9 +25,6 @@ import picocli.CommandLine.ParseResult;
 
 /** Parses and runs the command line of one call, with the checks, results and errors of the commands. */
 record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBiFunction<Error, PrintWriter> errors) {
-    /** The words before the model and the input of a prediction without options. */
-    private static final List<String> PLAIN = List.of("predict", "--json", "--");
-
     /** Returns the exit status. */
     int run() {
         try (PrintWriter out = call.replies.writer("out");
@@ -40,11 +34,6 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
                         .valueStream()
                         .map(JsonNode::asText)
                         .toArray(String[]::new);
-                if (request.path("outputs").asBoolean()
-                        && words.length == PLAIN.size() + 2
-                        && Arrays.asList(words).subList(0, PLAIN.size()).equals(PLAIN)) {
-                    return predictPlainly(words[PLAIN.size()], words[PLAIN.size() + 1], out, err);
-                }
                 var root = new CommandLine(CommandSpec.create().name("autonet"))
                         .addSubcommand(words[0].equals("train") ? new TrainCommand() : new PredictCommand());
                 ClientCommands.shape(root)
@@ -57,22 +46,6 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
                 return errors.applyAsInt(e, err);
             }
         }
-    }
-
-    /** Needs no parser, which takes about as long to build as a small table takes to predict. */
-    private int predictPlainly(String folder, String input, PrintWriter out, PrintWriter err) {
-        try {
-            withModel(
-                    call.path(folder), model -> printOutputs(model, call.path(input), PredictOptions.defaults(), out));
-            return 0;
-        } catch (InterruptedException | RuntimeException e) {
-            var line = new CommandLine(CommandSpec.create()).setErr(err);
-            return new Errors().handleExecutionException(e, line, line.parseArgs());
-        }
-    }
-
-    private void withModel(Path folder, Consumer<Model> work) throws InterruptedException {
-        models.use(folder, folder.getFileSystem().equals(FileSystems.getDefault()) ? () -> {} : call::fetchModel, work);
     }
 
     private int execute(ParseResult parsed) {
@@ -100,7 +73,10 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
 
     private void predict(PredictCommand command, PrintWriter out) throws InterruptedException {
         PredictOptions options = command.options();
-        withModel(command.folder(), model -> {
+        Path folder = command.folder();
+        LoadedModels.Fetch fetch =
+                folder.getFileSystem().equals(FileSystems.getDefault()) ? () -> {} : call::fetchModel;
+        models.use(folder, fetch, model -> {
             if (request.path("outputs").asBoolean()) {
                 printOutputs(model, command.input().orElseThrow(), options, out);
             } else {
