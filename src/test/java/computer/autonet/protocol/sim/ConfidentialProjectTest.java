@@ -162,6 +162,8 @@ class ConfidentialProjectTest {
     @Test
     void owned23ACheckerConvictsAForger() {
         CheckedWorkshop workshop = checked(2);
+        // With fewer slots than solvers, the forger may never be drawn.
+        workshop.slots = 4;
         workshop.duties.put(1, ShardCheat.FORGED_SEGMENT);
         workshop.solverStake = least -> least;
         workshop.start();
