@@ -158,7 +158,7 @@ class Failover(unittest.TestCase):
         self.assertEqual(self.cost(2), 2 * atn(environ["PRICE"]))
 
     def test_a_connection_lost_after_asking_is_not_safe_to_retry(self):
-        with patch.object(self.client.gateway, "stream", side_effect=CONNECTION_LOST):
+        with patch.object(self.client.gateway, "watch", side_effect=CONNECTION_LOST):
             self.assertRaisesRegex(AutonetError, "^OUTCOME_UNKNOWN", self.cost, 1)
 
 
