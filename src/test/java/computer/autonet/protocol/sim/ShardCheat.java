@@ -59,7 +59,11 @@ enum ShardCheat implements Duties {
                 new Conceding(context) {
                     @Override
                     protected CompletionStage<Examples> examples(TaskTerms terms) {
-                        Identity other = terms.solvers().get(terms.solvers().indexOf(context.me()) == 0 ? 1 : 0);
+                        // Solvers may outnumber shards, and then share them.
+                        Identity other = terms.solvers().stream()
+                                .filter(solver -> !terms.shardOf(solver).equals(terms.shardOf(context.me())))
+                                .findFirst()
+                                .orElseThrow();
                         return new OwnerDataset(context).shard(terms, terms.shardOf(other));
                     }
                 };
