@@ -11,9 +11,9 @@ import java.util.Optional;
  * @param encoding the character set of text that is not evidently Unicode
  * @param sheet the name or number of a workbook's sheet
  * @param maxBytes the limit on the file's size once unpacked
- * @param legacy read as earlier releases did, to resume a training that one of them started
+ * @param revision an earlier one reads the file for a model or a run of that release
  */
-public record FileOptions(Optional<String> encoding, Optional<String> sheet, long maxBytes, boolean legacy) {
+public record FileOptions(Optional<String> encoding, Optional<String> sheet, long maxBytes, ReaderRevision revision) {
     public static final FileOptions DEFAULTS = of(Optional.empty(), Optional.empty());
 
     public FileOptions {
@@ -21,16 +21,26 @@ public record FileOptions(Optional<String> encoding, Optional<String> sheet, lon
     }
 
     public static FileOptions of(Optional<String> encoding, Optional<String> sheet) {
-        return new FileOptions(encoding, sheet, DataLimits.MAX_BYTES, false);
+        return new FileOptions(encoding, sheet, DataLimits.MAX_BYTES, ReaderRevision.THIRD);
     }
 
     /** With another size limit, such as a server's for a request. */
     public FileOptions limitedTo(long bytes) {
-        return new FileOptions(encoding, sheet, bytes, legacy);
+        return new FileOptions(encoding, sheet, bytes, revision);
     }
 
     public FileOptions asLegacy() {
-        return new FileOptions(encoding, sheet, maxBytes, true);
+        return atMost(ReaderRevision.FIRST);
+    }
+
+    /** With the earlier of its own revision and this one. */
+    public FileOptions atMost(ReaderRevision latest) {
+        return revision.compareTo(latest) <= 0 ? this : new FileOptions(encoding, sheet, maxBytes, latest);
+    }
+
+    /** Whether it resumes a training of the first revision. */
+    public boolean legacy() {
+        return revision == ReaderRevision.FIRST;
     }
 
     /** Also accepts the names that Python and Windows use. */

@@ -36,7 +36,7 @@ public final class CategoryMatcher {
 
     /** The known value that equals the cell. */
     public Optional<String> equalTo(String cell, CellType type) {
-        return type != CellType.NUMBER && literal.contains(cell)
+        return !type.isNumber() && literal.contains(cell)
                 ? Optional.of(cell)
                 : Optional.ofNullable(byKey.get(key(cell, type, mark)));
     }

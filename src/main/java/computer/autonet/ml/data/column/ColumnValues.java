@@ -66,7 +66,7 @@ public final class ColumnValues {
 
     private void add(Occurrence each) {
         String key = CategoryMatcher.key(each.value(), each.type(), mark);
-        String spelling = each.type() == CellType.NUMBER ? mark.spell(key) : each.value();
+        String spelling = each.type().isNumber() ? mark.spell(key) : each.value();
         Occurrence equal = byKey.get(key);
         // The typed strings "3.1" and "3.10" are two values.
         boolean separate = equal != null && equal.type() == CellType.STRING && each.type() == CellType.STRING;
@@ -106,7 +106,7 @@ public final class ColumnValues {
     public List<String> otherSpellings() {
         Set<String> kept = byKey.values().stream().map(Occurrence::value).collect(Collectors.toSet());
         return column.spellings().stream()
-                .filter(each -> each.type() != CellType.NUMBER && !kept.contains(each.value()))
+                .filter(each -> !each.type().isNumber() && !kept.contains(each.value()))
                 .map(Occurrence::value)
                 .sorted()
                 .toList();

@@ -24,7 +24,7 @@ public final class NumberFit {
 
     private final ColumnFormat format;
     private final ColumnNotes notes;
-    private final NumberReader reader;
+    private final CellInterpreter reader;
     private final boolean label;
     private final Extremes.Bulk bulk;
     private final List<Double> placeholders;
@@ -49,7 +49,7 @@ public final class NumberFit {
         this.format = format;
         this.label = label;
         notes = new ColumnNotes(table, index);
-        reader = new NumberReader(table, index, format, notes, OptionalDouble.empty());
+        reader = new CellInterpreter(table, index, format, notes, OptionalDouble.empty());
         boolean date = format.dates() != null;
         Extremes values = date
                 ? column.dates().extremes(format.order())

@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
  * @param bound whether it is a limit or an estimate, such as {@code <0.5} or {@code 65+}
  * @param typed whether the file's format says that it is a number, so that no convention applies
  */
-public record Quantity(String digits, int exponent, String unit, boolean bound, boolean typed) {
+record Quantity(String digits, int exponent, String unit, boolean bound, boolean typed) {
     private static final int MAX_CHARS = 100;
     private static final int MAX_PREFIX_LETTERS = 3;
     private static final Pattern CURRENCY = Pattern.compile(
@@ -47,7 +47,7 @@ public record Quantity(String digits, int exponent, String unit, boolean bound, 
             "usd", "$", "us$", "$", "dollar", "$", "eur", "€", "euro", "€", "gbp", "£", "jpy", "¥", "inr", "₹", "rs",
             "₹", "percent", "%");
 
-    public static Optional<Quantity> of(String cell, CellType type) {
+    static Optional<Quantity> of(String cell, CellType type) {
         if (cell.length() > MAX_CHARS) {
             return Optional.empty();
         }
@@ -72,8 +72,8 @@ public record Quantity(String digits, int exponent, String unit, boolean bound, 
                     ? parse(cell.replace('-', '0'))
                     : Optional.empty();
         }
-        return type == CellType.NUMBER || (bare && commas < 2)
-                ? Optional.of(new Quantity(cell, 0, "", false, type == CellType.NUMBER))
+        return type.isNumber() || (bare && commas < 2)
+                ? Optional.of(new Quantity(cell, 0, "", false, type.isNumber()))
                 : parse(cell);
     }
 
@@ -154,7 +154,7 @@ public record Quantity(String digits, int exponent, String unit, boolean bound, 
     }
 
     /** NaN if it is not a number with this mark, or too large for a float. */
-    public double value(DecimalMark mark) {
+    double value(DecimalMark mark) {
         double value = (typed ? DecimalMark.POINT : mark).parseDouble(digits);
         if (exponent != 0 && Double.isFinite(value)) {
             value = exact(mark).doubleValue();

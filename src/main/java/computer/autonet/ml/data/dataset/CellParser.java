@@ -2,11 +2,10 @@ package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.column.CategoryHash;
+import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnNotes;
 import computer.autonet.ml.data.column.ColumnProfile;
-import computer.autonet.ml.data.column.NumberReader;
-import computer.autonet.ml.data.column.Quantity;
 import computer.autonet.ml.data.dataset.ParsedColumn.CellKind;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.Cells;
@@ -32,9 +31,9 @@ final class CellParser {
     private final boolean categorical;
     private final boolean looksNumeric;
     private final DecimalMark mark;
-    private final NumberReader numbers;
-    private final NumberReader dates;
-    private final NumberReader times;
+    private final CellInterpreter numbers;
+    private final CellInterpreter dates;
+    private final CellInterpreter times;
     private final ColumnNotes strays;
     private final Map<Spelling, Parsed> cache = new HashMap<>();
 
@@ -53,8 +52,8 @@ final class CellParser {
                 ? conventions.apply(index, MemberTable.format(CellKind.DATE, false))
                 : MemberTable.format(CellKind.DATE, false).withOrder(options.dateOrder(), true);
         this.mark = number.mark();
-        Function<ColumnFormat, NumberReader> reader =
-                format -> new NumberReader(table, index, format, new ColumnNotes(table, index), OptionalDouble.of(0));
+        Function<ColumnFormat, CellInterpreter> reader = format ->
+                new CellInterpreter(table, index, format, new ColumnNotes(table, index), OptionalDouble.of(0));
         this.numbers = reader.apply(number);
         this.dates = reader.apply(date);
         this.times = reader.apply(MemberTable.format(CellKind.TIME, false));
@@ -98,9 +97,7 @@ final class CellParser {
     }
 
     private double number(TableRow row) {
-        if (Quantity.of(row.cell(index), row.type(index))
-                .filter(quantity -> !Double.isNaN(quantity.value(mark)))
-                .isEmpty()) {
+        if (Double.isNaN(CellInterpreter.magnitude(row.cell(index), row.type(index), mark))) {
             return Double.NaN;
         }
         try {

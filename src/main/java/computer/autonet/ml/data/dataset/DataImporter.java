@@ -4,6 +4,7 @@ import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.DataSets;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.hub.PretrainedBackbone;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
@@ -59,7 +60,12 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
      * @param preprocessing the run's {@link Preprocessing#FILE}
      */
     public DataImporter legacy(byte[] preprocessing) {
-        return new LegacyImporter(scratch, sources.legacy(), preprocessing);
+        return new LegacyImporter(scratch, sources.earlier(ReaderRevision.FIRST), preprocessing);
+    }
+
+    /** A silent importer that reads as release d98cdfe3 did. It shares this one's temporary files, so close only this one. */
+    public DataImporter previous() {
+        return new DataImporter(scratch, sources.earlier(ReaderRevision.SECOND), new DataNotes(line -> {}));
     }
 
     /** The lines reported so far that start with {@code note:} or {@code warning:}. */

@@ -1,9 +1,9 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.column.CellTally;
 import computer.autonet.ml.data.column.ColumnNotes;
 import computer.autonet.ml.data.column.NumberFit;
-import computer.autonet.ml.data.column.NumberReader;
 import computer.autonet.ml.data.dataset.Preprocessing.CategoricalColumn;
 import computer.autonet.ml.data.dataset.Preprocessing.NumericColumn;
 import computer.autonet.ml.data.dataset.Preprocessing.TableInput;
@@ -68,7 +68,7 @@ final class FeatureEncoder {
     SortedMap<String, CellTally> unknown() {
         SortedMap<String, CellTally> unknown = new TreeMap<>();
         notes.forEach((name, column) -> column.find(UNKNOWN)
-                .or(() -> column.find(NumberReader.INVALID_DATE))
+                .or(() -> column.find(CellInterpreter.INVALID_DATE))
                 .ifPresent(tally -> unknown.put(name, tally)));
         return unknown;
     }

@@ -1,10 +1,10 @@
 package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.column.CategoryMatcher;
+import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnNotes;
 import computer.autonet.ml.data.column.NumberFit;
-import computer.autonet.ml.data.column.NumberReader;
 import computer.autonet.ml.data.dataset.Preprocessing.NumericColumn;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.Cells;
@@ -55,7 +55,7 @@ record FormattedCells(TableFile table, Map<Integer, ColumnFormat> learned, Map<I
         List<Double> placeholders = column.adjusted().placeholders();
         Optional<BigDecimal> offset = column.adjusted().exactOffset();
         double size = Math.abs(column.mean() + offset.orElse(BigDecimal.ZERO).doubleValue()) + column.scale();
-        var reader = new NumberReader(table, index, format, notes, OptionalDouble.of(size));
+        var reader = new CellInterpreter(table, index, format, notes, OptionalDouble.of(size));
         return row -> {
             double value = reader.read(row);
             if (date || Double.isNaN(value)) {

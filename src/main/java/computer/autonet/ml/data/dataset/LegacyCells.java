@@ -1,10 +1,10 @@
 package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.column.CellTally;
 import computer.autonet.ml.data.column.ColumnNotes;
 import computer.autonet.ml.data.dataset.Preprocessing.NumericColumn;
-import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.DecimalMark;
 import computer.autonet.ml.data.table.TableFile;
@@ -38,8 +38,8 @@ final class LegacyCells implements CellReaders {
         long commaOnly;
 
         void add(long line, String cell) {
-            boolean point = Float.isFinite(DecimalMark.POINT.parse(cell));
-            boolean comma = Float.isFinite(DecimalMark.COMMA.parse(cell));
+            boolean point = Float.isFinite(CellInterpreter.plainFloat(cell, DecimalMark.POINT));
+            boolean comma = Float.isFinite(CellInterpreter.plainFloat(cell, DecimalMark.COMMA));
             present += Cells.isMissing(cell) ? 0 : 1;
             numbers += point || comma ? 1 : 0;
             pointOnly += point && !comma ? 1 : 0;
@@ -100,8 +100,8 @@ final class LegacyCells implements CellReaders {
         DecimalMark mark = mark(index);
         boolean guessed = options.decimal().isEmpty() && evidentMarks.isEmpty();
         return row -> {
-            boolean typed = row.type(index) == CellType.NUMBER && !options.legacy();
-            float value = (typed ? DecimalMark.POINT : mark).parse(row.cell(index));
+            boolean typed = row.type(index).isNumber() && !options.legacy();
+            float value = CellInterpreter.plainFloat(row.cell(index), typed ? DecimalMark.POINT : mark);
             if (!Float.isFinite(value) && !Cells.isMissing(row.cell(index))) {
                 throw notes.refusal(
                         row,

@@ -4,9 +4,9 @@ import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.column.CategoryHash;
+import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnNotes;
-import computer.autonet.ml.data.column.NumberReader;
 import computer.autonet.ml.data.column.RunningNumbers;
 import computer.autonet.ml.data.dataset.ParsedColumn.CellKind;
 import computer.autonet.ml.data.dataset.Preprocessing.CategoricalColumn;
@@ -192,7 +192,7 @@ public record MemberTable(List<ParsedColumn> inputs, ParsedColumn label, String 
                 return name.isEmpty() ? Double.NaN : Objects.requireNonNull(known.get(name));
             };
         }
-        var numbers = new NumberReader(
+        var numbers = new CellInterpreter(
                 table, index, conventions.apply(index, ColumnFormat.PLAIN), notes, OptionalDouble.of(0));
         return row -> {
             try {

@@ -14,6 +14,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.DataLimits;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.column.CalendarCycle;
 import computer.autonet.ml.data.column.CategoryHash;
 import computer.autonet.ml.data.column.ColumnFormat;
@@ -46,12 +47,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param conventions how the training table spelled each column; null for other data, and for {@link LegacyCells earlier models}
  * @param encoding the character set that the user named for the training table, unless it is a form of Unicode
+ * @param reader the revision that reads new tables for this model; null for one before the third, and for other data
  */
 public record Preprocessing(
         InputEncoding input,
         TargetEncoding target,
         @OmittedIfNull @Nullable SortedMap<String, ColumnFormat> conventions,
-        @OmittedIfNull @Nullable String encoding) {
+        @OmittedIfNull @Nullable String encoding,
+        @OmittedIfNull @Nullable ReaderRevision reader) {
     /** The input type of a table that needs more than means, scales and exact categories. Scripts that know only those then fail. */
     private static final String EXTENDED_TABLE = "extended-table";
 
@@ -75,6 +78,14 @@ public record Preprocessing(
 
     public Preprocessing(InputEncoding input, TargetEncoding target) {
         this(input, target, null, null);
+    }
+
+    public Preprocessing(
+            InputEncoding input,
+            TargetEncoding target,
+            @Nullable SortedMap<String, ColumnFormat> conventions,
+            @Nullable String encoding) {
+        this(input, target, conventions, encoding, null);
     }
 
     /** How a row or an image becomes a model's input. */
@@ -430,7 +441,16 @@ public record Preprocessing(
     }
 
     Preprocessing withInput(InputEncoding other) {
-        return new Preprocessing(other, target, conventions, encoding);
+        return new Preprocessing(other, target, conventions, encoding, reader);
+    }
+
+    /** Records the revision that read the training table. */
+    public Preprocessing readBy(ReaderRevision revision) {
+        return new Preprocessing(input, target, conventions, encoding, revision.isCurrent() ? revision : null);
+    }
+
+    ReaderRevision revision() {
+        return Objects.requireNonNullElse(reader, ReaderRevision.SECOND);
     }
 
     ColumnFormat format(String column) {

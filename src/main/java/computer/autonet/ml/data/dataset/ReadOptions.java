@@ -2,6 +2,7 @@ package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.FileOptions;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.column.DateOrder;
 import computer.autonet.ml.data.table.DecimalMark;
@@ -73,7 +74,7 @@ public record ReadOptions(
     /** With a model's encoding, unless the user names one. */
     ReadOptions withDefaultEncoding(Optional<String> encoding) {
         return withFileOptions(new FileOptions(
-                fileOptions.encoding().or(() -> encoding), fileOptions.sheet(), fileOptions.maxBytes(), legacy()));
+                fileOptions.encoding().or(() -> encoding), fileOptions.sheet(), fileOptions.maxBytes(), revision()));
     }
 
     public ReadOptions withDateOrder(Optional<DateOrder> order) {
@@ -84,6 +85,15 @@ public record ReadOptions(
     /** See {@link FileOptions#legacy}. */
     boolean legacy() {
         return fileOptions.legacy();
+    }
+
+    public ReaderRevision revision() {
+        return fileOptions.revision();
+    }
+
+    /** See {@link FileOptions#atMost}. */
+    public ReadOptions atMost(ReaderRevision latest) {
+        return withFileOptions(fileOptions.atMost(latest));
     }
 
     public ReadOptions asLegacy() {

@@ -6,12 +6,15 @@ import computer.autonet.ml.data.table.TableRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Accounts for every row of a table: used, without a label, or skipped by its reader. */
 final class RowCounts {
     private final LineTally unlabelled = new LineTally();
     private final CellTally markers = new CellTally();
+    private final Map<String, LineTally> others = new TreeMap<>();
     private long used;
 
     void use() {
@@ -25,12 +28,19 @@ final class RowCounts {
         }
     }
 
+    /** @param reason completes "3 more ... left out" */
+    void leaveOut(TableRow row, String reason) {
+        others.computeIfAbsent(reason, key -> new LineTally()).add(row.line());
+    }
+
     long used() {
         return used;
     }
 
     long total() {
-        return used + unlabelled.count();
+        return used
+                + unlabelled.count()
+                + others.values().stream().mapToLong(LineTally::count).sum();
     }
 
     /** One phrase for each cause. */
@@ -40,6 +50,8 @@ final class RowCounts {
             causes.add(unlabelled.count() + " more without a label left out (" + unlabelled.lines() + ")"
                     + (markers.count() == 0 ? "" : ", counting " + markers.describe() + " as missing"));
         }
+        others.forEach(
+                (reason, rows) -> causes.add(rows.count() + " more " + reason + " left out (" + rows.lines() + ")"));
         table.skipped().forEach(rows -> causes.add(rows.describe()));
         return causes;
     }

@@ -2,6 +2,7 @@ package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.dataset.Preprocessing.ClassTarget;
 import computer.autonet.ml.data.dataset.Preprocessing.ImageInput;
@@ -56,16 +57,16 @@ final class SourceOpener {
                 path -> resolved.computeIfAbsent(path, key -> DataPath.of(options.file(path, progress), scratch));
     }
 
-    private SourceOpener(SourceOpener current) {
-        this.options = current.options.asLegacy();
+    private SourceOpener(SourceOpener current, ReaderRevision revision) {
+        this.options = current.options.atMost(revision);
         this.splitting = current.splitting;
         this.progress = line -> {};
         this.resolver = current.resolver;
     }
 
-    /** Reads the same files and pipes silently, as release aea9c0ea did. */
-    SourceOpener legacy() {
-        return new SourceOpener(this);
+    /** Reads the same files and pipes silently, as an earlier release did. */
+    SourceOpener earlier(ReaderRevision revision) {
+        return new SourceOpener(this, revision);
     }
 
     ReadOptions options() {

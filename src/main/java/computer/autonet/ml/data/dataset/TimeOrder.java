@@ -1,9 +1,9 @@
 package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnNotes;
-import computer.autonet.ml.data.column.NumberReader;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.table.TableRow;
 import java.util.List;
@@ -28,7 +28,7 @@ final class TimeOrder {
         var profile = new TableProfile(table, columns, Optional.empty(), options, line -> {});
         ColumnFormat format = new FileConventions(profile, options, line -> {})
                 .infer(index, profile.column(index).looksLikeDates(), List.of());
-        var reader = new NumberReader(table, index, format, new ColumnNotes(table, index), OptionalDouble.empty());
+        var reader = new CellInterpreter(table, index, format, new ColumnNotes(table, index), OptionalDouble.empty());
         return row -> {
             try {
                 return reader.read(row);

@@ -2,12 +2,12 @@ package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
+import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnProfile;
 import computer.autonet.ml.data.column.ColumnProfile.Occurrence;
 import computer.autonet.ml.data.column.ColumnValues;
 import computer.autonet.ml.data.column.NumberFit;
-import computer.autonet.ml.data.column.Quantity;
 import computer.autonet.ml.data.dataset.DataSummary.ColumnUse;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.DecimalMark;
@@ -89,7 +89,7 @@ final class TrainingColumn {
     /** Refuses a stray word among numbered classes. */
     void requireNumbers() {
         for (Occurrence each : values.byFrequency()) {
-            if (Quantity.of(each.value(), each.type()).isEmpty()) {
+            if (!CellInterpreter.isQuantity(each.value(), each.type())) {
                 throw DataException.malformed(
                         table.locate(each.line(), index) + ": " + Cells.quote(each.value()) + " is not a finite number",
                         "correct it, leave the cell empty, or name the column in --categorical to make it a class");

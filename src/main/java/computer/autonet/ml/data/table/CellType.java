@@ -12,5 +12,28 @@ public enum CellType {
     /** {@code true} or {@code false}. */
     BOOLEAN,
     /** A date, a time of day or both, in ISO 8601. */
-    TIME
+    TIME,
+    /** A duration, whose text is the number of these units that the file stores. */
+    DAYS,
+    SECONDS,
+    MILLISECONDS,
+    MICROSECONDS,
+    NANOSECONDS;
+
+    /** Whether the text is a number to which no decimal mark applies. */
+    public boolean isNumber() {
+        return this == NUMBER || unitNanos() > 0;
+    }
+
+    /** The length of a duration's unit; 0 for other types. */
+    public long unitNanos() {
+        return switch (this) {
+            case DAYS -> 86_400_000_000_000L;
+            case SECONDS -> 1_000_000_000;
+            case MILLISECONDS -> 1_000_000;
+            case MICROSECONDS -> 1_000;
+            case NANOSECONDS -> 1;
+            default -> 0;
+        };
+    }
 }

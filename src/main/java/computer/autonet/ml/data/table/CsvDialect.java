@@ -88,10 +88,7 @@ enum CsvDialect {
     }
 
     private static boolean isNumeric(TableRow row) {
-        return row.cells().stream()
-                                .filter(cell -> !Float.isNaN(DecimalMark.POINT.parse(cell)))
-                                .count()
-                        * 2
+        return row.cells().stream().filter(DecimalMark.POINT::accepts).count() * 2
                 > row.cells().size();
     }
 

@@ -33,6 +33,11 @@ public enum DecimalMark {
         return (float) parseDouble(cell) + 0f;
     }
 
+    /** Whether the cell is a number under this convention. */
+    boolean accepts(String cell) {
+        return !Double.isNaN(parseDouble(cell));
+    }
+
     /** All digits of a cell whose value is finite. */
     public BigDecimal parseExact(String cell) {
         return parseDouble(cell) == 0

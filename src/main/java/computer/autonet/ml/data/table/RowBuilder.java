@@ -18,7 +18,7 @@ public final class RowBuilder {
     public void set(int column, CellType type, String text) {
         pad(column + 1);
         assigned.set(column);
-        if (type != CellType.NULL && !(type == CellType.NUMBER && text.equals("NaN"))) {
+        if (type != CellType.NULL && !(type.isNumber() && text.equals("NaN"))) {
             cells.set(column, Cells.clean(text.replace("\r\n", "\n")));
             types.set(column, type);
             originals.set(column, text);

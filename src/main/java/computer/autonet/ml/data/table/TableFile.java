@@ -7,6 +7,7 @@ import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.DataLimits;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.port.file.FileFormat;
 import java.io.IOException;
 import java.util.Collection;
@@ -87,6 +88,10 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
         return name;
     }
 
+    public final ReaderRevision revision() {
+        return file.options().revision();
+    }
+
     /** The column names as the file spells them; empty for a column without a name. */
     public abstract List<String> columns();
 
@@ -160,7 +165,7 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
     }
 
     private boolean headerHasNumbers() {
-        return columns().stream().map(DecimalMark.POINT::parse).anyMatch(Float::isFinite);
+        return columns().stream().anyMatch(DecimalMark.POINT::accepts);
     }
 
     /** The position of a row, for messages. */

@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.column;
 
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.DecimalMark;
 import computer.autonet.ml.data.table.TableFile;
@@ -12,10 +13,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads the numbers or dates of one column in a given format. The result for a cell depends on no other row. */
-public final class NumberReader {
+/**
+ * The one way from a cell to its value, for training, prediction, federations and rewards. An instance reads one column in a given
+ * format, and its result for a cell depends on no other row. The static methods read cells that have no column format.
+ */
+public final class CellInterpreter {
     public static final String INVALID_DATE = "an invalid or ambiguous date or time, read as missing";
     /** A two-digit year that is read as this one or later is more likely a year of birth. */
     private static final int DOUBTFUL_YEAR = 2035;
@@ -26,6 +31,8 @@ public final class NumberReader {
     /** Values up to about this size are fractions, and larger ones percentage points. */
     private static final double MAX_FRACTION = 1.5;
 
+    private static final Pattern SIGNS = Pattern.compile("[\\p{Sc}%]");
+
     private final int index;
     private final ColumnFormat format;
     private final ColumnNotes notes;
@@ -33,13 +40,50 @@ public final class NumberReader {
     private final List<String> wordsOfName;
 
     /** Takes the magnitude of the column's values in a model's training data; empty if this is the training data. */
-    public NumberReader(TableFile table, int index, ColumnFormat format, ColumnNotes notes, OptionalDouble usualSize) {
+    public CellInterpreter(
+            TableFile table, int index, ColumnFormat format, ColumnNotes notes, OptionalDouble usualSize) {
         this.index = index;
         this.format = format;
         this.notes = notes;
         this.usualSize = usualSize;
         this.wordsOfName =
                 List.of(Cells.columnKey(Cells.plain(table.columns().get(index))).split("[_()\\[\\]]", -1));
+    }
+
+    /** The cell as a text file would have it: a typed number is in plain digits, without trailing zeros. */
+    public static String text(TableRow row, int column) {
+        String cell = row.cell(column);
+        return row.type(column).isNumber()
+                ? plainNumber(cell, row.type(column), DecimalMark.POINT)
+                        .map(number -> number.stripTrailingZeros().toPlainString())
+                        .orElse(cell)
+                : cell;
+    }
+
+    /** A finite number without any unit. */
+    public static Optional<BigDecimal> plainNumber(String cell, CellType type, DecimalMark mark) {
+        DecimalMark used = type.isNumber() ? DecimalMark.POINT : mark;
+        return Double.isFinite(used.parseDouble(cell)) ? Optional.of(used.parseExact(cell)) : Optional.empty();
+    }
+
+    /** A finite number as it is written beside any currency or percent sign, so that 50% is 50. */
+    public static Optional<BigDecimal> number(String cell, CellType type, DecimalMark mark) {
+        return plainNumber(SIGNS.matcher(Cells.plain(cell)).replaceAll("").strip(), type, mark);
+    }
+
+    /** A number without any unit; NaN if it is none, and infinite if it overflows. */
+    public static float plainFloat(String cell, DecimalMark mark) {
+        return mark.parse(cell);
+    }
+
+    /** Whether the cell has the form of a number, with or without a unit. */
+    public static boolean isQuantity(String cell, CellType type) {
+        return Quantity.of(cell, type).isPresent();
+    }
+
+    /** The value of a number in whatever unit it has; NaN for any other cell. */
+    public static double magnitude(String cell, CellType type, DecimalMark mark) {
+        return Quantity.of(cell, type).map(number -> number.value(mark)).orElse(Double.NaN);
     }
 
     /** A number, or a date as seconds since 1970; NaN if it is missing. */
