@@ -186,7 +186,12 @@ public final class CloudCommands implements Runnable {
                             paramLabel = "N",
                             defaultValue = "0",
                             description = "Scale to this many requests per second and replica. Default: no scaling.")
-                    double rate)
+                    double rate,
+            @Option(
+                            names = "--trust-probes",
+                            description =
+                                    "Report replicas down even if most are unreachable. Check this machine's connection first.")
+                    boolean trustProbes)
             throws InterruptedException {
         if (!Double.isFinite(rate) || rate < 0) {
             throw CliException.users("FLAG_INVALID", "--rate is " + rate, "give a positive number");
@@ -203,7 +208,12 @@ public final class CloudCommands implements Runnable {
                         "name it with cloud propose --update --watcher, or use cloud show");
             }
             var watcher = new DeploymentWatcher(
-                    cloud, key, id, rate, line -> target.output.line(line, new Report().with("event", line)));
+                    cloud,
+                    key,
+                    id,
+                    rate,
+                    trustProbes,
+                    line -> target.output.line(line, new Report().with("event", line)));
             while (turn(watcher, target.output)) {
                 Thread.sleep(Math.min(MAX_PROBE_MILLIS, terms.periodMillis() / 4));
             }

@@ -16,13 +16,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Probes a deployment's replicas, reports those that are down, and scales with the load. For one thread. */
 public final class DeploymentWatcher {
-    private static final int MAX_MISSES = 3;
 
     private final CloudClient cloud;
     private final SigningKey key;
@@ -31,8 +31,9 @@ public final class DeploymentWatcher {
     private final Consumer<String> events;
     private final ReplicaProbe probe = new ReplicaProbe();
 
+    private final OutageDetector outages;
+
     // By lease number.
-    private final Map<Long, Integer> misses = new HashMap<>();
     private final Map<Long, Long> served = new HashMap<>();
 
     private long windowStartMillis;
@@ -46,6 +47,18 @@ public final class DeploymentWatcher {
     /** @param ratePerReplica the requests per second that one replica should serve; 0 for no scaling */
     public DeploymentWatcher(
             CloudClient cloud, SigningKey key, ProcessId id, double ratePerReplica, Consumer<String> events) {
+        this(cloud, key, id, ratePerReplica, false, events);
+    }
+
+    /** @param trustsProbes whether replicas are reported even if most of them cannot be reached */
+    public DeploymentWatcher(
+            CloudClient cloud,
+            SigningKey key,
+            ProcessId id,
+            double ratePerReplica,
+            boolean trustsProbes,
+            Consumer<String> events) {
+        this.outages = new OutageDetector(trustsProbes);
         this.cloud = cloud;
         this.key = key;
         this.id = id;
@@ -68,6 +81,7 @@ public final class DeploymentWatcher {
             }
         });
         List<String> up = new ArrayList<>();
+        SortedMap<Long, Identity> missed = new TreeMap<>();
         probes.forEach((provider, answer) -> {
             long lease = Tables.at(state.leases(), provider).number();
             Optional<Long> count = CloudClient.await(answer)
@@ -77,15 +91,18 @@ public final class DeploymentWatcher {
                 answered(lease, count.get());
                 up.add(provider.brief());
             } else {
-                missed(provider, lease);
+                missed.put(lease, provider);
             }
         });
+        outages.observe(missed.keySet(), up.size()).forEach(lease -> reportDown(Tables.at(missed, lease), lease));
         windowHasGaps |= up.isEmpty() || up.size() < probes.size();
         List<Long> current =
                 state.leases().values().stream().map(ReplicaLease::number).toList();
-        misses.keySet().retainAll(current);
         served.keySet().retainAll(current);
-        String summary = up.size() + " of " + state.active().get().target() + " up " + up;
+        String summary = up.size() + " of " + state.active().get().target() + " up " + up
+                + (outages.mayBeCutOff()
+                        ? "; this watcher may be cut off, so it reports none (see --trust-probes)"
+                        : "");
         if (!summary.equals(lastSummary)) {
             lastSummary = summary;
             events.accept(summary + "; spent " + state.paid() + " ATN");
@@ -97,13 +114,9 @@ public final class DeploymentWatcher {
     private void answered(long lease, long count) {
         windowRequests += Math.max(0, count - served.getOrDefault(lease, count));
         served.put(lease, count);
-        misses.remove(lease);
     }
 
-    private void missed(Identity provider, long lease) {
-        if (misses.merge(lease, 1, Integer::sum) < MAX_MISSES) {
-            return;
-        }
+    private void reportDown(Identity provider, long lease) {
         try {
             cloud.submit(key, id, new DeploymentCommand.ReportDown(provider, lease));
             events.accept(provider.brief() + " is down; its place is free");
