@@ -23,6 +23,8 @@ final class PredictionTable {
     /** Marks a kept column whose own name is taken. */
     private static final String KEPT_PREFIX = "input_";
 
+    private static final int LISTED_FOLDERS = 10;
+
     private final List<String> labels;
     private final String originColumn;
     private final boolean embeddings;
@@ -30,7 +32,9 @@ final class PredictionTable {
     private final Consumer<String> progress;
     private final Set<String> warnings = new LinkedHashSet<>();
     private final Map<String, String> keptNames = new HashMap<>();
+    private final Set<String> otherFolders = new LinkedHashSet<>();
     private long count;
+    private long inOtherFolders;
     private long labelled;
     private long right;
     private double squaredError;
@@ -118,6 +122,12 @@ final class PredictionTable {
             int best = TrainableModel.mostProbable(output);
             // A folder of new images need not be named after a class.
             String known = originColumn.equals("file") && !labels.contains(truth) ? "" : truth;
+            if (!known.equals(truth)) {
+                inOtherFolders++;
+                if (otherFolders.size() < LISTED_FOLDERS) {
+                    otherFolders.add("'" + truth + "'");
+                }
+            }
             row.put("class", labels.get(best));
             row.put("probability", rounded(output[best]));
             row.put("truth", known);
@@ -136,6 +146,10 @@ final class PredictionTable {
     /** Adds the number of inputs and, if any had a label, the metric. */
     void summarize(Report report, boolean json) {
         report.with("inputs", count);
+        if (labelled > 0 && labelled < count) {
+            report.with("unscored", count - labelled);
+            explainUnscored();
+        }
         if (json && !labels.isEmpty()) {
             report.with("labels", (Object) labels);
         }
@@ -147,6 +161,19 @@ final class PredictionTable {
             double value = labels.isEmpty() ? Math.sqrt(squaredError / labelled) : (double) right / labelled;
             report.with("right", Optional.of(right + " of " + labelled).filter(text -> !labels.isEmpty()));
             report.with(metric.label(), json ? (Object) value : metric.format(value));
+        }
+    }
+
+    private void explainUnscored() {
+        long unlabelled = count - labelled - inOtherFolders;
+        if (unlabelled > 0) {
+            progress("note: the score leaves out " + unlabelled + " of " + count
+                    + " inputs, which have no usable label");
+        }
+        if (inOtherFolders > 0) {
+            progress("warning: the score leaves out " + inOtherFolders + " of " + count
+                    + " images, whose folders are not classes of the model, such as "
+                    + String.join(", ", otherFolders));
         }
     }
 }
