@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -180,7 +181,7 @@ class WasmEnvironmentTest {
                 "number | 1,2,3 | 3 | 1",
                 "number | it is -3 | -3 | 1",
                 "number | it is -3 | 3 | 0",
-                "number | 5-3 | 3 | 1",
+                "number | 5-3 | 3 | 0",
                 "number | 14 | 4 | 0",
                 "number | four | 4 | 0"
             })
@@ -197,5 +198,68 @@ class WasmEnvironmentTest {
                 .isEqualTo(new Score(1, ""));
         assertThat(score(open(EnvironmentFile.reward("exact").program()), words, words.strip()))
                 .isEqualTo(new Score(1, ""));
+    }
+
+    @Test
+    void theNumberRewardPaysForAWholeNumberAndNeverForAPartOfIt() {
+        Environment scorer = open(EnvironmentFile.reward("number").program());
+        // An answer, the truths for which it is paid, and some for which it is not.
+        String table = """
+                It is 1/2 | 0.5 | 2 1
+                -3 / 4 | -0.75 | 4 0.75
+                1 1/2 cups | 1.5 | 2 0.5
+                $\\boxed{\\frac{1}{4}}$ | 0.25 | 4
+                $-2\\dfrac{1}{2}$ | -2.5 | 2
+                \\boxed{42} | 42 | -42
+                **42** | 42 | 4
+                1e3 | 1000 | 3
+                2.5E-4 | 0.00025 | 4 -4
+                3 × 10^{-2} | 0.03 | 2 -2
+                −7 | -7 | 7
+                -€7.50 | -7.5 | 7.5
+                2,5 | 2.5 | 5
+                0,125 | 0.125 | 125
+                1 000 000 | 1000000 | 0
+                10{,}000 | 10000 | 0
+                12,34,567 | 1234567 | 34567
+                .5 | 0.5 | 5
+                well...5 | 5 | 0.5
+                0.00 | 0 | 1
+                100 | 100 | 1 10
+                25 cm^2 | 25 | 2
+                8 g of CO2 | 8 | 2
+                1.1 million | 1100000 | 1.1
+                7% | 7 0.07 | 70
+                123456789012345678901 | 123456789012345678901 | 123456789012345678902
+                x = 3 - 5 = -2 | -2 | 2
+                10/5 |  | 2 5
+                1/0 |  | 0
+                x/2 |  | 2
+                \\frac{x}{2} |  | 2
+                \\frac{2}{x} |  | 2
+                2^3 |  | 3 8
+                2^-3 |  | -3 3
+                \\sqrt{2} |  | 2
+                3√2 |  | 2 3
+                2π |  | 2
+                2½ |  | 2
+                3:45 |  | 45 3
+                1.2.3 |  | 2.3 3
+                2024-01-05 |  | 5 -5
+                1/2/3 |  | 3
+                2 + 2 |  | 2 4
+                3x4 |  | 4 3
+                """;
+        var checks = new SoftAssertions();
+        table.lines().map(line -> line.split(" \\| ", -1)).forEach(row -> {
+            for (int column = 1; column <= 2; column++) {
+                for (String truth : row[column].replace(' ', '\n').lines().toList()) {
+                    checks.assertThat(score(scorer, "Some words. ".repeat(200) + row[0], truth))
+                            .as("%s for %s", row[0], truth)
+                            .isEqualTo(new Score(2 - column, ""));
+                }
+            }
+        });
+        checks.assertAll();
     }
 }

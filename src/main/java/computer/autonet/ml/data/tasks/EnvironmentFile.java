@@ -62,9 +62,15 @@ public record EnvironmentFile(String name, EnvironmentProgram program) {
 
     /** The value of {@code --reward}: a built-in scorer or a file. */
     public static EnvironmentFile reward(String nameOrPath) {
+        return reward(nameOrPath, false);
+    }
+
+    /** @param asFormat3 whether to give the scorer of release d98cdfe3, whose source is part of the identity of its runs */
+    public static EnvironmentFile reward(String nameOrPath, boolean asFormat3) {
         if (nameOrPath.equals(EXACT) || nameOrPath.equals(NUMBER)) {
+            String resource = nameOrPath.equals(NUMBER) && !asFormat3 ? "number-2" : nameOrPath;
             try (InputStream source =
-                    Objects.requireNonNull(EnvironmentFile.class.getResourceAsStream(nameOrPath + ".lua"))) {
+                    Objects.requireNonNull(EnvironmentFile.class.getResourceAsStream(resource + ".lua"))) {
                 return lua(nameOrPath, new String(source.readAllBytes(), StandardCharsets.UTF_8));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
