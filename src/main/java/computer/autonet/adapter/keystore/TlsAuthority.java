@@ -13,6 +13,7 @@ import java.security.GeneralSecurityException;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
 import java.security.PrivateKey;
+import java.security.PublicKey;
 import java.security.SecureRandom;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
@@ -49,6 +50,9 @@ import org.bouncycastle.util.io.pem.PemWriter;
  * Kubernetes names those of a TLS secret: {@code tls.crt}, {@code tls.key} and {@code ca.crt}.
  */
 public final class TlsAuthority {
+    /** The authority's folder in the output of {@code network create}, beside the nodes' TLS folders. */
+    public static final String FOLDER = "authority";
+
     private static final String CERTIFICATE = "ca.crt";
     private static final String KEY = "ca.key";
     private static final int KEY_BITS = 2048;
@@ -83,7 +87,7 @@ public final class TlsAuthority {
     public static TlsAuthority create(Path folder, String name) throws IOException {
         KeyPair pair = draw();
         try {
-            var builder = builder(subject(name), subject(name), OWN_LIFE, pair)
+            var builder = builder(subject(name), subject(name), Instant.now(), OWN_LIFE, pair.getPublic())
                     .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
                     .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
             var authority = new TlsAuthority(folder, signed(builder, pair.getPrivate()), pair.getPrivate());
@@ -121,7 +125,12 @@ public final class TlsAuthority {
         names.forEach(each ->
                 all.add(new GeneralName(IPAddress.isValid(each) ? GeneralName.iPAddress : GeneralName.dNSName, each)));
         try {
-            var builder = builder(new JcaX509CertificateHolder(certificate).getSubject(), subject(name), life, pair)
+            var builder = builder(
+                            new JcaX509CertificateHolder(certificate).getSubject(),
+                            subject(name),
+                            Instant.now(),
+                            life,
+                            pair.getPublic())
                     .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
                     .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
                     .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(new KeyPurposeId[] {
@@ -139,6 +148,54 @@ public final class TlsAuthority {
         }
     }
 
+    /** When the authority's own certificate expires. */
+    public Instant end() {
+        return certificate.getNotAfter().toInstant();
+    }
+
+    /** Whether this authority signed the certificate in a node's folder. */
+    public boolean hasIssued(Path tls) throws IOException {
+        try {
+            leaf(tls).verify(certificate.getPublicKey());
+            return true;
+        } catch (GeneralSecurityException anotherIssuer) {
+            return false;
+        }
+    }
+
+    /** Whether the certificate in a node's folder has less than a third of its lifetime left. */
+    public static boolean isDue(Path tls, Instant now) throws IOException {
+        X509Certificate leaf = leaf(tls);
+        return now.plus(lifetime(leaf).dividedBy(3)).isAfter(leaf.getNotAfter().toInstant());
+    }
+
+    /** Issues the certificate in a node's folder again, with the same key, names and lifetime. Only one file changes, atomically. */
+    public void renew(Path tls, Instant now) throws IOException {
+        if (!hasIssued(tls)) {
+            throw new IOException(tls + " has a certificate of another authority than " + folder);
+        }
+        X509Certificate old = leaf(tls);
+        try {
+            var template = new JcaX509CertificateHolder(old);
+            var builder = builder(template.getIssuer(), template.getSubject(), now, lifetime(old), old.getPublicKey());
+            for (var extension : template.getExtensions().getExtensionOIDs()) {
+                builder.addExtension(template.getExtension(extension));
+            }
+            write(tls.resolve("tls.crt"), "CERTIFICATE", signed(builder, key).getEncoded(), false);
+        } catch (GeneralSecurityException e) {
+            throw new IllegalStateException("an authority signs a certificate", e);
+        }
+    }
+
+    private static X509Certificate leaf(Path tls) throws IOException {
+        return (X509Certificate) TlsFolder.chain(tls)[0];
+    }
+
+    private static Duration lifetime(X509Certificate leaf) {
+        return Duration.between(
+                leaf.getNotBefore().toInstant().plus(BEFORE), leaf.getNotAfter().toInstant());
+    }
+
     private static KeyPair draw() {
         try {
             KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
@@ -153,15 +210,15 @@ public final class TlsAuthority {
         return new X500NameBuilder(BCStyle.INSTANCE).addRDN(BCStyle.CN, name).build();
     }
 
-    private static X509v3CertificateBuilder builder(X500Name issuer, X500Name subject, Duration life, KeyPair pair) {
-        Instant now = Instant.now();
+    private static X509v3CertificateBuilder builder(
+            X500Name issuer, X500Name subject, Instant now, Duration life, PublicKey holder) {
         return new JcaX509v3CertificateBuilder(
                 issuer,
                 new BigInteger(127, new SecureRandom()),
                 Date.from(now.minus(BEFORE)),
                 Date.from(now.plus(life)),
                 subject,
-                pair.getPublic());
+                holder);
     }
 
     private static X509Certificate signed(X509v3CertificateBuilder builder, PrivateKey key)

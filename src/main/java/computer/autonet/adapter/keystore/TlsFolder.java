@@ -6,8 +6,13 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.Signature;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.ECKey;
+import java.security.interfaces.RSAKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,13 +64,26 @@ public final class TlsFolder implements Supplier<SSLContext> {
         return new TlsFolder(folder, Optional.of(callers));
     }
 
-    /** When the first of the certificates ends that are shown from such a folder, as it stands now. */
+    /** When the folder's certificate chain expires, or the last of its authorities if that is sooner. */
     public static Instant end(Path folder) throws IOException {
-        return Stream.of(PemFiles.certificates(folder.resolve("tls.crt")))
-                .map(certificate ->
-                        ((X509Certificate) certificate).getNotAfter().toInstant())
+        Optional<Instant> authorities =
+                ends(PemFiles.certificates(folder.resolve("ca.crt"))).max(Comparator.naturalOrder());
+        return Stream.concat(ends(chain(folder)), authorities.stream())
                 .min(Comparator.naturalOrder())
-                .orElseThrow(() -> new IOException(folder + " has no certificate"));
+                .orElseThrow();
+    }
+
+    private static Stream<Instant> ends(Certificate[] certificates) {
+        return Stream.of(certificates)
+                .map(each -> ((X509Certificate) each).getNotAfter().toInstant());
+    }
+
+    static Certificate[] chain(Path folder) throws IOException {
+        Certificate[] chain = PemFiles.certificates(folder.resolve("tls.crt"));
+        if (chain.length == 0) {
+            throw new IOException(folder + " has no certificate");
+        }
+        return chain;
     }
 
     /** For the next connection. */
@@ -104,9 +122,13 @@ public final class TlsFolder implements Supplier<SSLContext> {
 
     private SSLContext read() throws IOException {
         try {
-            Certificate[] chain = PemFiles.certificates(folder.resolve("tls.crt"));
+            Certificate[] chain = chain(folder);
+            PrivateKey key = PemFiles.privateKey(folder.resolve("tls.key"));
+            if (!matches(key, chain[0].getPublicKey())) {
+                throw new IOException(folder + " (tls.key is not the key of tls.crt)");
+            }
             KeyStore own = empty();
-            own.setKeyEntry("server", PemFiles.privateKey(folder.resolve("tls.key")), IN_MEMORY, chain);
+            own.setKeyEntry("server", key, IN_MEMORY, chain);
             var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(own, IN_MEMORY);
             KeyStore known = empty();
@@ -125,6 +147,21 @@ public final class TlsFolder implements Supplier<SSLContext> {
         } catch (GeneralSecurityException e) {
             throw new IOException(folder + " (" + e.getMessage() + ")", e);
         }
+    }
+
+    /** The two files cannot be replaced at once, and a mixed pair would fail every handshake. */
+    private static boolean matches(PrivateKey key, PublicKey certified) throws GeneralSecurityException {
+        if (certified instanceof RSAKey rsa) {
+            return key instanceof RSAKey own && own.getModulus().equals(rsa.getModulus());
+        }
+        var signature =
+                Signature.getInstance(certified instanceof ECKey ? "SHA256withECDSA" : certified.getAlgorithm());
+        signature.initSign(key);
+        signature.update(certified.getEncoded());
+        byte[] signed = signature.sign();
+        signature.initVerify(certified);
+        signature.update(certified.getEncoded());
+        return signature.verify(signed);
     }
 
     private static KeyStore empty() throws GeneralSecurityException, IOException {

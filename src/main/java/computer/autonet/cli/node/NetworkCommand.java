@@ -16,7 +16,6 @@ import computer.autonet.codec.GenesisCodec;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.codec.LawCodec;
 import computer.autonet.codec.UnknownVersionException;
-import computer.autonet.port.file.IoFailure;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
@@ -24,7 +23,6 @@ import computer.autonet.service.migrate.EarlierRelease;
 import computer.autonet.service.node.NodeKeystore;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.OutputOptions;
-import computer.autonet.terminal.Program;
 import computer.autonet.terminal.Report;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,7 +45,13 @@ import picocli.CommandLine.Option;
         name = "network",
         mixinStandardHelpOptions = true,
         description = "Create a network, invite others, join one, and manage profiles.",
-        subcommands = {InviteCommand.class, InvitationsCommand.class, JoinCommand.class, ProfileCommands.class},
+        subcommands = {
+            InviteCommand.class,
+            InvitationsCommand.class,
+            JoinCommand.class,
+            ProfileCommands.class,
+            RenewCommand.class
+        },
         subcommandsRepeatable = false)
 public final class NetworkCommand {
     /** The keys of each node: enough to fill a round of three solvers, its committee and an appeal. */
@@ -72,9 +76,6 @@ public final class NetworkCommand {
 
     private static final String OWNER = "owner";
     private static final String TREASURY = "treasury";
-
-    /** The folder of the authority: whoever has its key lets nodes into the cluster. */
-    private static final String AUTHORITY = "authority";
 
     private static final List<String> LOOPBACK = List.of("localhost", "127.0.0.1");
     private static final Duration CERTIFICATE_LIFE = Duration.ofDays(365);
@@ -161,7 +162,8 @@ public final class NetworkCommand {
         }
         Genesis genesis = genesis(name, law, timeDivisor, holders, further);
         var authority = TlsAuthority.create(
-                out.resolve(AUTHORITY), "autonet " + genesis.networkId().brief());
+                out.resolve(TlsAuthority.FOLDER),
+                "autonet " + genesis.networkId().brief());
         for (String node : nodes) {
             certify(authority, out, genesis, node, LOOPBACK);
         }
@@ -214,8 +216,7 @@ public final class NetworkCommand {
     @Command(
             name = "certify",
             mixinStandardHelpOptions = true,
-            description =
-                    "Issue or renew a node's TLS key and certificate. A running node reloads them " + "automatically.",
+            description = "Issue a new TLS key and certificate for a node. A running node reloads them automatically.",
             footer = "Example: autonet network certify --network deploy/local/network --node d --host d.example")
     int certify(
             @Mixin OutputOptions output,
@@ -246,16 +247,7 @@ public final class NetworkCommand {
             }
         }
         EarlierRelease.refuseGenesis(network.resolve("genesis.json"));
-        TlsAuthority authority;
-        try {
-            authority = TlsAuthority.open(network.resolve(AUTHORITY));
-        } catch (IOException e) {
-            throw new UserError(
-                    "AUTHORITY_MISSING",
-                    "no authority can be read: " + IoFailure.of(e).cause(),
-                    "name the folder that " + Program.called() + " network create wrote, where the authority's key is",
-                    e);
-        }
+        TlsAuthority authority = RenewCommand.authority(network);
         Genesis genesis = NodeCommand.genesis(network.resolve("genesis.json").toString());
         certify(authority, network, genesis, node, hosts);
         output.print(new Report()

@@ -29,6 +29,9 @@ public final class GrpcWire implements Wire {
     /** The one that was used last comes last. */
     private final Map<HostPort, OverlayServiceClient> clients = new LinkedHashMap<>(16, 0.75f, true);
 
+    /** The context with which all current clients were made. */
+    private Optional<SSLContext> context = Optional.empty();
+
     /**
      * That of all nodes of an overlay.
      *
@@ -53,11 +56,28 @@ public final class GrpcWire implements Wire {
     }
 
     private GrpcClientSettings secured(GrpcClientSettings settings) {
-        return tls.map(known -> settings.withSslContext(known.context().get()).withOverrideAuthority(known.name()))
+        return tls.map(known -> settings.withSslContext(context.orElseThrow()).withOverrideAuthority(known.name()))
                 .orElseGet(() -> settings.withTls(false));
     }
 
+    /** A client reconnects with the certificates that it was made with, even after they have expired. */
+    private void retireClientsOfOldCertificates() {
+        Optional<SSLContext> latest = tls.map(known -> known.context().get());
+        if (!latest.equals(context)) {
+            context = latest;
+            // Their calls in flight may finish first.
+            clients.values()
+                    .forEach(old -> system.scheduler()
+                            .scheduleOnce(
+                                    PATIENCE,
+                                    () -> old.close().exceptionally(failure -> null),
+                                    system.executionContext()));
+            clients.clear();
+        }
+    }
+
     private synchronized OverlayServiceClient client(HostPort address) {
+        retireClientsOfOldCertificates();
         if (clients.size() >= MOST_CONNECTIONS && !clients.containsKey(address)) {
             var eldest = clients.values().iterator();
             var closed = eldest.next().close();

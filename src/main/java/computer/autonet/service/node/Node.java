@@ -239,6 +239,7 @@ public final class Node implements AutoCloseable {
             claimJournal(config, system, genesis.networkId().toHex());
             Optional<RestoreMark> restored = Restore.begun(config, system);
             NodeFiles.own(files.data(), system);
+            CertificateRenewal.schedule(config, system);
             Evaluators.keepIn(files.data().resolve("computed"));
             NodeKeystore.drawMissing(
                     keys,

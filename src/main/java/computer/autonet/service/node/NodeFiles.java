@@ -66,6 +66,7 @@ record NodeFiles(Path data, Path keystore, Path password, List<TlsFolder> certif
         for (String key : List.of(CLUSTER_TLS, GATEWAY_TLS)) {
             if (!config.getString(key).isEmpty()) {
                 requireCertificate(Path.of(config.getString(key)), key);
+                CertificateRenewal.renewIfDue(Path.of(config.getString(key)), Instant.now());
                 tls(config, key, "").ifPresent(certificates::add);
             }
         }
@@ -122,17 +123,23 @@ record NodeFiles(Path data, Path keystore, Path password, List<TlsFolder> certif
 
     /** When the first certificate ends that this node shows to clients or members; nothing if it shows none, or cannot tell. */
     static Optional<Instant> certificatesEnd(Config config) {
-        return Stream.of(GATEWAY_TLS, "autonet.cluster.tls")
-                .map(config::getString)
-                .filter(folder -> !folder.isEmpty())
+        return tlsFolders(config)
                 .flatMap(folder -> {
                     try {
-                        return Stream.of(TlsFolder.end(Path.of(folder)));
+                        return Stream.of(TlsFolder.end(folder));
                     } catch (IOException e) {
                         return Stream.empty();
                     }
                 })
                 .min(Comparator.naturalOrder());
+    }
+
+    static Stream<Path> tlsFolders(Config config) {
+        return Stream.of(GATEWAY_TLS, CLUSTER_TLS)
+                .map(config::getString)
+                .filter(folder -> !folder.isEmpty())
+                .distinct()
+                .map(Path::of);
     }
 
     private static Optional<TlsFolder> tls(Config config, String key, String callers) {

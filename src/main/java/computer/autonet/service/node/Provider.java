@@ -100,6 +100,7 @@ public final class Provider implements AutoCloseable {
                 config.withValue("pekko.actor.provider", ConfigValueFactory.fromAnyRef("local")));
         try {
             NodeFiles.own(files.data(), system);
+            CertificateRenewal.schedule(config, system);
             var shards = new ShardFolder(files.data().resolve("shards"));
             NodeStorage.Part part = NodeStorage.Part.start(
                     config, files.data(), key, system, network, accounts, shards, Optional.of(beacon));

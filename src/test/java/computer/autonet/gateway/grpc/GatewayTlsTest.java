@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.Test;
@@ -139,6 +140,21 @@ class GatewayTlsTest {
         var wire = new GrpcWire(node.system, Optional.of(new GrpcWire.Tls(TlsFolder.open(own), "127.0.0.1")));
         assertThat(get(wire.ask(at, AskRequest.getDefaultInstance())))
                 .as("another node of the network")
+                .isNotNull();
+
+        Path peer = folder.resolve("peer.tls");
+        TlsAuthority ours = TlsAuthority.open(folder.resolve("authority"));
+        ours.issue(peer, "peer", List.of("peer"), Duration.ofDays(1));
+        ours.renew(peer, Instant.now().minus(Duration.ofDays(2)));
+        var shown = new AtomicReference<>(TlsFolder.open(peer).get());
+        var renewed = new GrpcWire(node.system, Optional.of(new GrpcWire.Tls(shown::get, "127.0.0.1")));
+        assertThatThrownBy(() -> get(renewed.ask(at, AskRequest.getDefaultInstance())))
+                .as("expired")
+                .isNotNull();
+        ours.renew(peer, Instant.now());
+        shown.set(TlsFolder.open(peer).get());
+        assertThat(get(renewed.ask(at, AskRequest.getDefaultInstance())))
+                .as("NODE-24: a running node calls with its renewed certificate")
                 .isNotNull();
         get(grpc.unbind(PATIENCE));
     }
