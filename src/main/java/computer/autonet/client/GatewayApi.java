@@ -10,6 +10,8 @@ import computer.autonet.v1.GetAnswerRequest;
 import computer.autonet.v1.GetAnswerResponse;
 import computer.autonet.v1.GetBlobRequest;
 import computer.autonet.v1.GetBlobResponse;
+import computer.autonet.v1.GetCertifiedStateRequest;
+import computer.autonet.v1.GetCertifiedStateResponse;
 import computer.autonet.v1.GetCoordinatorRequest;
 import computer.autonet.v1.GetCoordinatorResponse;
 import computer.autonet.v1.GetModelRequest;
@@ -62,6 +64,7 @@ import computer.autonet.v1.TryMessageRequest;
 import computer.autonet.v1.TryMessageResponse;
 import computer.autonet.v1.WatchRequest;
 import computer.autonet.v1.WatchResponse;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow.Publisher;
 
@@ -98,6 +101,11 @@ public interface GatewayApi {
     CompletionStage<TryMessageResponse> tryMessage(TryMessageRequest request);
 
     CompletionStage<GetProofResponse> getProof(GetProofRequest request);
+
+    /** By default there is no source. */
+    default CompletionStage<GetCertifiedStateResponse> getCertifiedState(GetCertifiedStateRequest request) {
+        return CompletableFuture.completedFuture(GetCertifiedStateResponse.getDefaultInstance());
+    }
 
     CompletionStage<GetSolverResponse> getSolver(GetSolverRequest request);
 

@@ -36,6 +36,8 @@ import computer.autonet.protocol.task.TaskState;
 import computer.autonet.v1.FindIdentityRequest;
 import computer.autonet.v1.GetAccountRequest;
 import computer.autonet.v1.GetAggregatorRequest;
+import computer.autonet.v1.GetCertifiedStateRequest;
+import computer.autonet.v1.GetCertifiedStateResponse;
 import computer.autonet.v1.GetCoordinatorRequest;
 import computer.autonet.v1.GetNetworkRequest;
 import computer.autonet.v1.GetNetworkResponse;
@@ -293,6 +295,11 @@ public final class NetworkClient {
                 .setKey(Ids.bytes(key))
                 .build();
         return ask("proof", () -> gateway.getProof(request).thenApply(r -> StateProof.decode(Ids.bytes(r.getProof()))));
+    }
+
+    /** A part of a validator's snapshot, which the caller must check against a checkpoint. */
+    public CompletionStage<GetCertifiedStateResponse> certifiedState(GetCertifiedStateRequest request) {
+        return ask("certified state", () -> gateway.getCertifiedState(request));
     }
 
     public CompletionStage<Observed<SolverState>> solver(Identity owner) {

@@ -11,6 +11,8 @@ import computer.autonet.v1.GetAnswerRequest;
 import computer.autonet.v1.GetAnswerResponse;
 import computer.autonet.v1.GetBlobRequest;
 import computer.autonet.v1.GetBlobResponse;
+import computer.autonet.v1.GetCertifiedStateRequest;
+import computer.autonet.v1.GetCertifiedStateResponse;
 import computer.autonet.v1.GetCoordinatorRequest;
 import computer.autonet.v1.GetCoordinatorResponse;
 import computer.autonet.v1.GetModelRequest;
@@ -146,6 +148,11 @@ public final class NodeGateway implements GatewayApi {
     @Override
     public CompletionStage<TryMessageResponse> tryMessage(TryMessageRequest request) {
         return service.tryMessage(request);
+    }
+
+    @Override
+    public CompletionStage<GetCertifiedStateResponse> getCertifiedState(GetCertifiedStateRequest request) {
+        return service.getCertifiedState(request);
     }
 
     @Override

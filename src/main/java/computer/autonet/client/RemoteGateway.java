@@ -12,6 +12,8 @@ import computer.autonet.v1.GetAnswerRequest;
 import computer.autonet.v1.GetAnswerResponse;
 import computer.autonet.v1.GetBlobRequest;
 import computer.autonet.v1.GetBlobResponse;
+import computer.autonet.v1.GetCertifiedStateRequest;
+import computer.autonet.v1.GetCertifiedStateResponse;
 import computer.autonet.v1.GetCoordinatorRequest;
 import computer.autonet.v1.GetCoordinatorResponse;
 import computer.autonet.v1.GetModelRequest;
@@ -239,6 +241,11 @@ public final class RemoteGateway implements GatewayApi, AutoCloseable {
     @Override
     public CompletionStage<TryMessageResponse> tryMessage(TryMessageRequest request) {
         return ask("TryMessage", request, TryMessageResponse.getDefaultInstance());
+    }
+
+    @Override
+    public CompletionStage<GetCertifiedStateResponse> getCertifiedState(GetCertifiedStateRequest request) {
+        return ask("GetCertifiedState", request, GetCertifiedStateResponse.getDefaultInstance());
     }
 
     @Override

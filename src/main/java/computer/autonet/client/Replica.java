@@ -9,7 +9,7 @@ import computer.autonet.protocol.process.Kernel;
 import computer.autonet.protocol.process.ProcessState;
 
 /**
- * A process's state, computed locally from its log instead of asked from a node (WORK-14). It starts with slot 0; an entry that
+ * A process's state, computed locally from its log instead of asked from a node (WORK-14). An entry that
  * does not follow from the one before is refused, and the whole log with it.
  */
 public final class Replica {
@@ -22,6 +22,16 @@ public final class Replica {
     /** The process before its first entry. */
     public static Replica of(ProcessId id, Genesis genesis) {
         return new Replica(evolving(id, KindCodec.of(id.kind()).kernel(genesis, new ConstitutionGuard())));
+    }
+
+    /** The process from a state on, which the caller has verified. */
+    public static Replica from(ProcessState<?> state, Genesis genesis) {
+        return new Replica(resumed(state, KindCodec.of(state.id().kind()).kernel(genesis, new ConstitutionGuard())));
+    }
+
+    @SuppressWarnings("unchecked") // a process has a state of its own kind
+    private static <S> Evolving<S> resumed(ProcessState<?> state, Kernel<S, ?, ?> kernel) {
+        return new Evolving<>(kernel, (ProcessState<S>) state);
     }
 
     private static <S> Evolving<S> evolving(ProcessId id, Kernel<S, ?, ?> kernel) {

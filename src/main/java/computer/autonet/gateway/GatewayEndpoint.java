@@ -37,6 +37,8 @@ import computer.autonet.v1.GetAnswerRequest;
 import computer.autonet.v1.GetAnswerResponse;
 import computer.autonet.v1.GetBlobRequest;
 import computer.autonet.v1.GetBlobResponse;
+import computer.autonet.v1.GetCertifiedStateRequest;
+import computer.autonet.v1.GetCertifiedStateResponse;
 import computer.autonet.v1.GetConstitutionRequest;
 import computer.autonet.v1.GetConstitutionResponse;
 import computer.autonet.v1.GetCoordinatorRequest;
@@ -142,6 +144,9 @@ public final class GatewayEndpoint implements GatewayService {
     private final OpenStreams watches = new OpenStreams();
     /** Apart from the watches, which last: those who hold all their places still read and bring blobs. */
     private final OpenStreams transfers = new OpenStreams();
+
+    private volatile Function<GetCertifiedStateRequest, CompletionStage<GetCertifiedStateResponse>> states =
+            request -> CompletableFuture.completedFuture(GetCertifiedStateResponse.getDefaultInstance());
 
     /**
      * @param nodes HOST:PORT of the node that runs with the key of an address, if one does
@@ -374,6 +379,16 @@ public final class GatewayEndpoint implements GatewayService {
                 .thenApply(reply -> TryMessageResponse.newBuilder()
                         .setReplyBytes(Ids.bytes(reply))
                         .build());
+    }
+
+    /** Sets the sources of {@link #getCertifiedState}. */
+    public void serveStates(Function<GetCertifiedStateRequest, CompletionStage<GetCertifiedStateResponse>> sources) {
+        states = sources;
+    }
+
+    @Override
+    public CompletionStage<GetCertifiedStateResponse> getCertifiedState(GetCertifiedStateRequest request) {
+        return Problems.told(transfers.bounded(() -> states.apply(request)));
     }
 
     @Override

@@ -40,6 +40,8 @@ import computer.autonet.v1.GetAnswerRequest;
 import computer.autonet.v1.GetAnswerResponse;
 import computer.autonet.v1.GetBlobRequest;
 import computer.autonet.v1.GetBlobResponse;
+import computer.autonet.v1.GetCertifiedStateRequest;
+import computer.autonet.v1.GetCertifiedStateResponse;
 import computer.autonet.v1.GetConstitutionRequest;
 import computer.autonet.v1.GetConstitutionResponse;
 import computer.autonet.v1.GetCoordinatorRequest;
@@ -336,6 +338,11 @@ public final class InMemoryNetwork implements GatewayService {
                 .setReplyBytes(
                         Ids.bytes(processes.consult(Ids.fromProto(in.getProgram()), Ids.bytes(in.getMessageBytes()))))
                 .build());
+    }
+
+    @Override
+    public CompletionStage<GetCertifiedStateResponse> getCertifiedState(GetCertifiedStateRequest request) {
+        return CompletableFuture.completedFuture(GetCertifiedStateResponse.getDefaultInstance());
     }
 
     @Override

@@ -15,6 +15,7 @@ public enum RulesFeature {
     CHALLENGES(2, "challenges", Wording.PLURAL_TERMS),
     CHARTER_JUDGES(2, "a charter with judges"),
     CONFIDENTIAL_PROJECTS(3, "a confidential project"),
+    CONFIRMED_CHECKPOINTS(4, "the confirmation of a stale checkpoint"),
     DEPLOYMENTS(2, "a deployment"),
     DISTINCT_ENTRIES(3, "a check for repeated entries"),
     DRAWABLE_MEMBERS(3, "a check that a member can be drawn"),

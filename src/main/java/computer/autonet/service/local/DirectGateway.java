@@ -26,6 +26,8 @@ import computer.autonet.v1.GetAccountRequest;
 import computer.autonet.v1.GetAccountResponse;
 import computer.autonet.v1.GetBlobRequest;
 import computer.autonet.v1.GetBlobResponse;
+import computer.autonet.v1.GetCertifiedStateRequest;
+import computer.autonet.v1.GetCertifiedStateResponse;
 import computer.autonet.v1.GetCoordinatorRequest;
 import computer.autonet.v1.GetCoordinatorResponse;
 import computer.autonet.v1.GetNetworkResponse;
@@ -54,9 +56,11 @@ import io.grpc.Status;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
@@ -66,6 +70,7 @@ import java.util.function.Supplier;
  */
 public abstract class DirectGateway {
     private final Genesis genesis;
+    private Optional<Function<GetCertifiedStateRequest, GetCertifiedStateResponse>> states = Optional.empty();
 
     protected DirectGateway(Genesis genesis) {
         this.genesis = genesis;
@@ -112,6 +117,11 @@ public abstract class DirectGateway {
         return Problem.of(Status.Code.NOT_FOUND, "NO_SUCH_BLOB", "no node has it", "check the id");
     }
 
+    /** Sets the sources of certified states. Without any, participants replay the logs. */
+    public final void serveStates(Function<GetCertifiedStateRequest, GetCertifiedStateResponse> sources) {
+        states = Optional.of(sources);
+    }
+
     public final GatewayApi api() {
         return (GatewayApi) Proxy.newProxyInstance(
                 GatewayApi.class.getClassLoader(),
@@ -124,6 +134,10 @@ public abstract class DirectGateway {
             case "getNetwork" -> call(request, () -> Optional.of(network()));
             case "getOverlay" -> call(request, () -> Optional.of(GetOverlayResponse.getDefaultInstance()));
             case "submit" -> call(request, () -> submit((SubmitRequest) request));
+            case "getCertifiedState" ->
+                states.isEmpty()
+                        ? CompletableFuture.completedFuture(GetCertifiedStateResponse.getDefaultInstance())
+                        : call(request, () -> states.map(sources -> sources.apply((GetCertifiedStateRequest) request)));
             case "getNonce" -> call(request, () -> nonce((GetNonceRequest) request));
             case "getProject" ->
                 call(
