@@ -2,6 +2,7 @@ package computer.autonet.audit;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
+import computer.autonet.base.Changes;
 import computer.autonet.base.ProcessId;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,6 +20,11 @@ public interface LogSource {
         Map<ProcessId, Long> unknown = new LinkedHashMap<>();
         processes().forEach(process -> unknown.put(process, 0L));
         return unknown;
+    }
+
+    /** The logs that have grown since a cursor; {@link Bytes#EMPTY} lists all. */
+    default Changes changes(Bytes cursor) {
+        return Changes.untracked(revisions());
     }
 
     /** Entries of one answer: what is in memory at once of a log, however long it is. */

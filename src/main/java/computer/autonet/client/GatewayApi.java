@@ -42,6 +42,8 @@ import computer.autonet.v1.ListModelsRequest;
 import computer.autonet.v1.ListModelsResponse;
 import computer.autonet.v1.ListProcessesRequest;
 import computer.autonet.v1.ListProcessesResponse;
+import computer.autonet.v1.ListProjectsRequest;
+import computer.autonet.v1.ListProjectsResponse;
 import computer.autonet.v1.OutlineBlobRequest;
 import computer.autonet.v1.OutlineBlobResponse;
 import computer.autonet.v1.ProlongBlobRequest;
@@ -64,6 +66,7 @@ import computer.autonet.v1.TryMessageRequest;
 import computer.autonet.v1.TryMessageResponse;
 import computer.autonet.v1.WatchRequest;
 import computer.autonet.v1.WatchResponse;
+import io.grpc.Status;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow.Publisher;
@@ -140,6 +143,11 @@ public interface GatewayApi {
     Publisher<ReadEntriesResponse> readEntries(ReadEntriesRequest request);
 
     Publisher<ListProcessesResponse> listProcesses(ListProcessesRequest request);
+
+    /** Fails with UNIMPLEMENTED on a gateway of an earlier release. */
+    default CompletionStage<ListProjectsResponse> listProjects(ListProjectsRequest request) {
+        return CompletableFuture.failedFuture(Status.UNIMPLEMENTED.asRuntimeException());
+    }
 
     CompletionStage<PutBlobResponse> putBlob(Iterable<PutBlobRequest> chunks);
 

@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
+import computer.autonet.base.Changes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
@@ -51,6 +52,7 @@ import computer.autonet.v1.ListProcessesRequest;
 import computer.autonet.v1.ReadEntriesRequest;
 import computer.autonet.v1.SubmitRequest;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +65,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -387,31 +390,70 @@ public final class NetworkClient {
                 .thenAccept(all -> {});
     }
 
-    /** Every process that has a log. */
+    /** Every process that has a log. The answer grows with the network's age, so poll {@link #changes} instead. */
     public CompletionStage<List<ProcessId>> processes() {
-        return Retries.CALL.read(
-                timer,
-                "asking for the processes",
-                () -> gateway.listProcesses(ListProcessesRequest.getDefaultInstance()),
-                ArrayList::new,
-                (all, next) -> {
-                    all.add(Ids.fromProto(next.getProcess()));
-                    return all;
-                });
+        return ids(ListProcessesRequest.newBuilder());
     }
 
-    /** The same in the same order, each with a number that changes when its log grows, or with 0 (GATE-30). */
+    /** The processes of one kind. */
+    public CompletionStage<List<ProcessId>> processes(Kind kind) {
+        return processes(kind, "");
+    }
+
+    /** The processes of one kind whose hash starts with these lower-case hexadecimal digits. */
+    public CompletionStage<List<ProcessId>> processes(Kind kind, String hexPrefix) {
+        return ids(ListProcessesRequest.newBuilder().addKinds(kind.number()).setIdPrefix(hexPrefix));
+    }
+
+    /** The processes of any kind whose hash starts with these lower-case hexadecimal digits. */
+    public CompletionStage<List<ProcessId>> processes(String hexPrefix) {
+        return ids(ListProcessesRequest.newBuilder().setIdPrefix(hexPrefix));
+    }
+
+    /** Every process, with a number that changes when its log grows, or with 0 (GATE-30). */
     public CompletionStage<Map<ProcessId, Long>> revisions() {
-        var request = ListProcessesRequest.newBuilder().setWithRevisions(true).build();
-        return Retries.CALL.read(
-                timer,
-                "asking for the processes",
-                () -> gateway.listProcesses(request),
-                LinkedHashMap::new,
-                (all, next) -> {
-                    all.put(Ids.fromProto(next.getProcess()), next.getRevision());
-                    return all;
-                });
+        return list(ListProcessesRequest.newBuilder().setWithRevisions(true)).thenApply(Changes::revisions);
+    }
+
+    /**
+     * The logs that have grown since a cursor (GATE-40).
+     *
+     * @param cursor of an earlier answer; {@link Bytes#EMPTY} lists all logs
+     * @param kinds none for all
+     */
+    public CompletionStage<Changes> changes(Bytes cursor, Kind... kinds) {
+        return list(ListProcessesRequest.newBuilder()
+                .setWithRevisions(true)
+                .setWithCursor(true)
+                .setSince(Ids.bytes(cursor))
+                .addAllKinds(Stream.of(kinds).map(Kind::number).toList()));
+    }
+
+    /** A cursor for the changes from now on. */
+    public CompletionStage<Bytes> changeCursor() {
+        return list(ListProcessesRequest.newBuilder().setCursorOnly(true)).thenApply(Changes::cursor);
+    }
+
+    /**
+     * The projects that are not complete, and the complete ones whose roster still has one of these members (GATE-41). The answer
+     * may include other projects; that of an earlier gateway has all.
+     */
+    public CompletionStage<List<ProcessId>> openProjects(Collection<Identity> members) {
+        return ids(ListProcessesRequest.newBuilder()
+                .addKinds(Kind.PROJECT.number())
+                .setOpenProjects(true)
+                .addAllMembers(members.stream()
+                        .map(member -> Ids.bytes(member.address()))
+                        .toList()));
+    }
+
+    private CompletionStage<List<ProcessId>> ids(ListProcessesRequest.Builder request) {
+        return list(request)
+                .thenApply(listed -> new ArrayList<>(listed.revisions().keySet()));
+    }
+
+    private CompletionStage<Changes> list(ListProcessesRequest.Builder request) {
+        return ListingReader.read(gateway, timer, request.build());
     }
 
     /** Entries of a log as they are stored, from a slot on: so many, or fewer if they have so many bytes or no more stand now. */

@@ -43,6 +43,8 @@ import computer.autonet.v1.ListModelsRequest;
 import computer.autonet.v1.ListModelsResponse;
 import computer.autonet.v1.ListProcessesRequest;
 import computer.autonet.v1.ListProcessesResponse;
+import computer.autonet.v1.ListProjectsRequest;
+import computer.autonet.v1.ListProjectsResponse;
 import computer.autonet.v1.OutlineBlobRequest;
 import computer.autonet.v1.OutlineBlobResponse;
 import computer.autonet.v1.ProlongBlobRequest;
@@ -183,6 +185,11 @@ public final class NodeGateway implements GatewayApi {
     @Override
     public CompletionStage<ListModelsResponse> listModels(ListModelsRequest request) {
         return service.listModels(request);
+    }
+
+    @Override
+    public CompletionStage<ListProjectsResponse> listProjects(ListProjectsRequest request) {
+        return service.listProjects(request);
     }
 
     @Override

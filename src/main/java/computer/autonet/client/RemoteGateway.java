@@ -44,6 +44,8 @@ import computer.autonet.v1.ListModelsRequest;
 import computer.autonet.v1.ListModelsResponse;
 import computer.autonet.v1.ListProcessesRequest;
 import computer.autonet.v1.ListProcessesResponse;
+import computer.autonet.v1.ListProjectsRequest;
+import computer.autonet.v1.ListProjectsResponse;
 import computer.autonet.v1.OutlineBlobRequest;
 import computer.autonet.v1.OutlineBlobResponse;
 import computer.autonet.v1.ProlongBlobRequest;
@@ -276,6 +278,11 @@ public final class RemoteGateway implements GatewayApi, AutoCloseable {
     @Override
     public CompletionStage<ListModelsResponse> listModels(ListModelsRequest request) {
         return ask("ListModels", request, ListModelsResponse.getDefaultInstance());
+    }
+
+    @Override
+    public CompletionStage<ListProjectsResponse> listProjects(ListProjectsRequest request) {
+        return ask("ListProjects", request, ListProjectsResponse.getDefaultInstance());
     }
 
     @Override

@@ -2,8 +2,10 @@ package computer.autonet.gateway;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.MessageCodec;
+import computer.autonet.process.access.ChangedLogs;
 import computer.autonet.process.access.Overloaded;
 import computer.autonet.process.access.Processes;
 import computer.autonet.process.access.Reply;
@@ -13,8 +15,8 @@ import computer.autonet.process.host.Question;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Receipt;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -89,13 +91,15 @@ public final class ClusterProcesses implements ProcessAccess {
     }
 
     @Override
-    public Source<ProcessId, NotUsed> processIds() {
-        return read(processes::processIds);
+    public Source<ProcessId, NotUsed> processIds(Set<Kind> kinds, String hexPrefix) {
+        return read(() -> processes.processIds(kinds, hexPrefix));
     }
 
     @Override
-    public Source<Map.Entry<ProcessId, Long>, NotUsed> revisions() {
-        return read(processes::revisions);
+    public CompletionStage<ChangedLogs> changedLogs(Bytes since, Set<Kind> kinds) {
+        return told(() -> processes.changedLogs(since, kinds))
+                .thenApply(
+                        changed -> new ChangedLogs(read(changed::revisions), changed.cursor(), changed.everything()));
     }
 
     /** GATE-05: a cluster that cannot answer is unavailable, a node with too much to do is exhausted. */

@@ -62,6 +62,10 @@ public final class ConsoleApi {
         return projects.list(request);
     }
 
+    ProjectIndex projects() {
+        return projects;
+    }
+
     public CompletionStage<GetProjectStatusResponse> getProjectStatus(GetProjectStatusRequest request) {
         return summaries.status(Queries.idOf(Kind.PROJECT, request.getProject()), law.get(), clock);
     }

@@ -75,6 +75,8 @@ import computer.autonet.v1.ListParticipantsRequest;
 import computer.autonet.v1.ListParticipantsResponse;
 import computer.autonet.v1.ListProcessesRequest;
 import computer.autonet.v1.ListProcessesResponse;
+import computer.autonet.v1.ListProjectsRequest;
+import computer.autonet.v1.ListProjectsResponse;
 import computer.autonet.v1.NumberedAnswer;
 import computer.autonet.v1.OutlineBlobRequest;
 import computer.autonet.v1.OutlineBlobResponse;
@@ -106,9 +108,9 @@ import computer.autonet.v1.TryMessageRequest;
 import computer.autonet.v1.TryMessageResponse;
 import computer.autonet.v1.WatchRequest;
 import computer.autonet.v1.WatchResponse;
+import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -561,12 +563,17 @@ public final class GatewayEndpoint implements GatewayService {
 
     @Override
     public Source<ListProcessesResponse, NotUsed> listProcesses(ListProcessesRequest request) {
-        Source<Map.Entry<ProcessId, Long>, NotUsed> all =
-                request.getWithRevisions() ? log.revisions() : log.processIds().map(id -> Map.entry(id, 0L));
-        return transfers.bounded(all.map(one -> ListProcessesResponse.newBuilder()
-                .setProcess(Ids.toProto(one.getKey()))
-                .setRevision(one.getValue())
-                .build()));
+        return transfers.bounded(ProcessQuery.of(request).answer(log, console.projects()));
+    }
+
+    @Override
+    public CompletionStage<ListProjectsResponse> listProjects(ListProjectsRequest request) {
+        return console.listProjects(request);
+    }
+
+    /** Keeps the project index in a file, so that a restart reads only what changed. Call it before the first request. */
+    public void keepProjectsIn(Path file) {
+        console.projects().keepIn(file);
     }
 
     @Override

@@ -1,14 +1,16 @@
 package computer.autonet.gateway;
 
 import computer.autonet.base.Bytes;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.MessageCodec;
+import computer.autonet.process.access.ChangedLogs;
 import computer.autonet.process.host.ProcessView;
 import computer.autonet.process.host.Question;
 import computer.autonet.protocol.process.Receipt;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
@@ -57,9 +59,9 @@ public interface ProcessAccess {
         return entries(process, slot).take(1);
     }
 
-    /** Every process that has an entry. */
-    Source<ProcessId, NotUsed> processIds();
+    /** The processes of these kinds, or of all if there are none, whose hash has the prefix. */
+    Source<ProcessId, NotUsed> processIds(Set<Kind> kinds, String hexPrefix);
 
-    /** The same, each with a number that changes when its log grows, or with 0 where that cannot be told. */
-    Source<Map.Entry<ProcessId, Long>, NotUsed> revisions();
+    /** The logs of these kinds, or of all if there are none, that have grown since a cursor (JRN-23). */
+    CompletionStage<ChangedLogs> changedLogs(Bytes since, Set<Kind> kinds);
 }

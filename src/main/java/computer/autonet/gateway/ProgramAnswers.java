@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
@@ -117,8 +118,7 @@ public final class ProgramAnswers {
                     MOST_SEARCHES + " searches across all programs' logs are already running",
                     "repeat the request in a second"));
         }
-        return log.processIds()
-                .filter(process -> process.kind().equals(ProgramRules.KIND))
+        return log.processIds(Set.of(ProgramRules.KIND), "")
                 .flatMapMerge(LOGS_AT_ONCE, program -> log.entries(program, 0))
                 .map(EntryCodec::read)
                 .filter(entry -> entry.draft().input() instanceof Input.Signed signed

@@ -1,32 +1,36 @@
 package computer.autonet.gateway;
 
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.Ids;
+import computer.autonet.codec.LawCodec;
+import computer.autonet.process.access.ChangedLogs;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.v1.ListProjectsRequest;
 import computer.autonet.v1.ListProjectsResponse;
-import computer.autonet.v1.ProjectSummary;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.dispatch.Dispatchers;
 import org.apache.pekko.stream.Materializer;
-import org.apache.pekko.stream.javadsl.Sink;
 import org.apache.pekko.stream.javadsl.Source;
 
 /**
@@ -34,36 +38,40 @@ import org.apache.pekko.stream.javadsl.Source;
  * has changed. A node that nobody asks does no work for it.
  */
 final class ProjectIndex {
-    private static final int MAX_PROJECTS = 100_000;
+
     private static final int MAX_ROWS = 100;
     private static final int DEFAULT_ROWS = 20;
     private static final int MAX_SEARCH = 200;
     private static final int PARALLEL_READS = 8;
 
-    /** The least pause between refreshes. A refresh that took longer is followed by a pause of its own length. */
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    /** How often the cursor is saved while no project changes. */
+    private static final Duration SAVE_INTERVAL = Duration.ofMinutes(10);
 
     /** How long a request waits for a refresh before it answers with the projects read so far. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
-
-    /** What a summary depends on. A revision of 0 is unknown (JRN-20). */
-    private record Version(long project, long escrow, Law law) {}
-
-    private record Position(long createdMillis, Hash project) {}
-
-    private record Row(ProcessId project, ProjectSummary summary, Set<Hash> members) {}
-
-    /** @param complete whether every project was read */
-    private record Refresh(boolean complete, long nextNanos) {}
 
     private final ProcessAccess log;
     private final ProjectSummaries summaries;
     private final Supplier<Law> law;
     private final Materializer materializer;
-    private final Map<ProcessId, Version> versions = new ConcurrentHashMap<>();
-    private final Map<Position, Row> rows = new ConcurrentSkipListMap<>(
-            Comparator.comparingLong(Position::createdMillis).reversed().thenComparing(Position::project));
-    private CompletableFuture<Refresh> last = CompletableFuture.completedFuture(new Refresh(false, System.nanoTime()));
+    private final Executor blocking;
+    private final ProjectRows rows;
+    private final Map<ProcessId, ProjectRow> unsaved = new ConcurrentHashMap<>();
+    private volatile Optional<ProjectIndexFile> file = Optional.empty();
+
+    /** Whether the journal's changes were listed since the start. */
+    private volatile boolean listed;
+
+    /** The latest refresh, which may still wait for the one before it. */
+    private CompletableFuture<Boolean> last = CompletableFuture.completedFuture(false);
+
+    private boolean lastHasStarted = true;
+
+    // Only the running refresh uses these.
+    private boolean loaded;
+    private Bytes cursor = Bytes.EMPTY;
+    private Bytes lawHash = Bytes.EMPTY;
+    private long nextSaveNanos = System.nanoTime();
 
     /** @param law in force now */
     ProjectIndex(ProcessAccess log, ProjectSummaries summaries, Supplier<Law> law, Materializer materializer) {
@@ -71,33 +79,44 @@ final class ProjectIndex {
         this.summaries = summaries;
         this.law = law;
         this.materializer = materializer;
+        this.blocking = materializer.system().dispatchers().lookup(Dispatchers.DefaultBlockingDispatcherId());
+        this.rows = new ProjectRows(summaries::escrowOf);
+    }
+
+    void keepIn(Path path) {
+        file = Optional.of(new ProjectIndexFile(path));
+    }
+
+    /** GATE-41: the projects that are unfinished or unread, or have one of these members. */
+    Source<ProcessId, NotUsed> unfinished(Set<Hash> members) {
+        return Source.lazyCompletionStage(this::refreshed)
+                .mapError(CompletionException.class, Causes::of)
+                .flatMapConcat(complete ->
+                        listed ? Source.from(rows.unfinished(members)) : log.processIds(Set.of(Kind.PROJECT), ""));
     }
 
     CompletionStage<ListProjectsResponse> list(ListProjectsRequest request) {
         if (request.getFromRow() < 0 || request.getMaxRows() < 0) {
             throw Problem.of(Code.INVALID_ARGUMENT, "from_row or max_rows is negative", "count rows from 0");
         }
-        Predicate<Row> filter = filter(request);
-        return refreshed()
-                .thenApply(Refresh::complete)
-                .completeOnTimeout(false, PATIENCE.toMillis(), TimeUnit.MILLISECONDS)
-                .thenApplyAsync(complete -> page(request, filter, complete));
+        Predicate<ProjectRow> filter = filter(request);
+        return refreshed().thenApplyAsync(complete -> page(request, filter, complete));
     }
 
-    private ListProjectsResponse page(ListProjectsRequest request, Predicate<Row> filter, boolean complete) {
-        List<Row> matches = rows.values().stream().filter(filter).toList();
+    private ListProjectsResponse page(ListProjectsRequest request, Predicate<ProjectRow> filter, boolean complete) {
+        List<ProjectRow> matches = rows.matching(request.getOpen(), filter);
         return ListProjectsResponse.newBuilder()
                 .addAllProjects(matches.stream()
                         .skip(request.getFromRow())
                         .limit(request.getMaxRows() == 0 ? DEFAULT_ROWS : Math.min(request.getMaxRows(), MAX_ROWS))
-                        .map(Row::summary)
+                        .map(ProjectRow::summary)
                         .toList())
                 .setRows(matches.size())
                 .setPartial(!complete)
                 .build();
     }
 
-    private static Predicate<Row> filter(ListProjectsRequest request) {
+    private static Predicate<ProjectRow> filter(ListProjectsRequest request) {
         if (request.getSearch().length() > MAX_SEARCH || request.getProjectsCount() > MAX_ROWS) {
             throw Problem.of(
                     Code.INVALID_ARGUMENT,
@@ -118,72 +137,98 @@ final class ProjectIndex {
                 && (search.isEmpty() || matches(row, search));
     }
 
-    private static boolean matches(Row row, String search) {
+    private static boolean matches(ProjectRow row, String search) {
         return row.summary().getName().toLowerCase(Locale.ROOT).contains(search)
                 || row.project().hash().toHex().startsWith(search.replace("project:", ""))
                 || Ids.hash(row.summary().getOwner()).toHex().startsWith(search);
     }
 
-    private synchronized CompletableFuture<Refresh> refreshed() {
-        long started = System.nanoTime();
-        if (last.isCompletedExceptionally()
-                || (last.isDone() && started - last.join().nextNanos() >= 0)) {
-            last = refresh()
-                    .thenApply(complete -> {
-                        long ended = System.nanoTime();
-                        return new Refresh(complete, ended + Math.max(PAUSE.toNanos(), ended - started));
-                    })
-                    .toCompletableFuture();
+    /** Waits for a refresh that starts after this call, and returns whether every project was read in time. */
+    private synchronized CompletionStage<Boolean> refreshed() {
+        if (lastHasStarted) {
+            lastHasStarted = false;
+            last = last.exceptionally(failure -> false).thenComposeAsync(before -> refresh(), blocking);
         }
-        return last;
+        return last.copy().completeOnTimeout(false, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private CompletionStage<Boolean> refresh() {
+        synchronized (this) {
+            lastHasStarted = true;
+        }
+        load();
         Law now = law.get();
-        return log.processIds()
-                .filter(id -> id.kind() == Kind.PROJECT)
-                .take(MAX_PROJECTS)
-                .runWith(Sink.seq(), materializer)
-                .thenCompose(projects -> revisions(projects)
-                        .thenCompose(revisions -> Source.from(projects)
-                                .mapAsyncUnordered(PARALLEL_READS, project -> update(project, revisions, now))
-                                .runFold(projects.size() < MAX_PROJECTS, Boolean::logicalAnd, materializer)));
+        Bytes hash = Hash.digest(LawCodec.toProto(now).toByteArray()).bytes();
+        if (!hash.equals(lawHash)) {
+            rows.lawChanged();
+            lawHash = hash;
+        }
+        return log.changedLogs(cursor, Set.of(Kind.PROJECT, Kind.ACCOUNT))
+                .thenCompose(this::markStale)
+                .thenCompose(marked -> Source.from(rows.stale())
+                        .mapAsyncUnordered(PARALLEL_READS, project -> update(project, now))
+                        .runFold(true, Boolean::logicalAnd, materializer))
+                .thenApplyAsync(
+                        allRead -> {
+                            if (allRead) {
+                                save();
+                            }
+                            return rows.isComplete();
+                        },
+                        blocking);
     }
 
-    /** Of these projects and their escrows. An escrow without a log is left out. */
-    private CompletionStage<Map<ProcessId, Long>> revisions(List<ProcessId> projects) {
-        Set<ProcessId> wanted = new HashSet<>(projects);
-        projects.forEach(project -> wanted.add(summaries.escrowOf(project)));
-        return log.revisions()
-                .filter(found -> wanted.contains(found.getKey()))
-                .runWith(Sink.seq(), materializer)
-                .thenApply(found ->
-                        found.stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Math::max)));
+    private void load() {
+        if (!loaded) {
+            loaded = true;
+            file.ifPresent(saved -> saved.read(update -> {
+                update.rows().forEach(rows::put);
+                cursor = update.cursor();
+                lawHash = update.law();
+            }));
+        }
+    }
+
+    private void save() {
+        if (!unsaved.isEmpty() || System.nanoTime() - nextSaveNanos >= 0) {
+            file.ifPresent(saved -> saved.write(new ProjectIndexFile.Update(cursor, lawHash, unsaved.values()), rows));
+            unsaved.clear();
+            nextSaveNanos = System.nanoTime() + SAVE_INTERVAL.toNanos();
+        }
+    }
+
+    private CompletionStage<Void> markStale(ChangedLogs changed) {
+        if (changed.everything() && !listed) {
+            // The file may describe another journal, such as the one before a restore.
+            rows.all().forEach(row -> rows.remove(row.project()));
+            file.ifPresent(ProjectIndexFile::discard);
+            cursor = Bytes.EMPTY;
+        }
+        return changed.revisions()
+                .runForeach(next -> rows.changed(next.getKey(), next.getValue()), materializer)
+                .thenRun(() -> {
+                    cursor = changed.cursor();
+                    listed = true;
+                });
     }
 
     /** Returns whether the project's row is current. One project that does not answer must not hide the others. */
-    private CompletionStage<Boolean> update(ProcessId project, Map<ProcessId, Long> revisions, Law now) {
-        var version = new Version(
-                revisions.getOrDefault(project, 0L), revisions.getOrDefault(summaries.escrowOf(project), -1L), now);
-        if (version.project() != 0 && version.escrow() != 0 && version.equals(versions.get(project))) {
-            return CompletableFuture.completedFuture(true);
-        }
+    private CompletionStage<Boolean> update(ProcessId project, Law now) {
         return summaries
                 .read(project, now)
                 .thenApply(read -> {
                     Set<Hash> members = read.state().roster().keySet().stream()
                             .map(key -> key.identity().address())
                             .collect(Collectors.toUnmodifiableSet());
-                    rows.put(
-                            new Position(read.summary().getCreatedMillis(), project.hash()),
-                            new Row(project, read.summary(), members));
-                    versions.put(project, version);
+                    var row = new ProjectRow(project, read.summary(), members);
+                    rows.put(row);
+                    unsaved.put(project, row);
                     return true;
                 })
                 .exceptionally(failure -> {
                     boolean unfounded = Problems.of(failure).reason().equals(Code.NO_SUCH_PROCESS.name());
                     if (unfounded) {
-                        versions.put(project, version);
+                        rows.remove(project);
                     }
                     return unfounded;
                 });

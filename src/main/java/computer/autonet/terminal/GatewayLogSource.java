@@ -3,6 +3,7 @@ package computer.autonet.terminal;
 import computer.autonet.audit.LogSource;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
+import computer.autonet.base.Changes;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.GatewayApi;
@@ -37,6 +38,11 @@ public final class GatewayLogSource implements LogSource {
     @Override
     public List<ProcessId> processes() {
         return session.await(session.client().processes());
+    }
+
+    @Override
+    public Changes changes(Bytes cursor) {
+        return session.await(session.client().changes(cursor));
     }
 
     @Override

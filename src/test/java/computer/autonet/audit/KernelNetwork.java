@@ -4,6 +4,8 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
+import computer.autonet.base.ChangeIndex;
+import computer.autonet.base.Changes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
@@ -61,6 +63,7 @@ public final class KernelNetwork implements LogSource {
 
     private final SortedMap<ProcessId, Host<?, ?, ?>> hosts = new TreeMap<>();
     private final Timekeeper timekeeper;
+    private final ChangeIndex changes = new ChangeIndex();
 
     record Undelivered(ProcessId receiver, Input.FromProcess message) {}
 
@@ -282,6 +285,7 @@ public final class KernelNetwork implements LogSource {
             Draft draft = timekeeper.bound(state, decided);
             SealedEntry entry = EntryCodec.seal(state.id(), draft, state.head());
             log.add(entry);
+            changes.grew(state.id(), log.size());
             state = kernel.evolve(state, draft, entry.hash());
             timekeeper.recorded(state);
             List<Parcel> outbox = draft.outbox();
@@ -310,6 +314,11 @@ public final class KernelNetwork implements LogSource {
     @Override
     public List<ProcessId> processes() {
         return List.copyOf(hosts.keySet());
+    }
+
+    @Override
+    public Changes changes(Bytes cursor) {
+        return changes.since(cursor);
     }
 
     @Override

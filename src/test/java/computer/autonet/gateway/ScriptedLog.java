@@ -1,14 +1,16 @@
 package computer.autonet.gateway;
 
 import computer.autonet.base.Bytes;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.MessageCodec;
+import computer.autonet.process.access.ChangedLogs;
 import computer.autonet.process.host.ProcessView;
 import computer.autonet.process.host.Question;
 import computer.autonet.protocol.process.Receipt;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -68,12 +70,12 @@ public final class ScriptedLog implements ProcessAccess {
     }
 
     @Override
-    public Source<ProcessId, NotUsed> processIds() {
+    public Source<ProcessId, NotUsed> processIds(Set<Kind> kinds, String hexPrefix) {
         return Source.empty();
     }
 
     @Override
-    public Source<Map.Entry<ProcessId, Long>, NotUsed> revisions() {
-        return Source.empty();
+    public CompletionStage<ChangedLogs> changedLogs(Bytes since, Set<Kind> kinds) {
+        return CompletableFuture.completedFuture(new ChangedLogs(Source.empty(), Bytes.EMPTY, true));
     }
 }

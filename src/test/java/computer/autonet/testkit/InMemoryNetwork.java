@@ -26,6 +26,7 @@ import computer.autonet.protocol.program.Answer;
 import computer.autonet.protocol.program.ProgramEvent;
 import computer.autonet.protocol.program.ProgramRequest;
 import computer.autonet.protocol.program.Results;
+import computer.autonet.service.local.DirectListing;
 import computer.autonet.v1.AccountState;
 import computer.autonet.v1.AggregatorState;
 import computer.autonet.v1.CoordinatorState;
@@ -79,6 +80,8 @@ import computer.autonet.v1.ListParticipantsRequest;
 import computer.autonet.v1.ListParticipantsResponse;
 import computer.autonet.v1.ListProcessesRequest;
 import computer.autonet.v1.ListProcessesResponse;
+import computer.autonet.v1.ListProjectsRequest;
+import computer.autonet.v1.ListProjectsResponse;
 import computer.autonet.v1.Model;
 import computer.autonet.v1.NumberedAnswer;
 import computer.autonet.v1.OutlineBlobRequest;
@@ -109,6 +112,7 @@ import computer.autonet.v1.TryMessageRequest;
 import computer.autonet.v1.TryMessageResponse;
 import computer.autonet.v1.WatchRequest;
 import computer.autonet.v1.WatchResponse;
+import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -126,6 +130,7 @@ public final class InMemoryNetwork implements GatewayService {
     private final MemoryProcesses processes;
     private final MemoryWatches watches;
     private final MemoryBlobs blobs;
+    private final DirectListing listing;
     private final MemoryModels models = new MemoryModels();
     private volatile Runnable onEntry = () -> {};
 
@@ -134,6 +139,7 @@ public final class InMemoryNetwork implements GatewayService {
         blobs = new MemoryBlobs(materializer);
         processes = new MemoryProcesses(genesis, blobs.shelf());
         watches = new MemoryWatches(processes);
+        listing = new DirectListing(processes::changes, id -> Optional.of(processes.state(id)));
         processes.onLogged(entry -> {
             var unused = CompletableFuture.runAsync(onEntry);
             watches.logged(entry);
@@ -532,11 +538,13 @@ public final class InMemoryNetwork implements GatewayService {
 
     @Override
     public Source<ListProcessesResponse, NotUsed> listProcesses(ListProcessesRequest in) {
-        return Source.from(processes.begun().stream()
-                .map(id -> ListProcessesResponse.newBuilder()
-                        .setProcess(Ids.toProto(id))
-                        .build())
-                .toList());
+        return Source.from(listing.answer(in));
+    }
+
+    /** It has no project index, like the gRPC gateway of an earlier release. */
+    @Override
+    public CompletionStage<ListProjectsResponse> listProjects(ListProjectsRequest request) {
+        return CompletableFuture.failedFuture(Status.UNIMPLEMENTED.asRuntimeException());
     }
 
     @Override

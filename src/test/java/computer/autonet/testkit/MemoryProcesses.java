@@ -2,6 +2,8 @@ package computer.autonet.testkit;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
+import computer.autonet.base.ChangeIndex;
+import computer.autonet.base.Changes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.KindCodec;
@@ -40,6 +42,7 @@ public final class MemoryProcesses {
 
     private final Evaluator.Shelf shelf;
     private final Timekeeper timekeeper;
+    private final ChangeIndex changes = new ChangeIndex();
 
     public MemoryProcesses(Genesis genesis) {
         this(genesis, new NoShelf());
@@ -127,12 +130,8 @@ public final class MemoryProcesses {
         return List.copyOf(hosts.keySet());
     }
 
-    /** Those with an entry, in order. */
-    synchronized List<ProcessId> begun() {
-        return hosts.entrySet().stream()
-                .filter(host -> !host.getValue().log.isEmpty())
-                .map(Map.Entry::getKey)
-                .toList();
+    synchronized Changes changes(Bytes cursor) {
+        return changes.since(cursor);
     }
 
     /** Records what is accepted and lets all that follows from it happen: {@code Known} then, or {@code Refused}. */
@@ -184,6 +183,7 @@ public final class MemoryProcesses {
             SealedEntry entry = host.append(timekeeper.bound(host.state, record.draft()));
             timekeeper.recorded(host.state);
             entries++;
+            changes.grew(entry.process(), host.log.size());
             logged.accept(entry);
         }
         return outcome;

@@ -14,7 +14,7 @@ public final class CassandraLogReaderProvider implements ReadJournalProvider {
     public CassandraLogReaderProvider(ExtendedActorSystem system, Config plugin, String path) {
         reader = new CassandraLogReader(system, plugin, path);
         queries = new CassandraRevisions(
-                reader, plugin, system.settings().config().getConfig(path.replaceFirst("query$", "journal")));
+                system, reader, plugin, system.settings().config().getConfig(path.replaceFirst("query$", "journal")));
     }
 
     @Override

@@ -2,7 +2,6 @@ package computer.autonet.adapter.journal;
 
 import com.datastax.oss.driver.api.core.DefaultConsistencyLevel;
 import com.datastax.oss.driver.api.core.cql.AsyncResultSet;
-import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.typesafe.config.Config;
 import computer.autonet.adapter.cassandra.JournalSession;
@@ -20,10 +19,13 @@ public final class CassandraNetwork implements RestoreMark {
 
     private final KeyspaceTable table;
     private final String keyspace;
+    private final long partitionSize;
     private final JournalTables others;
+    private final CassandraLogIndex index;
 
     private CassandraNetwork(ExtendedActorSystem system, String keyspace, int replicationFactor) {
         this.keyspace = keyspace;
+        this.partitionSize = system.settings().config().getLong(PartitionSize.SETTING);
         this.table = new KeyspaceTable(
                 JournalSession.of(system, "pekko.persistence.cassandra"),
                 keyspace,
@@ -31,6 +33,7 @@ public final class CassandraNetwork implements RestoreMark {
                 "network",
                 "key text PRIMARY KEY, id text");
         this.others = new JournalTables(table, system);
+        this.index = CassandraLogIndex.of(system);
     }
 
     /** That of the journal that a system's settings name. */
@@ -44,14 +47,28 @@ public final class CassandraNetwork implements RestoreMark {
      * one does. Fails with a {@link JournalException} if it is another network's.
      */
     public CompletionStage<Void> claim(String networkId) {
-        return others.ready()
-                .thenCompose(cql -> cql.executeAsync(SimpleStatement.newInstance(
-                                "INSERT INTO " + table.name() + " (key, id) VALUES (?, ?) IF NOT EXISTS",
-                                KEY,
-                                networkId)
-                        .setConsistencyLevel(DefaultConsistencyLevel.QUORUM)
-                        .setSerialConsistencyLevel(DefaultConsistencyLevel.SERIAL)))
-                .thenCompose(answer -> judged(answer, networkId));
+        String size = String.valueOf(partitionSize);
+        // JRN-25: an earlier release would misread these partitions, and refuses a mark that is not its network's id.
+        String suffix = partitionSize == PartitionSize.LEGACY ? "" : " in partitions of " + size + " events";
+        return putIfAbsent(PartitionSize.KEY, size)
+                .thenCompose(recorded -> recorded.equals(size)
+                        ? others.ready()
+                        : CompletableFuture.failedFuture(new JournalException(
+                                JournalException.Reason.CONFLICT,
+                                "keyspace " + keyspace + " has partitions of " + recorded + " events, not " + size
+                                        + "; start this node again, and it uses the recorded size")))
+                .thenCompose(made -> putIfAbsent(KEY, networkId + suffix))
+                .thenCompose(marked -> judged(marked.replace(suffix, ""), networkId))
+                .thenCompose(claimed -> index.ready())
+                .thenAccept(ready -> {});
+    }
+
+    /** Returns the value that the row has afterwards. */
+    private CompletionStage<String> putIfAbsent(String key, String value) {
+        return execute("INSERT INTO " + table.name() + " (key, id) VALUES (?, ?) IF NOT EXISTS", key, value)
+                .thenApply(answer -> answer.wasApplied()
+                        ? value
+                        : String.valueOf(Objects.requireNonNull(answer.one()).getString("id")));
     }
 
     @Override
@@ -75,15 +92,11 @@ public final class CassandraNetwork implements RestoreMark {
     private CompletionStage<AsyncResultSet> execute(String statement, Object... values) {
         return table.ready()
                 .thenCompose(cql -> cql.executeAsync(SimpleStatement.newInstance(statement, values)
-                        .setConsistencyLevel(DefaultConsistencyLevel.QUORUM)));
+                        .setConsistencyLevel(DefaultConsistencyLevel.QUORUM)
+                        .setSerialConsistencyLevel(DefaultConsistencyLevel.SERIAL)));
     }
 
-    private CompletionStage<Void> judged(AsyncResultSet answer, String networkId) {
-        if (answer.wasApplied()) {
-            return CompletableFuture.completedFuture(null);
-        }
-        Row there = Objects.requireNonNull(answer.one(), "the row that was there before");
-        String marked = String.valueOf(there.getString("id"));
+    private CompletionStage<Void> judged(String marked, String networkId) {
         if (marked.equals(networkId)) {
             return CompletableFuture.completedFuture(null);
         }

@@ -2,16 +2,22 @@ package computer.autonet.adapter.journal;
 
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.typesafe.config.Config;
+import computer.autonet.base.Bytes;
+import computer.autonet.port.journal.LogIndex;
 import computer.autonet.port.journal.Revisions;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.persistence.cassandra.query.javadsl.CassandraReadJournal;
 
-/** Pekko's Java read journal on Cassandra, extended by the revisions of logs (JRN-20). One statement reads those of many logs. */
-final class CassandraRevisions extends CassandraReadJournal implements Revisions {
+/** Pekko's Java read journal on Cassandra, extended by the revisions of logs (JRN-20) and their index (JRN-23). */
+final class CassandraRevisions extends CassandraReadJournal implements Revisions, LogIndex {
+    private final CassandraLogIndex index;
     private final String highest;
     private final String profile;
 
@@ -19,8 +25,9 @@ final class CassandraRevisions extends CassandraReadJournal implements Revisions
     private final long mostInFirstPartition;
 
     /** @param journal the settings of the journal that writes */
-    CassandraRevisions(CassandraLogReader reader, Config plugin, Config journal) {
+    CassandraRevisions(ExtendedActorSystem system, CassandraLogReader reader, Config plugin, Config journal) {
         super(reader);
+        this.index = new CassandraLogIndex(system, new CassandraReadJournal(reader), InstantSource.system());
         this.highest = "SELECT persistence_id, sequence_nr FROM " + journal.getString("keyspace") + "."
                 + journal.getString("table")
                 + " WHERE persistence_id IN ? AND partition_nr = 0 ORDER BY sequence_nr DESC PER PARTITION LIMIT 1";
@@ -42,5 +49,24 @@ final class CassandraRevisions extends CassandraReadJournal implements Revisions
                         .filter(row -> row.getLong(1) <= mostInFirstPartition)
                         .collect(Collectors.toMap(
                                 row -> Objects.requireNonNull(row.getString(0)), row -> row.getLong(1))));
+    }
+
+    CassandraLogIndex index() {
+        return index;
+    }
+
+    @Override
+    public CompletionStage<Bytes> cursor() {
+        return index.cursor();
+    }
+
+    @Override
+    public CompletionStage<Optional<Pages>> grownSince(Bytes cursor) {
+        return index.grownSince(cursor);
+    }
+
+    @Override
+    public CompletionStage<Optional<Pages>> named(String kind, String prefix) {
+        return index.named(kind, prefix);
     }
 }

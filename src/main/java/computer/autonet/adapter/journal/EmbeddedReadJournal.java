@@ -1,6 +1,8 @@
 package computer.autonet.adapter.journal;
 
 import com.typesafe.config.Config;
+import computer.autonet.base.Bytes;
+import computer.autonet.port.journal.LogIndex;
 import computer.autonet.port.journal.Revisions;
 import java.io.IOException;
 import java.util.HashMap;
@@ -31,7 +33,8 @@ public final class EmbeddedReadJournal
                 CurrentPersistenceIdsQuery,
                 CurrentEventsByPersistenceIdQuery,
                 EventsByPersistenceIdQuery,
-                Revisions {
+                Revisions,
+                LogIndex {
     /** The plugin id to give to {@code PersistenceQuery.getReadJournalFor}. */
     public static final String IDENTIFIER = "autonet.embedded-journal.query";
 
@@ -82,6 +85,60 @@ public final class EmbeddedReadJournal
                     }
                     highest.values().removeIf(number -> number == 0);
                     return highest;
+                },
+                readers);
+    }
+
+    @Override
+    public CompletionStage<Bytes> cursor() {
+        return CompletableFuture.completedFuture(log.cursor().bytes());
+    }
+
+    @Override
+    public CompletionStage<Optional<Pages>> grownSince(Bytes cursor) {
+        ChangeCursor now = log.cursor();
+        return CompletableFuture.completedFuture(ChangeCursor.parse(cursor)
+                .filter(then -> then.origin() == now.origin() && then.stamp() >= 0 && then.stamp() <= now.stamp())
+                .map(then -> changesAfter(new EmbeddedChanges.Change(then.stamp() + 1, ""))));
+    }
+
+    private Pages changesAfter(EmbeddedChanges.Change last) {
+        return pages(() -> {
+            List<EmbeddedChanges.Change> changes = log.changesAfter(last, PAGE);
+            return new Page(
+                    changes.stream().map(EmbeddedChanges.Change::id).toList(),
+                    changes.size() < PAGE ? Optional.empty() : Optional.of(changesAfter(changes.get(PAGE - 1))));
+        });
+    }
+
+    @Override
+    public CompletionStage<Optional<Pages>> named(String kind, String prefix) {
+        return CompletableFuture.completedFuture(Optional.of(idsAfter(kind + "|" + prefix, Optional.empty())));
+    }
+
+    private Pages idsAfter(String prefix, Optional<String> last) {
+        return pages(() -> {
+            List<String> ids = log.persistenceIds(prefix, last, PAGE);
+            return new Page(
+                    ids,
+                    ids.size() < PAGE
+                            ? Optional.empty()
+                            : Optional.of(idsAfter(prefix, Optional.of(ids.get(PAGE - 1)))));
+        });
+    }
+
+    private interface PageRead {
+        Page run() throws IOException;
+    }
+
+    private Pages pages(PageRead read) {
+        return () -> CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return read.run();
+                    } catch (IOException e) {
+                        throw new CompletionException(e);
+                    }
                 },
                 readers);
     }

@@ -9,6 +9,7 @@ import java.util.Arrays;
  * The order of the event log's keys: {@code 'e' ‖ id ‖ 0 ‖ number} for an event, {@code 'h' ‖ id} for the highest
  * number that the id had when events of it were deleted, {@code 'c' ‖ name} for a counter, {@code 's' ‖ id ‖ 0} for what a process's state has beside
  * its rows, {@code 's' ‖ id ‖ 1 ‖ key} for a row. Ids are UTF-8 without a zero byte, so that no id's events lie among another's; numbers are eight bytes, big-endian.
+ * {@link EmbeddedChanges} has further keys.
  */
 final class EventKeys {
     private static final byte EVENT = 'e';
@@ -65,8 +66,8 @@ final class EventKeys {
                 .array();
     }
 
-    static byte[] firstEvent() {
-        return new byte[] {EVENT};
+    static byte[] firstEvent(String idPrefix) {
+        return ((char) EVENT + idPrefix).getBytes(UTF_8);
     }
 
     static byte[] afterAllEventsOf(String persistenceId) {

@@ -49,6 +49,7 @@ public final class EventLog implements AutoCloseable {
     private final DirectoryLock lock;
     private final Options options;
     private final RocksDB db;
+    private final EmbeddedChanges index;
     private final GroupCommit commits;
     private final Appends appends = new Appends();
     /** Readers share it; closing takes it alone, because RocksDB must not be read after it is closed. */
@@ -56,11 +57,17 @@ public final class EventLog implements AutoCloseable {
 
     private boolean closed;
 
-    private EventLog(DirectoryLock lock, Options options, RocksDB db) {
+    private EventLog(DirectoryLock lock, Options options, RocksDB db) throws RocksDBException {
         this.lock = lock;
         this.options = options;
         this.db = db;
-        this.commits = new GroupCommit(db, this::storedHighest, this::storedCount, appends::signal);
+        try {
+            this.index = new EmbeddedChanges(db);
+        } catch (RocksDBException e) {
+            db.close();
+            throw e;
+        }
+        this.commits = new GroupCommit(index, this::storedHighest, this::storedCount, appends::signal);
     }
 
     /**
@@ -204,12 +211,20 @@ public final class EventLog implements AutoCloseable {
 
     /** The first {@code limit} persistence ids, in the order of their UTF-8 bytes, after {@code after}. */
     public List<String> persistenceIds(Optional<String> after, int limit) throws IOException {
+        return persistenceIds("", after, limit);
+    }
+
+    /** The same among the ids with a prefix. */
+    List<String> persistenceIds(String prefix, Optional<String> after, int limit) throws IOException {
         return reading(() -> {
             List<String> ids = new ArrayList<>();
             try (RocksIterator it = db.newIterator()) {
-                it.seek(after.map(EventKeys::afterAllEventsOf).orElseGet(EventKeys::firstEvent));
+                it.seek(after.map(EventKeys::afterAllEventsOf).orElseGet(() -> EventKeys.firstEvent(prefix)));
                 while (it.isValid() && ids.size() < limit && EventKeys.isEvent(it.key())) {
                     String id = EventKeys.persistenceId(it.key());
+                    if (!id.startsWith(prefix)) {
+                        break;
+                    }
                     ids.add(id);
                     it.seek(EventKeys.afterAllEventsOf(id));
                 }
@@ -217,6 +232,14 @@ public final class EventLog implements AutoCloseable {
             }
             return ids;
         });
+    }
+
+    ChangeCursor cursor() {
+        return index.cursor();
+    }
+
+    List<EmbeddedChanges.Change> changesAfter(EmbeddedChanges.Change last, int limit) throws IOException {
+        return reading(() -> index.after(last, limit));
     }
 
     /** Calls {@code listener} after each append to the id, on the writing thread: it must only signal. */

@@ -20,7 +20,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
@@ -61,7 +60,7 @@ final class GroupCommit implements AutoCloseable {
             CompletableFuture<Void> done)
             implements Request {}
 
-    private final RocksDB db;
+    private final EmbeddedChanges index;
     private final Stored stored;
     private final Stored storedCount;
     private final Consumer<String> appended;
@@ -73,8 +72,8 @@ final class GroupCommit implements AutoCloseable {
     private final Thread thread = DaemonThreads.named("journal-commit").newThread(this::run);
     private volatile boolean closed;
 
-    GroupCommit(RocksDB db, Stored stored, Stored storedCount, Consumer<String> appended) {
-        this.db = db;
+    GroupCommit(EmbeddedChanges index, Stored stored, Stored storedCount, Consumer<String> appended) {
+        this.index = index;
         this.stored = stored;
         this.storedCount = storedCount;
         this.appended = appended;
@@ -164,7 +163,7 @@ final class GroupCommit implements AutoCloseable {
                     next.done().completeExceptionally(e);
                 }
             }
-            db.write(synced, batch);
+            index.write(synced, batch, touched);
         } catch (RocksDBException | RuntimeException e) {
             highest.clear();
             JournalException failure = new JournalException(

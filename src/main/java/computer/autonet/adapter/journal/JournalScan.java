@@ -38,7 +38,7 @@ public final class JournalScan {
                 RocksDB db = RocksDB.openReadOnly(
                         options, directory.resolve("events").toString());
                 RocksIterator records = db.newIterator()) {
-            for (records.seek(EventKeys.firstEvent());
+            for (records.seek(EventKeys.firstEvent(""));
                     records.isValid() && EventKeys.isEvent(records.key());
                     records.next()) {
                 var payload = MessageFormats.PersistentMessage.parseFrom(records.value())

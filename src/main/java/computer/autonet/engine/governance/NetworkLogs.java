@@ -3,6 +3,7 @@ package computer.autonet.engine.governance;
 import computer.autonet.audit.LogSource;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
+import computer.autonet.base.Changes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Timer;
@@ -62,6 +63,11 @@ final class NetworkLogs implements LogSource {
     @Override
     public Map<ProcessId, Long> revisions() {
         return await(network, network.revisions());
+    }
+
+    @Override
+    public Changes changes(Bytes cursor) {
+        return await(network, network.changes(cursor));
     }
 
     @Override

@@ -10,7 +10,6 @@ import computer.autonet.v1.GetModelAccessRequest;
 import computer.autonet.v1.GetProjectStatusRequest;
 import computer.autonet.v1.InferRowRequest;
 import computer.autonet.v1.ListEarningsRequest;
-import computer.autonet.v1.ListProjectsRequest;
 import computer.autonet.v1.ListStakesRequest;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -48,7 +47,6 @@ record Call(
             console(ListStakesRequest.getDefaultInstance(), ConsoleApi::listStakes),
             console(GetModelAccessRequest.getDefaultInstance(), ConsoleApi::getModelAccess),
             console(InferRowRequest.getDefaultInstance(), ConsoleApi::inferRow),
-            console(ListProjectsRequest.getDefaultInstance(), ConsoleApi::listProjects),
             console(GetProjectStatusRequest.getDefaultInstance(), ConsoleApi::getProjectStatus));
 
     /** Every call but those that are offered elsewhere. */

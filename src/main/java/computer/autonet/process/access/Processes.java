@@ -2,6 +2,8 @@ package computer.autonet.process.access;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
+import computer.autonet.base.Changes;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.MessageCodec;
 import computer.autonet.process.host.Answer;
@@ -18,8 +20,10 @@ import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.wire.ParsedBytes;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
@@ -212,9 +216,23 @@ public final class Processes {
         return log.processIds();
     }
 
-    /** The same, each with the revision of its log, or 0 (JRN-20). */
-    public Source<Map.Entry<ProcessId, Long>, NotUsed> revisions() {
-        return log.revisions();
+    /** The processes of these kinds, or of all if there are none, whose hash has the prefix. */
+    public Source<ProcessId, NotUsed> processIds(Set<Kind> kinds, String hexPrefix) {
+        return log.processIds(kinds, hexPrefix);
+    }
+
+    /** The logs of these kinds, or of all if there are none, that have grown since a cursor (JRN-23). */
+    public CompletionStage<ChangedLogs> changedLogs(Bytes since, Set<Kind> kinds) {
+        return log.changedLogs(since, kinds);
+    }
+
+    /** The same, collected. */
+    public CompletionStage<Changes> changes(Bytes since, Set<Kind> kinds) {
+        Map<ProcessId, Long> revisions = new LinkedHashMap<>();
+        return changedLogs(since, kinds)
+                .thenCompose(changed -> changed.revisions()
+                        .runForeach(next -> revisions.put(next.getKey(), next.getValue()), system)
+                        .thenApply(done -> new Changes(revisions, changed.cursor(), changed.everything())));
     }
 
     /**

@@ -4,19 +4,24 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
+import computer.autonet.base.LruMap;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.EntryCodec;
+import computer.autonet.port.journal.LogIndex;
 import computer.autonet.port.journal.Revisions;
 import computer.autonet.process.host.JournalRecord;
 import computer.autonet.process.host.ProcessActor;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.japi.Pair;
 import org.apache.pekko.persistence.query.PersistenceQuery;
 import org.apache.pekko.persistence.query.javadsl.CurrentEventsByPersistenceIdQuery;
 import org.apache.pekko.persistence.query.javadsl.CurrentPersistenceIdsQuery;
@@ -43,19 +48,24 @@ final class ReadLog {
     /** Records read at a time in a search for one entry. */
     private static final int PROBE = 2;
 
+    /** Ids that a listing remembers in order to drop repetitions. */
+    private static final int RECENT_IDS = 4_096;
+
     final Sequences sequences = new Sequences();
 
     private final ActorSystem<?> system;
     private final CurrentEventsByPersistenceIdQuery events;
     private final CurrentPersistenceIdsQuery ids;
     private final Revisions revisions;
+    private final LogIndex index;
 
     ReadLog(ActorSystem<?> system) {
         String plugin = system.settings().config().getString(PLUGIN);
         ReadJournal journal = PersistenceQuery.get(system).getReadJournalFor(ReadJournal.class, plugin);
         if (!(journal instanceof CurrentEventsByPersistenceIdQuery byId)
                 || !(journal instanceof CurrentPersistenceIdsQuery all)
-                || !(journal instanceof Revisions grown)) {
+                || !(journal instanceof Revisions grown)
+                || !(journal instanceof LogIndex indexed)) {
             throw new IllegalArgumentException(
                     PLUGIN + " = " + plugin + " cannot list ids, events and revisions: name one that can");
         }
@@ -63,6 +73,7 @@ final class ReadLog {
         this.events = byId;
         this.ids = all;
         this.revisions = grown;
+        this.index = indexed;
     }
 
     /** The entries recorded up to now, from a place in the journal on. */
@@ -144,16 +155,66 @@ final class ReadLog {
 
     /** Every process of which anything was recorded. */
     Source<ProcessId, NotUsed> processIds() {
-        return ids.currentPersistenceIds()
-                .mapError(Exception.class, Unanswered::new)
+        return parsed(ids.currentPersistenceIds());
+    }
+
+    /** @param kinds empty for all */
+    Source<ProcessId, NotUsed> processIds(Set<Kind> kinds, String hexPrefix) {
+        if (kinds.isEmpty() && hexPrefix.isEmpty()) {
+            return processIds();
+        }
+        List<Kind> wanted =
+                kinds.isEmpty() ? Kind.all() : kinds.stream().sorted().toList();
+        return parsed(Source.from(wanted)
+                        .mapAsync(wanted.size(), kind -> index.named(kind.label(), hexPrefix))
+                        .grouped(wanted.size())
+                        .flatMapConcat(indexed -> indexed.stream().allMatch(Optional::isPresent)
+                                ? Source.from(indexed).flatMapConcat(pages -> stream(pages.orElseThrow()))
+                                : ids.currentPersistenceIds()))
+                .filter(id -> wanted.contains(id.kind()) && id.hash().toHex().startsWith(hexPrefix));
+    }
+
+    /** JRN-23. The new cursor is taken first, so a write during the listing is in the next one. */
+    CompletionStage<ChangedLogs> changedLogs(Bytes since, Set<Kind> kinds) {
+        return index.cursor()
+                .thenCompose(cursor -> index.grownSince(since).thenApply(grown -> {
+                    Source<ProcessId, NotUsed> logs = grown.map(pages -> parsed(withoutRepeats(stream(pages)))
+                                    .filter(id -> kinds.isEmpty() || kinds.contains(id.kind())))
+                            .orElseGet(() -> processIds(kinds, ""));
+                    return new ChangedLogs(
+                            logs.grouped(Revisions.MOST)
+                                    .mapAsync(1, this::revisions)
+                                    .mapConcat(some -> some),
+                            cursor,
+                            grown.isEmpty());
+                }))
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(new Unanswered(Causes.of(failure))));
+    }
+
+    private static Source<String, NotUsed> stream(LogIndex.Pages pages) {
+        return Source.<Optional<LogIndex.Pages>, List<String>>unfoldAsync(
+                        Optional.of(pages),
+                        rest -> rest.isEmpty()
+                                ? CompletableFuture.completedFuture(Optional.empty())
+                                : rest.get()
+                                        .next()
+                                        .thenApply(page -> Optional.of(Pair.create(page.rest(), page.ids()))))
+                .mapConcat(page -> page);
+    }
+
+    private static Source<String, NotUsed> withoutRepeats(Source<String, NotUsed> ids) {
+        return Source.lazySource(() -> {
+                    Set<String> recent = Collections.newSetFromMap(new LruMap<>(RECENT_IDS));
+                    return ids.filter(recent::add);
+                })
+                .mapMaterializedValue(any -> NotUsed.getInstance());
+    }
+
+    private static Source<ProcessId, NotUsed> parsed(Source<String, NotUsed> ids) {
+        return ids.mapError(Exception.class, Unanswered::new)
                 .map(ReadLog::processId)
                 .filter(Optional::isPresent)
                 .map(Optional::get);
-    }
-
-    /** The same, each with the revision of its log, or 0 (JRN-20). */
-    Source<Map.Entry<ProcessId, Long>, NotUsed> revisions() {
-        return processIds().grouped(Revisions.MOST).mapAsync(1, this::revisions).mapConcat(some -> some);
     }
 
     private CompletionStage<List<Map.Entry<ProcessId, Long>>> revisions(List<ProcessId> some) {

@@ -3,6 +3,7 @@ package computer.autonet.service.local;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import computer.autonet.base.Bytes;
+import computer.autonet.base.Changes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
@@ -41,6 +42,7 @@ import computer.autonet.v1.GetProjectResponse;
 import computer.autonet.v1.GetSolverRequest;
 import computer.autonet.v1.GetSolverResponse;
 import computer.autonet.v1.Head;
+import computer.autonet.v1.ListProcessesRequest;
 import computer.autonet.v1.ListProcessesResponse;
 import computer.autonet.v1.ProjectState;
 import computer.autonet.v1.PutBlobRequest;
@@ -71,6 +73,7 @@ import java.util.function.Supplier;
 public abstract class DirectGateway {
     private final Genesis genesis;
     private Optional<Function<GetCertifiedStateRequest, GetCertifiedStateResponse>> states = Optional.empty();
+    private final DirectListing listing = new DirectListing(this::changes, this::state);
 
     protected DirectGateway(Genesis genesis) {
         this.genesis = genesis;
@@ -105,8 +108,8 @@ public abstract class DirectGateway {
 
     protected abstract Hash entryHash(ProcessId process, long slot);
 
-    /** Every process that has an entry. */
-    protected abstract List<ProcessId> processes();
+    /** The logs that have grown since a cursor. */
+    protected abstract Changes changes(Bytes cursor);
 
     protected abstract Hash store(ByteString blob);
 
@@ -206,14 +209,8 @@ public abstract class DirectGateway {
                                         .build()));
             }
             case "listProcesses" -> {
-                List<ProcessId> all = processes();
-                yield stream(
-                        Optional.empty(),
-                        i -> i < all.size()
-                                ? Optional.of(ListProcessesResponse.newBuilder()
-                                        .setProcess(Ids.toProto(all.get(i)))
-                                        .build())
-                                : Optional.empty());
+                List<ListProcessesResponse> rows = listing.answer((ListProcessesRequest) request);
+                yield stream(Optional.empty(), i -> i < rows.size() ? Optional.of(rows.get(i)) : Optional.empty());
             }
             case "putBlob" -> call(request, () -> Optional.of(put((Iterable<?>) request)));
             case "getBlob" -> stream(Optional.empty(), i -> chunk((GetBlobRequest) request, i));

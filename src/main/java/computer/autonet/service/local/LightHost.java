@@ -7,6 +7,7 @@ import computer.autonet.adapter.blob.DiskBlobs;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
+import computer.autonet.base.Changes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.RefusedException;
@@ -207,8 +208,8 @@ final class LightHost extends DirectGateway implements EmbeddedHost {
     }
 
     @Override
-    protected List<ProcessId> processes() {
-        return ledger.processes();
+    protected Changes changes(Bytes cursor) {
+        return ledger.changes(cursor);
     }
 
     @Override

@@ -1,6 +1,8 @@
 package computer.autonet.service.local;
 
 import computer.autonet.base.Bytes;
+import computer.autonet.base.ChangeIndex;
+import computer.autonet.base.Changes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.EntryCodec;
@@ -51,6 +53,7 @@ final class LocalLedger {
     private final InstantSource clock;
     private final Consumer<ProcessId> onEntry;
     private final Timekeeper timekeeper;
+    private final ChangeIndex changes = new ChangeIndex();
     private final Map<ProcessId, Log<?>> logs = new HashMap<>();
     private final Map<ProcessId, Long> deadlines = new HashMap<>();
     private final Queue<Delivery> undelivered = new ArrayDeque<>();
@@ -128,6 +131,7 @@ final class LocalLedger {
         Draft draft = entry.draft();
         log.state = log.kernel.evolve(log.state, draft, entry.hash());
         log.entries.add(new Stored(offset, entry.hash()));
+        changes.grew(id, log.entries.size());
         newestMillis = Math.max(newestMillis, draft.timestampMillis());
         timekeeper.recorded(log.state);
         log.kernel.deadlineMillis(log.state).ifPresentOrElse(due -> deadlines.put(id, due), () -> deadlines.remove(id));
@@ -163,11 +167,7 @@ final class LocalLedger {
                 : Optional.empty();
     }
 
-    synchronized List<ProcessId> processes() {
-        return logs.values().stream()
-                .filter(log -> !log.entries.isEmpty())
-                .map(log -> log.state.id())
-                .sorted()
-                .toList();
+    synchronized Changes changes(Bytes cursor) {
+        return changes.since(cursor);
     }
 }

@@ -6,10 +6,12 @@ import com.datastax.oss.driver.api.core.DriverException;
 import com.datastax.oss.driver.api.core.DriverTimeoutException;
 import com.datastax.oss.driver.api.core.auth.AuthenticationException;
 import com.datastax.oss.driver.api.core.servererrors.QueryExecutionException;
+import com.datastax.oss.driver.api.core.servererrors.UnauthorizedException;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.journal.CassandraNetwork;
 import computer.autonet.adapter.journal.JournalException;
+import computer.autonet.adapter.journal.PartitionSize;
 import computer.autonet.base.Causes;
 import computer.autonet.base.HostPort;
 import computer.autonet.client.Trust;
@@ -62,17 +64,29 @@ record Database(List<String> points) {
     /**
      * Waits for the database of a node whose journal needs one.
      *
+     * @return the settings with the keyspace's partition size
      * @throws UserError if none of its nodes answers in time, one is no address, or they do not let this node in
      */
-    static void await(Config config) {
-        if (config.getString("autonet.journal").equals("cassandra")) {
-            new Database(config.getStringList("autonet.cassandra.contact-points")).await(PATIENCE);
-            enter(config);
+    static Config await(Config config) {
+        if (!config.getString("autonet.journal").equals("cassandra")) {
+            return config;
+        }
+        new Database(config.getStringList("autonet.cassandra.contact-points")).await(PATIENCE);
+        long end = System.nanoTime() + PATIENCE.toNanos();
+        while (true) {
+            try {
+                return enter(config);
+            } catch (DriverException e) {
+                if (e instanceof UnauthorizedException || System.nanoTime() - end > 0 || !pause()) {
+                    throw silent("it answered " + e, e);
+                }
+                LOG.debug("retrying after the database failed", e);
+            }
         }
     }
 
-    /** NODE-08. Connects once: the driver would try a wrong password for ever. What may pass is left to it. */
-    private static void enter(Config config) {
+    /** NODE-08. Connects once: the driver would try a wrong password for ever. */
+    private static Config enter(Config config) {
         String authorities = config.getString("autonet.cassandra.ca");
         try {
             if (!authorities.isEmpty()) {
@@ -90,6 +104,7 @@ record Database(List<String> points) {
                 .build()) {
             LOG.debug(
                     "{} accepted this node's connection", session.getMetadata().getClusterName());
+            return PartitionSize.resolve(session, config);
         } catch (AllNodesFailedException e) {
             e.getAllErrors().values().stream()
                     .flatMap(List::stream)
@@ -104,8 +119,7 @@ record Database(List<String> points) {
                                 "correct username, password-file, ca or verify-hosts in autonet.cassandra",
                                 e);
                     });
-        } catch (DriverException e) {
-            LOG.debug("the database closed the connection", e);
+            throw e;
         }
     }
 

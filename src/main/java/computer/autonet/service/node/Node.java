@@ -228,7 +228,7 @@ public final class Node implements AutoCloseable {
         List<Address> seeds = SeedNodes.of(config);
         Ports.check(config);
         NodeSpores.check(config);
-        Database.await(config);
+        config = Database.await(config);
         NodeFiles files = NodeFiles.of(config, genesis.networkId());
         Pkcs12Keys keys = NodeKeystore.open(files.keystore(), files.password());
         LogFile log = LogFile.open(files.data(), LogOptions.of(config));
@@ -253,6 +253,7 @@ public final class Node implements AutoCloseable {
             NodeStorage storage = NodeStorage.open(config, files.data(), own, system);
             var node = new Node(config, system, genesis, keys, identities, trainer, storage, threads, log, stamps);
             try {
+                node.endpoint.keepProjectsIn(files.data().resolve("projects.index"));
                 node.measure(database);
                 node.listen(files.data());
                 restored.ifPresent(mark -> node.joined().thenRun(() -> node.wake(mark)));

@@ -81,7 +81,7 @@ public final class Restore {
      * @throws UserError if the journal is in use or has something else
      */
     public static long run(Config config, Backup backup, Consumer<String> progress) {
-        Database.await(config);
+        config = Database.await(config);
         Path data = NodeFiles.of(config, backup.genesis().networkId()).data();
         LogFile log = LogFile.open(data, LogOptions.of(config));
         // It writes as a node does, and is no member of a cluster.

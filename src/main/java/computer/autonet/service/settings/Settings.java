@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigValue;
+import computer.autonet.adapter.journal.CassandraLogIndex;
 import computer.autonet.base.HostPort;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.support.UserError;
@@ -94,8 +95,8 @@ public final class Settings {
     private static List<String> roles(Config basis) {
         String name = NAME_ROLE + basis.getString("autonet.name");
         return basis.getBoolean("autonet.cluster.hosts")
-                ? List.of(basis.getString("autonet.process.role"), name)
-                : List.of(name);
+                ? List.of(basis.getString("autonet.process.role"), name, CassandraLogIndex.ROLE)
+                : List.of(name, CassandraLogIndex.ROLE);
     }
 
     /** NODE-14: how members speak with each other: openly, or with those alone whose certificate an authority of theirs signed. */

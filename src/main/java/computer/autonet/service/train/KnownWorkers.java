@@ -27,16 +27,15 @@ record KnownWorkers(List<Amount> solvers, List<Amount> coordinators) {
     static KnownWorkers on(Session session) {
         List<Amount> solvers = new ArrayList<>();
         List<Amount> coordinators = new ArrayList<>();
-        for (ProcessId id : session.await(session.client().processes())) {
-            if (id.kind() == Kind.SOLVER) {
-                session.await(session.client().state(id, SolverState.class))
-                        .flatMap(SolverState::owner)
-                        .ifPresent(owner -> solvers.add(balance(session, owner)));
-            } else if (id.kind() == Kind.COORDINATOR) {
-                session.await(session.client().state(id, CoordinatorState.class))
-                        .flatMap(CoordinatorState::owner)
-                        .ifPresent(owner -> coordinators.add(balance(session, owner)));
-            }
+        for (ProcessId id : session.await(session.client().processes(Kind.SOLVER))) {
+            session.await(session.client().state(id, SolverState.class))
+                    .flatMap(SolverState::owner)
+                    .ifPresent(owner -> solvers.add(balance(session, owner)));
+        }
+        for (ProcessId id : session.await(session.client().processes(Kind.COORDINATOR))) {
+            session.await(session.client().state(id, CoordinatorState.class))
+                    .flatMap(CoordinatorState::owner)
+                    .ifPresent(owner -> coordinators.add(balance(session, owner)));
         }
         return new KnownWorkers(solvers, coordinators);
     }

@@ -4,7 +4,9 @@ import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.blob.DiskBlobs;
 import computer.autonet.app.bench.sim.SimulatedProcess.Stored;
 import computer.autonet.base.Bytes;
+import computer.autonet.base.Changes;
 import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.Ids;
@@ -14,6 +16,7 @@ import computer.autonet.gateway.Problem;
 import computer.autonet.gateway.ProcessAccess;
 import computer.autonet.gateway.http.HttpBinding;
 import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.process.access.ChangedLogs;
 import computer.autonet.process.host.ProcessView;
 import computer.autonet.process.host.Question;
 import computer.autonet.protocol.process.Code;
@@ -172,16 +175,22 @@ final class ServedWorld implements AutoCloseable {
         }
 
         @Override
-        public Source<ProcessId, NotUsed> processIds() {
-            return revisions().map(Map.Entry::getKey);
+        public Source<ProcessId, NotUsed> processIds(Set<Kind> kinds, String hexPrefix) {
+            return Source.completionStage(changedLogs(Bytes.EMPTY, kinds))
+                    .flatMapConcat(ChangedLogs::revisions)
+                    .map(Map.Entry::getKey)
+                    .filter(id -> id.hash().toHex().startsWith(hexPrefix));
         }
 
         @Override
-        public synchronized Source<Map.Entry<ProcessId, Long>, NotUsed> revisions() {
-            return Source.from(world.all().stream()
-                    .filter(host -> !host.journal.isEmpty())
-                    .map(host -> Map.entry(host.id, (long) host.journal.size()))
-                    .toList());
+        public CompletionStage<ChangedLogs> changedLogs(Bytes since, Set<Kind> kinds) {
+            Changes changes = world.changes.since(since);
+            return CompletableFuture.completedFuture(new ChangedLogs(
+                    Source.from(changes.revisions().entrySet())
+                            .filter(log -> kinds.isEmpty()
+                                    || kinds.contains(log.getKey().kind())),
+                    changes.cursor(),
+                    changes.everything()));
         }
 
         @Override

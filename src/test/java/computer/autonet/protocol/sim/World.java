@@ -172,7 +172,7 @@ final class World extends SimulatedLedger<Host<?, ?, ?>> {
         }
         entries++;
         justified(draft.input());
-        Stored stored = host.persist(draft);
+        Stored stored = persist(host, draft);
         boolean crashes = chance(faults.crashAfterPersist());
         if (crashes) {
             crash(host);

@@ -3,6 +3,7 @@ package computer.autonet.app.bench.sim;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import computer.autonet.base.Bytes;
+import computer.autonet.base.Changes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.Ids;
@@ -12,7 +13,6 @@ import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.service.local.DirectGateway;
 import computer.autonet.v1.GetBlobRequest;
 import computer.autonet.v1.GetBlobResponse;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -59,11 +59,8 @@ public abstract class SimulatedGateway extends DirectGateway {
     }
 
     @Override
-    protected List<ProcessId> processes() {
-        return ledger.hosts.values().stream()
-                .filter(host -> !host.journal.isEmpty())
-                .map(host -> host.id)
-                .toList();
+    protected Changes changes(Bytes cursor) {
+        return ledger.changes.since(cursor);
     }
 
     @Override

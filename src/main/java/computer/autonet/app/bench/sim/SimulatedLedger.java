@@ -1,5 +1,6 @@
 package computer.autonet.app.bench.sim;
 
+import computer.autonet.base.ChangeIndex;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
@@ -26,6 +27,7 @@ public abstract class SimulatedLedger<H extends SimulatedProcess<?, ?, ?>> {
     public final SplittableRandom random;
     public final Genesis genesis;
     public final NavigableMap<ProcessId, H> hosts = new TreeMap<>();
+    public final ChangeIndex changes = new ChangeIndex();
     final VirtualClock clock = new VirtualClock();
     private final Map<List<Object>, ProcessId> names = new HashMap<>();
     private final Timekeeper timekeeper;
@@ -185,5 +187,12 @@ public abstract class SimulatedLedger<H extends SimulatedProcess<?, ?, ?>> {
                 action.run();
             }
         });
+    }
+
+    /** Appends an entry to a process's journal. */
+    protected final SimulatedProcess.Stored persist(H host, Draft draft) {
+        SimulatedProcess.Stored stored = host.persist(draft);
+        changes.grew(host.id, draft.slot() + 1);
+        return stored;
     }
 }

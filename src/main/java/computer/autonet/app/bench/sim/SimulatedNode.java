@@ -46,7 +46,7 @@ public final class SimulatedNode extends SimulatedLedger<SimulatedProcess<?, ?, 
 
     @Override
     protected boolean write(SimulatedProcess<?, ?, ?> host, Draft draft) {
-        host.apply(host.persist(draft));
+        host.apply(persist(host, draft));
         processor.emit(observer);
         Optional.ofNullable(watchers.remove(host.id)).ifPresent(waiting -> waiting.forEach(processor::emit));
         return true;
