@@ -50,7 +50,7 @@ final class ModeRules {
 
     /** Methods of the terms that only store or copy a mode. */
     private static final Set<String> COPIES =
-            Set.of("<init>", "with", "forTask", "safeguardsOrNone", "scalingOrNone", "previous");
+            Set.of("<init>", "with", "withJoiningTime", "forTask", "safeguardsOrNone", "scalingOrNone", "previous");
 
     /** The classes, or single methods, that may read a mode, by reason. */
     private static final Map<String, Set<String>> MODE_READERS = Map.of(

@@ -70,6 +70,9 @@ public final class ProjectStatus {
         if (stage instanceof Stage.Gathering && pending >= ChallengeTerms.MAX_PENDING_ROUNDS) {
             return "waiting for the oldest of " + pending + " pending rounds to be settled";
         }
+        if (stage.isJoiningTime()) {
+            return "giving workers time to join";
+        }
         if (stage instanceof Stage.Gathering gathering) {
             return gathering.turns().isPresent()
                     ? "waiting for the beacon that says who proposes when"

@@ -14,6 +14,7 @@ import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.account.ReusedStake;
 import computer.autonet.protocol.bridge.WithdrawalFrontier;
 import computer.autonet.protocol.charter.Charter;
 import computer.autonet.protocol.crypto.Ed25519Key;
@@ -42,6 +43,7 @@ import computer.autonet.protocol.program.ProgramEvent;
 import computer.autonet.protocol.project.DeclaredModel;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectAccess;
+import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.TaskProposers;
 import computer.autonet.protocol.proposal.ProposalReview;
 import computer.autonet.protocol.task.BestRound;
@@ -89,6 +91,8 @@ class GoldenJournalTest {
             WithdrawalFrontier.class,
             ScalingTerms.class,
             BestRound.class,
+            ReusedStake.class,
+            ProjectEvent.JoiningOpened.class,
             IdLinks.class,
             ProjectAccess.class,
             TaskProposers.class,
@@ -344,7 +348,11 @@ class GoldenJournalTest {
     }
 
     private boolean isScaled() {
-        return extension.equals(Optional.of(ScalingTerms.class)) || isRanked();
+        return extension.equals(Optional.of(ScalingTerms.class)) || isRanked() || hasJoiningTime();
+    }
+
+    private boolean hasJoiningTime() {
+        return extension.equals(Optional.of(ProjectEvent.JoiningOpened.class));
     }
 
     private boolean isConfidential() {
@@ -376,6 +384,7 @@ class GoldenJournalTest {
                 return EXTENSIONS.contains(arguments[0])
                                 && !holdsProposers
                                 && !holdsRanking
+                                && !(hasJoiningTime() && arguments[0] == ScalingTerms.class)
                                 && !holdsScaling
                                 && !extension.equals(Optional.of(arguments[0]))
                         ? Optional.empty()
@@ -455,6 +464,10 @@ class GoldenJournalTest {
             Object unscaled = WITH_SCALING.get(name(c) + "." + component.getName());
             if (unscaled != null && !isScaled()) {
                 values.add(unscaled);
+                continue;
+            }
+            if (component.getName().equals("joiningMillis") && c == ScalingTerms.class && !hasJoiningTime()) {
+                values.add(0L);
                 continue;
             }
             Object unranked = WITH_BEST_ROUND.get(name(c) + "." + component.getName());

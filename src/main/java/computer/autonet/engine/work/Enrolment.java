@@ -1,8 +1,6 @@
 package computer.autonet.engine.work;
 
 import computer.autonet.base.Amount;
-import computer.autonet.base.Asset;
-import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
@@ -22,20 +20,19 @@ import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.KeyUse;
+import computer.autonet.protocol.account.StakeReuse;
 import computer.autonet.protocol.coordinator.CoordinatorCommand;
-import computer.autonet.protocol.coordinator.CoordinatorRules;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.Member;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectStaffing;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.solver.SolverCommand;
-import computer.autonet.protocol.solver.SolverRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -45,6 +42,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Joins a participant to a project: it declares the project, then locks its stake, each once (WORK-11). A participant that has
@@ -59,6 +57,7 @@ final class Enrolment {
     private final Stake stake;
     private final Optional<Hash> data;
     private final Declarations declarations;
+    private final PastProjects past;
     private final CapabilityCheck capability;
     private final Optional<CommitteeSeat> seat;
     private final StakeNotice notice;
@@ -83,6 +82,7 @@ final class Enrolment {
             Stake stake,
             Optional<Hash> data,
             Declarations declarations,
+            PastProjects past,
             Function<ProjectTerms, Optional<RefusedException>> objection,
             Optional<CommitteeSeat> seat,
             boolean testsSpeed) {
@@ -92,6 +92,7 @@ final class Enrolment {
         this.stake = stake;
         this.data = data;
         this.declarations = declarations;
+        this.past = past;
         this.notice = new StakeNotice(context);
         this.pending = new PendingStake(context, context.role().label());
         this.capability = new CapabilityCheck(context, data, objection, testsSpeed);
@@ -211,81 +212,60 @@ final class Enrolment {
         return Duty.done(context.submit(context.project(), new ProjectCommand.Attend(context.role(), present)));
     }
 
-    private CompletionStage<Void> declare(NetworkInfo info) {
-        if (declared) {
-            return Duty.NOTHING;
-        }
-        CompletionStage<Void> told = switch (context.role()) {
-            case SOLVER -> declarations.inTurn(context.me(), () -> declareSolver(info));
-            case COORDINATOR -> declarations.inTurn(context.me(), () -> enlistCoordinator(info));
-            case PROPOSER, AGGREGATOR -> Duty.NOTHING;
-        };
-        return told.thenAccept(done -> declared = true);
+    /** Removes the project from its declaration. If that fails, the entry stays until the project is complete. */
+    void retract() {
+        var unused = context.network().network().thenCompose(info -> redeclare(info, false));
     }
 
-    private CompletionStage<Void> declareSolver(NetworkInfo info) {
+    private CompletionStage<Void> declare(NetworkInfo info) {
+        return declared ? Duty.NOTHING : redeclare(info, true).thenAccept(done -> declared = true);
+    }
+
+    /** @param listed whether the declaration is to name this project */
+    private CompletionStage<Void> redeclare(NetworkInfo info, boolean listed) {
+        return switch (context.role()) {
+            case SOLVER -> declarations.inTurn(context.me(), () -> declareSolver(info, listed));
+            case COORDINATOR -> declarations.inTurn(context.me(), () -> enlistCoordinator(info, listed));
+            case PROPOSER, AGGREGATOR -> Duty.NOTHING;
+        };
+    }
+
+    private CompletionStage<Void> declareSolver(NetworkInfo info, boolean listed) {
         Identity me = context.me();
         return context.network().solver(me).thenCompose(solver -> {
             List<ProcessId> projects = solver.state().projects();
-            if (projects.contains(context.project()) && solver.state().capacity() > 0) {
+            if (listed
+                    == (projects.contains(context.project()) && solver.state().capacity() > 0)) {
                 return Duty.NOTHING;
             }
             // One place per project: a project gives a solver one task at a time.
-            return with(projects, SolverRules.MAX_PROJECTS)
+            return updated(projects, listed)
                     .thenCompose(all -> Duty.done(context.submit(
                             info.owned(Kind.SOLVER, me.address()), new SolverCommand.Declare(all.size(), all))));
         });
     }
 
-    private CompletionStage<Void> enlistCoordinator(NetworkInfo info) {
+    private CompletionStage<Void> enlistCoordinator(NetworkInfo info, boolean listed) {
         Identity me = context.me();
         return context.network().coordinator(me).thenCompose(coordinator -> {
             List<ProcessId> projects = coordinator.state().projects();
-            return projects.contains(context.project())
+            return listed == projects.contains(context.project())
                     ? Duty.NOTHING
-                    : with(projects, CoordinatorRules.MAX_PROJECTS)
+                    : updated(projects, listed)
                             .thenCompose(all -> Duty.done(context.submit(
                                     info.owned(Kind.COORDINATOR, me.address()), new CoordinatorCommand.Enlist(all))));
         });
     }
 
-    /** These and this project; where that is more than may stand, without those that ask for nobody any more. */
-    private CompletionStage<List<ProcessId>> with(List<ProcessId> projects, int most) {
+    /** The other unfinished projects, and this one if it is to be listed. */
+    private CompletionStage<List<ProcessId>> updated(List<ProcessId> projects, boolean listed) {
         var others = new ArrayList<>(projects);
         others.remove(context.project());
-        CompletionStage<List<ProcessId>> kept =
-                others.size() < most ? CompletableFuture.completedFuture(others) : asking(others);
-        return kept.thenApply(all -> {
-            var declared = new ArrayList<>(all);
-            declared.add(context.project());
-            return declared;
-        });
-    }
-
-    /** One question after the other, which is once in very many projects. */
-    private CompletionStage<List<ProcessId>> asking(List<ProcessId> projects) {
-        var kept = new ArrayList<ProcessId>();
-        CompletionStage<Void> asked = Duty.NOTHING;
-        for (ProcessId project : projects) {
-            asked = asked.thenCompose(done -> asks(project)).thenAccept(asks -> {
-                if (asks) {
-                    kept.add(project);
-                }
-            });
-        }
-        return asked.thenApply(done -> kept);
-    }
-
-    /** Whether a project exists and is not complete. */
-    private CompletionStage<Boolean> asks(ProcessId project) {
-        return context.network()
-                .project(project)
-                .thenApply(told -> told.state() instanceof ProjectState.Founded founded
-                        && !(founded.stage() instanceof Stage.Complete))
-                .exceptionallyCompose(failure ->
-                        Causes.of(failure) instanceof RefusedException refused && refused.is(Code.NO_SUCH_PROCESS)
-                                ? CompletableFuture.completedFuture(false)
-                                : CompletableFuture.failedFuture(failure));
+        return past.unfinished(others)
+                .thenApply(kept -> listed
+                        ? Stream.concat(kept.stream(), Stream.of(context.project()))
+                                .toList()
+                        : kept);
     }
 
     /** An existing lock is a stake that the project knows or will know soon. */
@@ -313,15 +293,18 @@ final class Enrolment {
         }
         return context.network()
                 .law()
-                .thenAccept(
-                        law -> requireFunds(account, situation.project().terms().minimumStake(context.role(), law)))
+                .thenCompose(law -> (RulesFeature.STAKE_REUSE.isEnacted(law)
+                                ? past.leaveComplete(account)
+                                : Duty.NOTHING)
+                        .thenRun(() -> requireFunds(
+                                StakeReuse.available(account, law),
+                                situation.project().terms().minimumStake(context.role(), law))))
                 .thenCompose(funded -> capability.check(situation.project()))
                 .thenCompose(able -> prepared(info, account, situation));
     }
 
     /** Before anything dear: a node that an autoscaler adds has no ATN, and would load its engine and time a training at each try. */
-    private void requireFunds(AccountState account, Amount least) {
-        Amount balance = account.balance(Asset.ATN);
+    private void requireFunds(Amount balance, Amount least) {
         Amount needed = stake.of(least);
         if (!balance.covers(least) && !balance.covers(needed)) {
             throw new RefusedException(

@@ -92,6 +92,10 @@ public final class Participant implements AutoCloseable {
         return context.role();
     }
 
+    boolean worksFor(ProcessId id) {
+        return context.project().equals(id);
+    }
+
     /** Completes when the project has published all its rounds, or when this is closed. */
     public CompletionStage<Void> finished() {
         return finish.copy();
@@ -116,6 +120,7 @@ public final class Participant implements AutoCloseable {
     /** Closes, and removes the local copy of the owner's data. For a project that every participant of this engine has left. */
     public void abandon(ProjectTerms terms) {
         close();
+        enrolment.retract();
         new OwnerDataset(context).discard(terms);
     }
 

@@ -192,6 +192,7 @@ public final class WorkEngine implements AutoCloseable {
                 stake,
                 data,
                 declarations,
+                new PastProjects(context, id -> participants.stream().anyMatch(other -> other.worksFor(id))),
                 this::courtObjection,
                 role == Role.COORDINATOR ? Optional.of(seat(context, duties.makesBeacons())) : Optional.empty(),
                 testsSpeed);

@@ -107,6 +107,25 @@ public sealed interface AccountEvent extends Event {
         }
     }
 
+    /** A part of a lock has moved to the balance. */
+    record Reduced(long lock, Amount amount) implements AccountEvent {
+        @Override
+        public AccountState evolve(AccountState state) {
+            Lock before = Tables.at(state.locks(), lock);
+            return state.withBalance(
+                            before.asset(), state.balance(before.asset()).plus(amount))
+                    .withLock(lock, before.less(amount));
+        }
+    }
+
+    /** A new stake was funded from released ones, and inherits their lock time. */
+    record Restaked(long lock, ReusedStake reused) implements AccountEvent {
+        @Override
+        public AccountState evolve(AccountState state) {
+            return state.withLock(lock, Tables.at(state.locks(), lock).reusing(reused));
+        }
+    }
+
     record MandateGranted(long number, Mandate mandate, long under) implements AccountEvent {
         @Override
         public AccountState evolve(AccountState state) {

@@ -292,18 +292,22 @@ record AccountHandler(AccountState state, Context context) implements AccountCom
                 Code.INVALID_ARGUMENT, "the command names its own backing", "leave it out: the account fills it in");
     }
 
-    /** ACC-04, ACC-09. */
+    /** ACC-04, ACC-09, STAKE-07. */
     private Decision<AccountEvent> lock(
             Acts<AccountEvent> acts, ProcessId holder, Backing backing, Optional<? extends Backed> act) {
-        if (!state.balance(backing.asset()).covers(backing.amount())) {
-            return tooPoor(backing.amount(), backing.asset());
+        StakeReuse released = act.isPresent() ? StakeReuse.forLock(state, holder, backing, context) : StakeReuse.NONE;
+        Amount fromBalance = backing.amount().minus(released.total().min(backing.amount()));
+        if (!state.balance(backing.asset()).covers(fromBalance)) {
+            return tooPoor(fromBalance, backing.asset());
         }
         if (state.locks().size() >= AccountRules.MAX_LOCKS) {
             return Decision.refuse(
                     Code.FULL, "the account holds " + AccountRules.MAX_LOCKS + " locks", "withdraw one that is free");
         }
+        Optional<ReusedStake> reused = released.take(acts, backing.amount(), context.timestampMillis());
         acts.event(new AccountEvent.Locked(
                 backing.lock(), holder, backing.purpose(), backing.asset(), backing.amount(), backing.untilMillis()));
+        reused.ifPresent(part -> acts.event(new AccountEvent.Restaked(backing.lock(), part)));
         act.ifPresent(backed -> acts.send(holder, backed.with(backing)));
         return acts.accept();
     }
@@ -554,7 +558,7 @@ record AccountHandler(AccountState state, Context context) implements AccountCom
         if (foreign.isPresent()) {
             return foreign.get();
         }
-        long free = Math.min(Tables.at(state.locks(), command.lock()).untilMillis(), command.freeMillis());
+        long free = Tables.at(state.locks(), command.lock()).freeMillis(command.freeMillis());
         return Acts.<AccountEvent>in(context)
                 .event(
                         free <= context.timestampMillis()
@@ -593,14 +597,29 @@ record AccountHandler(AccountState state, Context context) implements AccountCom
                 .accept();
     }
 
+    /** ACC-08, STAKE-08: returns a lock that its holder refused. A reused part stays locked, but pays a fee that the rest cannot. */
+    void returnRefused(Acts<AccountEvent> acts, long number, Refusal refusal) {
+        Lock lock = Tables.at(state.locks(), number);
+        Amount fee = refusal.code() == Code.NOT_THE_CREATOR ? feeForMadeUp(lock) : Amount.ZERO;
+        Optional<ReusedStake> kept = lock.reused().filter(part -> part.freeMillis() > context.timestampMillis());
+        if (kept.isEmpty()) {
+            acts.event(new AccountEvent.Unlocked(number));
+        } else {
+            Amount uncoveredFee = fee.minus(state.balance().min(fee));
+            Amount staying = kept.get().amount().min(lock.amount().minus(uncoveredFee));
+            acts.event(new AccountEvent.Reduced(number, lock.amount().minus(staying)));
+            acts.event(new AccountEvent.Released(number, kept.get().freeMillis()));
+        }
+        if (!fee.isZero()) {
+            send(acts, context.genesis().treasury().address(), fee, Asset.ATN, Optional.empty());
+        }
+    }
+
     /** ACC-23: what was sent to a process that nobody created has left a log there, for which the sender pays. */
-    void chargeForMadeUp(Acts<AccountEvent> acts, Lock returned) {
+    private Amount feeForMadeUp(Lock returned) {
         Amount balance = state.balance(Asset.ATN);
         Amount there = returned.asset().isAtn() ? balance.plus(returned.amount()) : balance;
-        Amount price = context.law().amount(Parameter.FIRST_PAYMENT).min(there);
-        if (!price.isZero()) {
-            send(acts, context.genesis().treasury().address(), price, Asset.ATN, Optional.empty());
-        }
+        return context.law().amount(Parameter.FIRST_PAYMENT).min(there);
     }
 
     /** ACC-20: with the news, so that whoever hears it has the money. */

@@ -6,7 +6,6 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.process.Acts;
-import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
@@ -65,10 +64,7 @@ public final class AccountRules implements Rules<AccountState, AccountCommand, A
                     new AccountHandler(state, context)
                             .giveBack(acts, backing.lock(), backing.owner(), news(Optional.of(ours), refusal));
                 } else {
-                    acts.event(new AccountEvent.Unlocked(backing.lock()));
-                    if (refusal.code() == Code.NOT_THE_CREATOR) {
-                        new AccountHandler(state, context).chargeForMadeUp(acts, lock);
-                    }
+                    new AccountHandler(state, context).returnRefused(acts, backing.lock(), refusal);
                 }
             }
         }

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param untilMillis from then on its owner can have it back
  * @param released the holder has no claim any more
  * @param beacon the first after the lock, where the committee was asked for it (ACC-24)
+ * @param reused the part that came from released stakes, until the holder releases this one
  */
 public record Lock(
         ProcessId holder,
@@ -22,14 +23,27 @@ public record Lock(
         Amount amount,
         long untilMillis,
         boolean released,
-        Optional<Hash> beacon) {
+        Optional<Hash> beacon,
+        Optional<ReusedStake> reused) {
+    /** A lock that was funded from the balance alone. */
+    public Lock(
+            ProcessId holder,
+            String purpose,
+            Asset asset,
+            Amount amount,
+            long untilMillis,
+            boolean released,
+            Optional<Hash> beacon) {
+        this(holder, purpose, asset, amount, untilMillis, released, beacon, Optional.empty());
+    }
+
     /** A new one. */
     public Lock(ProcessId holder, String purpose, Asset asset, Amount amount, long untilMillis) {
         this(holder, purpose, asset, amount, untilMillis, false, Optional.empty());
     }
 
     Lock less(Amount taken) {
-        return new Lock(holder, purpose, asset, amount.minus(taken), untilMillis, released, beacon);
+        return new Lock(holder, purpose, asset, amount.minus(taken), untilMillis, released, beacon, reused);
     }
 
     Lock released(long freeMillis) {
@@ -37,6 +51,18 @@ public record Lock(
     }
 
     Lock stamped(Hash first) {
-        return new Lock(holder, purpose, asset, amount, untilMillis, released, Optional.of(first));
+        return new Lock(holder, purpose, asset, amount, untilMillis, released, Optional.of(first), reused);
+    }
+
+    Lock reusing(ReusedStake part) {
+        return new Lock(holder, purpose, asset, amount, untilMillis, released, beacon, Optional.of(part));
+    }
+
+    /** ACC-05, STAKE-08: when the money is free if the holder releases it for this time. */
+    long freeMillis(long releasedForMillis) {
+        return Math.min(
+                untilMillis,
+                reused.map(part -> Math.max(part.freeMillis(), releasedForMillis))
+                        .orElse(releasedForMillis));
     }
 }

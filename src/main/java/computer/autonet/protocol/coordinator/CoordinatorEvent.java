@@ -35,6 +35,20 @@ public sealed interface CoordinatorEvent extends Event {
         }
     }
 
+    /** The bonds in these projects are deleted. */
+    record BondsDropped(List<ProcessId> projects) implements CoordinatorEvent {
+        public BondsDropped {
+            projects = List.copyOf(projects);
+        }
+
+        @Override
+        public CoordinatorState evolve(CoordinatorState state) {
+            var kept = new TreeMap<>(state.bonds());
+            projects.forEach(kept::remove);
+            return new CoordinatorState(state.owner(), state.projects(), state.seats(), kept, state.record());
+        }
+    }
+
     /** @param bonds with the round's solvers, in 65535ths: what the project asked for */
     record Seated(Hash reference, ProcessId project, SortedMap<Identity, Integer> bonds) implements CoordinatorEvent {
         public Seated {

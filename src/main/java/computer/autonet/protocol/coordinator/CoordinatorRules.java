@@ -11,10 +11,13 @@ import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.Rules;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.scoring.Weights;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Decides for coordinators: the seats they take, and the bonds that their votes have built. */
@@ -60,9 +63,16 @@ public final class CoordinatorRules implements Rules<CoordinatorState, Coordinat
                         command.projects().size() + " projects",
                         "enlist for at most " + MAX_PROJECTS);
             }
-            return Acts.<CoordinatorEvent>in(context)
-                    .event(new CoordinatorEvent.Enlisted(signer, command.projects()))
-                    .accept();
+            var acts =
+                    Acts.<CoordinatorEvent>in(context).event(new CoordinatorEvent.Enlisted(signer, command.projects()));
+            // COORD-06
+            var past = new TreeSet<>(state.bonds().keySet());
+            command.projects().forEach(past::remove);
+            state.seats().values().forEach(past::remove);
+            if (!past.isEmpty() && RulesFeature.BOND_PRUNING.isEnacted(context.law())) {
+                acts.event(new CoordinatorEvent.BondsDropped(List.copyOf(past)));
+            }
+            return acts.accept();
         }
 
         /** COORD-02. */

@@ -9,6 +9,7 @@ import java.util.Optional;
  */
 public enum RulesFeature {
     AUTO_IDS(2, "an Auto ID"),
+    BOND_PRUNING(4, "pruning of a coordinator's bonds"),
     BOOSTED_TREES(3, "a model of boosted trees"),
     BOUNDED_HISTORY(3, "pruning of settled history"),
     BRIDGES(2, "a bridge"),
@@ -20,6 +21,7 @@ public enum RulesFeature {
     DISTINCT_ENTRIES(3, "a check for repeated entries"),
     DRAWABLE_MEMBERS(3, "a check that a member can be drawn"),
     FEDERATIONS(3, "a federation"),
+    JOINING_TIME(4, "a joining time"),
     JUDGED_IMAGES(3, "an image for language-model judges"),
     MARKET_REMEDIES(3, "a repeated challenge, or the recovery of royalties and debts"),
     MARKETS(2, "a market"),
@@ -32,6 +34,7 @@ public enum RulesFeature {
     ROUND_REPORTS(2, "a report of a round's metric"),
     SAFEGUARDS(2, "forced errors, challenges, robust aggregation and consortia", Wording.PLURAL_TERMS),
     SCALING(3, "training with checkers, a quorum, early stopping or an outer optimiser"),
+    STAKE_REUSE(4, "reuse of a released stake"),
     STRICT_MODULES(3, "strict validation of a program's module"),
     TASK_PROPOSERS(3, "training with proposers of tasks");
 

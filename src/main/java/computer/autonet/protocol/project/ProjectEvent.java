@@ -121,6 +121,14 @@ public sealed interface ProjectEvent extends Event {
         }
     }
 
+    /** PROJ-33: no attempt opens before this time. */
+    record JoiningOpened(long untilMillis) implements ProjectEvent {
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            return founded(state, this).with(new Stage.Gathering(Optional.empty(), untilMillis));
+        }
+    }
+
     /** The round's proposers are to be put in an order; the network's committee is asked for a beacon. */
     record TurnsWanted(Hash reference) implements ProjectEvent {
         @Override

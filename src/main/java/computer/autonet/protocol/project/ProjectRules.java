@@ -74,6 +74,13 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
                 .map(Backing::amount)
                 .orElse(Amount.ZERO);
         acts.event(new ProjectEvent.Founded(command.owner(), command.terms(), funds));
+        long joining = command.terms()
+                .scalingOrNone()
+                .joiningTime(context.genesis().timeDivisor())
+                .toMillis();
+        if (joining > 0) {
+            acts.event(new ProjectEvent.JoiningOpened(context.timestampMillis() + joining));
+        }
         // PROJ-19
         command.backing().ifPresent(fund -> {
             var payment = new Payment(context.self().hash(), fund.amount());
@@ -99,6 +106,9 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
     private static void onAttemptDeadline(ProjectTransition progress, Context context) {
         if (progress.state().lapsed(context.timestampMillis())) {
             new AttemptFinisher(progress).lapse();
+        } else if (progress.state().stage().isJoiningTime()) {
+            progress.record(new ProjectEvent.Gathering());
+            progress.openAttempt();
         } else if (progress.state().stage() instanceof Stage.Funding) {
             progress.record(new ProjectEvent.FundsAwaited(0));
             progress.askReward();

@@ -128,7 +128,8 @@ public record ProjectStaffing(ProjectState.Founded state) {
         return RoundPolicies.data(state.terms()).drawnBefore(role);
     }
 
-    private int places(Role role) {
+    /** The number of members that a round needs in this role. */
+    public int places(Role role) {
         return switch (role) {
             case PROPOSER -> state.terms().truths();
             case SOLVER -> state.terms().solvers();

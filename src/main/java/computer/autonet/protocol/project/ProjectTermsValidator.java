@@ -102,7 +102,18 @@ public record ProjectTermsValidator(ProjectTerms terms, Law law) {
                 .or(() -> unfitOptimization(scaling.optimization()))
                 .or(() -> scaling.quorum().flatMap(this::unfitQuorum))
                 .or(() -> scaling.checkers() ? unfitCheckers() : Optional.empty())
-                .or(() -> scaling.bestRound().flatMap(ProjectTermsValidator::unfitPatience));
+                .or(() -> scaling.bestRound().flatMap(ProjectTermsValidator::unfitPatience))
+                .or(() -> scaling.joiningMillis() == 0 ? Optional.empty() : unfitJoiningTime(scaling.joiningMillis()));
+    }
+
+    /** PROJ-33. */
+    private Optional<Refusal> unfitJoiningTime(long millis) {
+        long longest = law.get(Parameter.LONGEST_PHASE);
+        return RulesFeature.JOINING_TIME
+                .unlessEnacted(law)
+                .or(() -> millis < 0 || millis > longest
+                        ? no("the joining time is " + millis + " ms", "give at most " + longest + " ms, or 0 for none")
+                        : Optional.empty());
     }
 
     /** BEST-01. */

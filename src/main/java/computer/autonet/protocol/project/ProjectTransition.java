@@ -86,7 +86,8 @@ final class ProjectTransition {
         int round = state.round();
         int attempt = state.attempt() + 1;
         releaseLeaving();
-        if (!RoundPolicies.settlement(state.terms()).admitAttempt(this)) {
+        if (state.stage().isJoiningTime()
+                || !RoundPolicies.settlement(state.terms()).admitAttempt(this)) {
             return;
         }
         Law law = context.law();

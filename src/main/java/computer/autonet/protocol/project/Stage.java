@@ -39,6 +39,11 @@ public sealed interface Stage {
         return 0;
     }
 
+    /** PROJ-33: whether the first round still waits for workers to join. */
+    default boolean isJoiningTime() {
+        return false;
+    }
+
     /** What solvers are sought for; absent before and after. */
     default Optional<Proposal> offered() {
         return Optional.empty();
@@ -53,10 +58,15 @@ public sealed interface Stage {
      * No attempt is open: waiting for participants, or for the order of the round's proposers.
      *
      * @param turns reference of the beacon that gives that order, while it is awaited (PROJ-30)
-     * @param askMillis as of {@link Seeding}
+     * @param askMillis as of {@link Seeding}; without {@code turns}, the end of the joining time
      */
     record Gathering(Optional<Hash> turns, long askMillis) implements Stage {
         public static final Gathering MEMBERS = new Gathering(Optional.empty(), 0);
+
+        @Override
+        public boolean isJoiningTime() {
+            return turns.isEmpty() && askMillis > 0;
+        }
 
         @Override
         public long deadlineMillis() {

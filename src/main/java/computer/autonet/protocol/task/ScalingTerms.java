@@ -1,6 +1,8 @@
 package computer.autonet.protocol.task;
 
 import computer.autonet.protocol.learning.Optimization;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
@@ -12,6 +14,7 @@ import java.util.Optional;
  * @param checkers whether checkers replay updates after publication, in place of the round's committee
  * @param quorum present if phases close without their slowest members
  * @param bestRound present if the result is the best round, and not the last
+ * @param joiningMillis how long the first round waits for workers to join, before the network's time divisor (PROJ-33)
  */
 public record ScalingTerms(
         int momentumMicros,
@@ -19,8 +22,20 @@ public record ScalingTerms(
         boolean eightBit,
         boolean checkers,
         Optional<Quorum> quorum,
-        Optional<BestRound> bestRound) {
+        Optional<BestRound> bestRound,
+        long joiningMillis) {
     public static final ScalingTerms NONE = new ScalingTerms(Optimization.PLAIN, false, Optional.empty());
+
+    /** Terms whose first round opens as soon as it has enough members. */
+    public ScalingTerms(
+            int momentumMicros,
+            int relativeEpsilonMicros,
+            boolean eightBit,
+            boolean checkers,
+            Optional<Quorum> quorum,
+            Optional<BestRound> bestRound) {
+        this(momentumMicros, relativeEpsilonMicros, eightBit, checkers, quorum, bestRound, 0);
+    }
 
     /** Terms whose result is the last round. */
     public ScalingTerms(
@@ -42,7 +57,17 @@ public record ScalingTerms(
     }
 
     public ScalingTerms with(Optional<BestRound> result) {
-        return new ScalingTerms(momentumMicros, relativeEpsilonMicros, eightBit, checkers, quorum, result);
+        return new ScalingTerms(
+                momentumMicros, relativeEpsilonMicros, eightBit, checkers, quorum, result, joiningMillis);
+    }
+
+    public ScalingTerms withJoiningTime(long millis) {
+        return new ScalingTerms(momentumMicros, relativeEpsilonMicros, eightBit, checkers, quorum, bestRound, millis);
+    }
+
+    /** The joining time on a network with this time divisor, rounded down to whole seconds. */
+    public Duration joiningTime(long timeDivisor) {
+        return Duration.ofMillis(joiningMillis / timeDivisor).truncatedTo(ChronoUnit.SECONDS);
     }
 
     public Optimization optimization() {

@@ -24,6 +24,9 @@ public record RoundWork(
 
     /** Covers a cold JVM or a long garbage collection, so that a healthy member is not cut off. */
     private static final long GRACE_MILLIS = 8_000;
+    /** Covers a worker's scan, its turn (JOIN-12) and its messages. */
+    private static final long MIN_JOINING_MILLIS = 10_000;
+
     /** A node from {@code network create} runs this number of solvers, one after the other. */
     private static final int SOLVERS_PER_NODE = 3;
     /** Assumed time for a round's messages and beacons. */
@@ -71,6 +74,13 @@ public record RoundWork(
         long grace = Math.max(least, Math.min(validationMillis, trainingMillis / 4));
         long turns = (solvers <= 2 * SOLVERS_PER_NODE ? 2L * Math.min(solvers, SOLVERS_PER_NODE) : 1) * sharing;
         return new Quorum(grace, Math.min(deadlines.commitMillis(), turns * trainingMillis));
+    }
+
+    /** PROJ-33: the time in which a worker can find the project, fetch its data, time a training and stake. */
+    long joiningMillis(Law law) {
+        long preparation = downloadMillis(Parameters.size(parameters) + solvers * shardBytes)
+                + Math.min(trainingMillis, MIN_PHASE_MILLIS);
+        return Math.min(law.get(Parameter.LONGEST_PHASE), MIN_JOINING_MILLIS + preparation);
     }
 
     /** The expected length of a round that has {@code trainings} trainings or replays on its critical path. */

@@ -10,6 +10,7 @@ import computer.autonet.engine.work.training.EncryptedModels;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.CheckBond;
 import computer.autonet.protocol.project.NamedMembers;
 import computer.autonet.protocol.project.OwnerData;
@@ -111,13 +112,17 @@ record TrainingOffer(
         Optional<Duration> step = stepTime.map(timer -> timer.apply(job.plan()));
         PhaseTimes deadlines = phases.orElseGet(() -> job.deadlines(step.orElseThrow(), sharing, law));
         OwnerData scheduled = data.withSchedule(isLocal(), job.decays()).withProposers(job.proposers());
+        long joiningMillis = step.filter(time -> members.isEmpty() && RulesFeature.JOINING_TIME.isEnacted(law))
+                .map(time -> job.work(time).joiningMillis(law))
+                .orElse(0L);
         OwnerData complete = job.mode() == TrainingJob.Mode.PLAIN
                 ? scheduled
                 : scheduled.with(new ScalingTerms(
                                 job.plan().optimization(),
                                 job.hasCheckers(),
                                 step.map(time -> job.work(time).quorum(sharing, deadlines, law)))
-                        .with(job.bestRound()));
+                        .with(job.bestRound())
+                        .withJoiningTime(joiningMillis));
         BiFunction<Amount, Integer, ProjectTerms> priced = (reward, samples) -> ProjectTerms.withOwnerData(
                         name,
                         recipe,

@@ -18,6 +18,7 @@ import computer.autonet.port.keys.Keys;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.KeyUse;
+import computer.autonet.protocol.account.StakeReuse;
 import computer.autonet.protocol.coordinator.CoordinatorCommand;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
@@ -78,6 +79,12 @@ public final class AutoJoiner implements AutoCloseable {
             upload = new Upload(
                     project.owner(), project.terms().ownerData().orElseThrow().shards());
         }
+
+        long arriving(Role role, ProjectState.Founded project) {
+            return started.keySet().stream()
+                    .filter(member -> member.role() == role && !project.roster().containsKey(member))
+                    .count();
+        }
     }
 
     private final NetworkClient client;
@@ -122,7 +129,7 @@ public final class AutoJoiner implements AutoCloseable {
                 candidates.values().stream().map(ParticipantConfig::identity).collect(Collectors.joining(", "));
         console.say("auto", "looking for funded projects as " + names, event -> event.with("identities", names));
         var unused = timer.scheduleWithFixedDelay(
-                () -> reporting(() -> scan(System.currentTimeMillis())), 0, SCAN_SECONDS, TimeUnit.SECONDS);
+                () -> reporting(() -> scan(client.timer().millis())), 0, SCAN_SECONDS, TimeUnit.SECONDS);
     }
 
     private void reporting(Runnable action) {
@@ -173,8 +180,8 @@ public final class AutoJoiner implements AutoCloseable {
             idleReasons.remove(member);
             return;
         }
-        Amount balance = account(member.identity().address()).balance();
         Law law = await(client.law());
+        Amount balance = StakeReuse.available(account(member.identity().address()), law);
         boolean joinsValidators = member.role() == Role.COORDINATOR
                 && !await(client.committee()).state().members().containsKey(member.identity());
         Amount needed = law.minimumStake(member.role())
@@ -269,7 +276,9 @@ public final class AutoJoiner implements AutoCloseable {
         List<MemberKey> members = candidates.keySet().stream()
                 .filter(member -> project.roster().containsKey(member))
                 .toList();
-        boolean running = OpenProjects.isRunning(project) || project.awaitsChecks();
+        boolean running = OpenProjects.isRunning(project)
+                || project.awaitsChecks()
+                || project.stage().isJoiningTime();
         if (part.started.isEmpty() || (!members.isEmpty() && (running || part.round != project.round()))) {
             part.activeMillis = nowMillis;
         }
@@ -318,14 +327,23 @@ public final class AutoJoiner implements AutoCloseable {
             say("skips", id, part, objection.get());
             return;
         }
+        NetworkInfo network = await(client.network());
         Map<Identity, AccountState> accounts = new HashMap<>();
-        candidates
-                .keySet()
-                .forEach(member -> accounts.put(
-                        member.identity(), account(member.identity().address())));
+        List<String> spare = new ArrayList<>();
         List<String> unfunded = new ArrayList<>();
         for (MemberKey member : waiting) {
             ParticipantConfig job = Tables.at(candidates, member);
+            var ticket = RosterTicket.of(keys.signer(job.identity()), id, member.role());
+            if (!ticket.isDue(project, network.nowMillis(), network.timeDivisor())) {
+                continue;
+            }
+            if (!ticket.joins(project, part.arriving(member.role(), project), law)) {
+                spare.add(job.identity());
+                continue;
+            }
+            candidates
+                    .keySet()
+                    .forEach(each -> accounts.computeIfAbsent(each.identity(), who -> account(who.address())));
             Amount minimum = project.terms().minimumStake(member.role(), law);
             Stream.of(policy.stake(job, minimum, law), minimum)
                     .filter(stake -> stakes.grant(id, member, stake, accounts, law))
@@ -336,6 +354,8 @@ public final class AutoJoiner implements AutoCloseable {
         }
         if (!unfunded.isEmpty()) {
             say("skips", id, part, "--max-stake or the balance leaves no stake for " + String.join(", ", unfunded));
+        } else if (!spare.isEmpty()) {
+            say("skips", id, part, "enough others have staked, so it does not need " + String.join(", ", spare));
         }
     }
 
@@ -361,8 +381,8 @@ public final class AutoJoiner implements AutoCloseable {
         return await(client.account(owner)).state();
     }
 
-    private static <T> T await(CompletionStage<T> answer) {
-        return answer.toCompletableFuture().join();
+    private <T> T await(CompletionStage<T> answer) {
+        return client.timer().await(answer.toCompletableFuture());
     }
 
     @Override

@@ -341,8 +341,7 @@ public final class ProjectWork implements AutoCloseable {
 
     private void later(Runnable action) {
         if (!closed) {
-            CompletableFuture.delayedExecutor(LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS)
-                    .execute(action);
+            client.timer().after(LOOK_AGAIN_MILLIS).execute(action);
         }
     }
 

@@ -7,6 +7,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.Lock;
+import computer.autonet.protocol.account.StakeReuse;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.project.MemberKey;
@@ -41,20 +42,30 @@ final class StakeBudget {
                         lock.holder().kind() == Kind.PROJECT || lock.holder().equals(committee))
                 .map(Lock::amount)
                 .reduce(Amount.ZERO, Amount::plus);
-        Amount own = Amount.ZERO;
-        for (Map.Entry<Place, Amount> entry : wanted.entrySet()) {
-            Identity identity = entry.getKey().member().identity();
-            if (!isLocked(entry.getKey(), Tables.at(accounts, identity))) {
-                total = total.plus(entry.getValue());
-                own = identity.equals(member.identity()) ? own.plus(entry.getValue()) : own;
-            }
+        for (Map.Entry<Identity, AccountState> account : accounts.entrySet()) {
+            total = total.plus(fromBalance(account.getKey(), account.getValue(), wanted, law));
         }
-        if (!policy.allows(total)
-                || !Tables.at(accounts, member.identity()).balance().covers(own)) {
+        AccountState own = Tables.at(accounts, member.identity());
+        if (!policy.allows(total) || !own.balance().covers(fromBalance(member.identity(), own, wanted, law))) {
             return false;
         }
         granted.putAll(wanted);
         return true;
+    }
+
+    /** What an identity's stakes that are not locked yet will take from its balance. Project stakes use released ones first. */
+    private Amount fromBalance(Identity identity, AccountState account, Map<Place, Amount> wanted, Law law) {
+        Amount reusable = StakeReuse.reusable(account, law);
+        Amount sum = Amount.ZERO;
+        for (Map.Entry<Place, Amount> stake : wanted.entrySet()) {
+            Place place = stake.getKey();
+            if (place.member().identity().equals(identity) && !isLocked(place, account)) {
+                Amount reused = place.holder().equals(committee) ? Amount.ZERO : reusable.min(stake.getValue());
+                reusable = reusable.minus(reused);
+                sum = sum.plus(stake.getValue().minus(reused));
+            }
+        }
+        return sum;
     }
 
     private boolean isLocked(Place place, AccountState account) {

@@ -10,9 +10,12 @@ import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.RefusedException;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Lock;
+import computer.autonet.protocol.account.StakeReuse;
 import computer.autonet.protocol.committee.CommitteeCommand;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.Command;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.Earning;
 import computer.autonet.protocol.project.Member;
 import computer.autonet.protocol.project.MemberKey;
@@ -27,7 +30,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Gets one participant's stakes back, and names the commands for those that are still locked (JOIN-09). Its methods block. */
 public final class StakeReturn {
@@ -63,9 +66,7 @@ public final class StakeReturn {
         // CHAL-02: a pending round keeps only the members that are liable for it.
         boolean released = project.nonFinal().pending().isEmpty() || !isMember(id);
         for (int look = 0; released && look < RELEASE_LOOKS && isHeldBy(id); look++) {
-            CompletableFuture.runAsync(
-                            () -> {}, CompletableFuture.delayedExecutor(RELEASE_PAUSE_MILLIS, TimeUnit.MILLISECONDS))
-                    .join();
+            await(CompletableFuture.runAsync(() -> {}, client.timer().after(RELEASE_PAUSE_MILLIS)));
         }
         // An account ends a lock by itself if the release comes after the lock time.
         returned.keySet().removeAll(locks().keySet());
@@ -104,19 +105,24 @@ public final class StakeReturn {
         if (member == null || member.leaving()) {
             return false;
         }
-        await(client.submit(key, id, new ProjectCommand.Leave(role)));
-        return true;
+        return submitUnless(id, new ProjectCommand.Leave(role), Code.NOT_A_MEMBER, Code.ALREADY_DONE);
     }
 
     /** Returns the released project stakes whose lock time is over to the balance, and reports each of the others once. */
     void withdrawReleased() {
         NetworkInfo network = await(client.network());
-        locks().forEach((number, lock) -> {
+        Map<Long, Lock> locks = locks();
+        synchronized (this) {
+            reported.keySet().retainAll(locks.keySet());
+        }
+        locks.forEach((number, lock) -> {
             if (lock.holder().kind() != Kind.PROJECT || !lock.released()) {
                 return;
             }
-            if (lock.untilMillis() < network.nowMillis() && withdraw(number, network)) {
-                reportReturned(lock);
+            if (lock.untilMillis() < network.nowMillis()) {
+                if (withdraw(number, network)) {
+                    reportReturned(lock);
+                }
             } else if (isStake(lock)) {
                 report(number, lock, network);
             }
@@ -130,14 +136,23 @@ public final class StakeReturn {
                 event -> event.with("who", name).with("holder", lock.holder()).with("amount", lock.amount()));
     }
 
-    /** Returns false if the account's clock has not reached the end of the lock yet. */
+    /** Returns false if the account's clock has not reached the end of the lock yet, or a new stake has taken its money. */
     private boolean withdraw(long number, NetworkInfo network) {
+        return submitUnless(
+                network.owned(Kind.ACCOUNT, key.identity().address()),
+                new AccountCommand.Withdraw(number),
+                Code.STILL_LOCKED,
+                Code.NO_SUCH_LOCK);
+    }
+
+    /** Returns false if the command is refused with one of these codes. */
+    private boolean submitUnless(ProcessId target, Command command, Code... harmless) {
         try {
-            await(client.submit(
-                    key, network.owned(Kind.ACCOUNT, key.identity().address()), new AccountCommand.Withdraw(number)));
+            await(client.submit(key, target, command));
             return true;
         } catch (CompletionException e) {
-            if (Causes.of(e) instanceof RefusedException refused && refused.is(Code.STILL_LOCKED)) {
+            if (Causes.of(e) instanceof RefusedException refused
+                    && Stream.of(harmless).anyMatch(refused::is)) {
                 return false;
             }
             throw e;
@@ -165,7 +180,10 @@ public final class StakeReturn {
         if (remaining <= 0) {
             advice = " is free; run: " + withdraw;
         } else if (lock.released()) {
-            advice = " is free at " + until + ", in " + Durations.format(remaining) + "; then run: " + withdraw;
+            boolean reusable =
+                    StakeReuse.isProjectStake(lock) && RulesFeature.STAKE_REUSE.isEnacted(await(client.law()));
+            advice = (reusable ? " can back another project now, and" : "") + " is free at " + until + ", in "
+                    + Durations.format(remaining) + "; then run: " + withdraw;
         } else {
             advice = " stays locked until " + until + "; to get it back earlier, leave if you have not (" + leave
                     + "), and after its lock time run: " + withdraw;
@@ -220,7 +238,7 @@ public final class StakeReturn {
         return new MemberKey(role, key.identity());
     }
 
-    private static <T> T await(CompletionStage<T> answer) {
-        return answer.toCompletableFuture().join();
+    private <T> T await(CompletionStage<T> answer) {
+        return client.timer().await(answer.toCompletableFuture());
     }
 }

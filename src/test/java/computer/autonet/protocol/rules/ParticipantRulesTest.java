@@ -16,6 +16,7 @@ import computer.autonet.protocol.coordinator.CoordinatorCommand;
 import computer.autonet.protocol.coordinator.CoordinatorEvent;
 import computer.autonet.protocol.coordinator.CoordinatorRules;
 import computer.autonet.protocol.coordinator.CoordinatorState;
+import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Event;
@@ -146,5 +147,21 @@ class ParticipantRulesTest {
         }
         enlist(OTHER);
         assertThat(coordinator.state.bonds()).hasSize(1_024);
+    }
+
+    @Test
+    void coord06BondsLastOnlyWhileTheCoordinatorIsEnlistedOrSeated() {
+        coordinator.law = coordinator.law.with(Parameter.RULES_VERSION, 4);
+        enlist(PROJECT);
+        coordinator.ask(PROJECT, new CoordinatorCommand.Seat(ONE, ALICE, List.of(BOB)));
+        coordinator.ask(PROJECT, new CoordinatorCommand.Unseat(ONE, Service.GOOD, bonds(BOB, 7)));
+        enlist(PROJECT);
+        coordinator.ask(PROJECT, new CoordinatorCommand.Seat(TWO, ALICE, List.of(BOB)));
+        enlist(OTHER);
+        assertThat(coordinator.state.bonds()).containsOnlyKeys(PROJECT);
+
+        coordinator.ask(PROJECT, new CoordinatorCommand.Unseat(TWO, Service.UNUSED, Tables.empty()));
+        enlist(OTHER);
+        assertThat(coordinator.state.bonds()).isEmpty();
     }
 }

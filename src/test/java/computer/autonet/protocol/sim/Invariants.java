@@ -163,6 +163,8 @@ final class Invariants {
             left.put(List.of(id, locked.lock()), locked.amount());
         } else if (event instanceof AccountEvent.Paid paid) {
             left.computeIfPresent(List.of(id, paid.lock()), (key, amount) -> amount.minus(paid.amount()));
+        } else if (event instanceof AccountEvent.Reduced reduced) {
+            left.computeIfPresent(List.of(id, reduced.lock()), (key, amount) -> amount.minus(reduced.amount()));
         } else if (event instanceof AccountEvent.Unlocked unlocked) {
             onlyOnce("unlocked", id, unlocked.lock());
             assertThat(left.remove(List.of(id, unlocked.lock())))

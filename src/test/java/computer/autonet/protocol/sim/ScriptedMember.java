@@ -91,7 +91,7 @@ final class ScriptedMember {
         this.world = project.world;
         this.key = key;
         this.me = key.identity();
-        this.party = new Party(world, me, Party.Vices.NONE);
+        this.party = project.party(me);
     }
 
     boolean forged(ProcessId task) {

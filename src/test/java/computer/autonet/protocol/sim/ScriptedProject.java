@@ -43,6 +43,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** An exactly funded project with scaling terms, under the real rules of all processes, with scripted members instead of engines. */
@@ -64,18 +65,52 @@ final class ScriptedProject {
     final List<ScriptedMember> solvers;
     final List<ScriptedMember> coordinators;
     private final Map<Identity, ScriptedMember> members = new TreeMap<>();
+    private final Map<Identity, Party> parties;
     private final Party validator;
     private final long seed;
 
     ScriptedProject(long seed, ProjectTerms terms, int solverCount, int coordinatorCount) {
+        this(
+                seed,
+                terms,
+                solverCount,
+                coordinatorCount,
+                all -> new World(seed, all, FUNDS, all.subList(0, 3), World.Faults.NONE, LAW, false),
+                new TreeMap<>());
+    }
+
+    /** The same under rules version 4, with undivided lock times. */
+    static ScriptedProject withRealLockTimes(long seed, ProjectTerms terms, int solverCount, int coordinatorCount) {
+        return new ScriptedProject(
+                seed,
+                terms,
+                solverCount,
+                coordinatorCount,
+                all -> World.withRealLockTimes(seed, all, FUNDS, LAW.with(Parameter.RULES_VERSION, 4)),
+                new TreeMap<>());
+    }
+
+    /** Another project with the same terms, network and identities. */
+    ScriptedProject next() {
+        return new ScriptedProject(seed, terms, solvers.size(), coordinators.size(), all -> world, parties);
+    }
+
+    private ScriptedProject(
+            long seed,
+            ProjectTerms terms,
+            int solverCount,
+            int coordinatorCount,
+            Function<List<Identity>, World> network,
+            Map<Identity, Party> parties) {
+        this.parties = parties;
         this.seed = seed;
         this.terms = terms;
         List<Identity> all = IntStream.range(0, 3 + solverCount + coordinatorCount)
                 .mapToObj(i -> new Identity(Hash.digest(seed + " member " + i)))
                 .toList();
-        world = new World(seed, all, FUNDS, all.subList(0, 3), World.Faults.NONE, LAW, false);
-        owner = new Party(world, all.get(0), Party.Vices.NONE);
-        validator = new Party(world, all.get(1), Party.Vices.NONE);
+        world = network.apply(all);
+        owner = party(all.get(0));
+        validator = party(all.get(1));
         cast(Role.AGGREGATOR, all.subList(2, 3));
         solvers = cast(Role.SOLVER, all.subList(3, 3 + solverCount));
         coordinators = cast(Role.COORDINATOR, all.subList(3 + solverCount, all.size()));
@@ -124,6 +159,10 @@ final class ScriptedProject {
         return identities.stream().map(this::member).toList();
     }
 
+    Party party(Identity who) {
+        return parties.computeIfAbsent(who, absent -> new Party(world, who, Party.Vices.NONE));
+    }
+
     ScriptedMember member(Identity who) {
         return Tables.at(members, who);
     }
@@ -156,7 +195,7 @@ final class ScriptedProject {
         return this;
     }
 
-    private void pass(long millis) {
+    void pass(long millis) {
         long until = world.nowMillis() + millis;
         // The clock only moves to the time of an event.
         world.after(millis, () -> {});

@@ -87,7 +87,16 @@ final class World extends SimulatedLedger<Host<?, ?, ?>> {
             Faults faults,
             Law law,
             boolean real) {
-        super(seed, genesis(funded, each, guardians, law));
+        this(seed, funded, genesis(funded, each, guardians, law, 100_000), faults, real);
+    }
+
+    /** For scripted parties, with undivided lock times. */
+    static World withRealLockTimes(long seed, List<Identity> funded, Amount each, Law law) {
+        return new World(seed, funded, genesis(funded, each, funded.subList(0, 1), law, 1), Faults.NONE, false);
+    }
+
+    private World(long seed, List<Identity> funded, Genesis genesis, Faults faults, boolean real) {
+        super(seed, genesis);
         this.faults = faults;
         this.invariants = new Invariants(genesis.issued());
         this.kernels = new Kernels(genesis, this::laws, real);
@@ -95,7 +104,8 @@ final class World extends SimulatedLedger<Host<?, ?, ?>> {
         funded.forEach(identity -> host(account(identity)));
     }
 
-    private static Genesis genesis(List<Identity> funded, Amount each, List<Identity> guardians, Law law) {
+    private static Genesis genesis(
+            List<Identity> funded, Amount each, List<Identity> guardians, Law law, long timeDivisor) {
         var allocations = new TreeMap<Identity, Amount>();
         funded.forEach(identity -> allocations.put(identity, each));
         var others = new TreeMap<Asset, SortedMap<Identity, Amount>>();
@@ -104,7 +114,7 @@ final class World extends SimulatedLedger<Host<?, ?, ?>> {
         return new Genesis(
                 "simulation",
                 law,
-                100_000,
+                timeDivisor,
                 Tables.copyOf(allocations),
                 others,
                 new Identity(Hash.digest("treasury")),

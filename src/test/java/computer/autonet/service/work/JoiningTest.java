@@ -108,6 +108,15 @@ class JoiningTest {
 
     @BeforeEach
     void start() {
+        start(1_000_000_000);
+    }
+
+    private void useRealLockTimes() {
+        work.close();
+        start(1);
+    }
+
+    private void start(long timeDivisor) {
         var funds =
                 new TreeMap<>(Map.of(OWNER.identity(), Amount.ofTokens(10_000), ME.identity(), Amount.ofTokens(1_000)));
         SEATS.forEach(seat -> funds.put(seat.identity(), Amount.ofTokens(1_000)));
@@ -115,7 +124,7 @@ class JoiningTest {
                 new Genesis(
                         "auto",
                         KnownVersions.latest(),
-                        1_000_000_000,
+                        timeDivisor,
                         funds,
                         Tables.empty(),
                         OWNER.identity(),
@@ -317,6 +326,45 @@ class JoiningTest {
         }
         assertThat(state(idle).roster()).isEmpty();
         awaitBalance(1_000);
+        Patience.await(
+                "an empty declaration",
+                10,
+                () -> Local.await(client.solver(ME.identity()), 10)
+                        .state()
+                        .projects()
+                        .isEmpty());
+    }
+
+    @Test
+    void join03AReusedStakeCountsOnceTowardsTheLimit() {
+        useRealLockTimes();
+        AutoJoiner joiner = joiner("0", "100");
+        for (int i = 0; i < 3; i++) {
+            ProcessId project = project(100, 100);
+            joiner.scan(2L * i * MINUTE);
+            awaitMember(project);
+            Local.await(client.submit(OWNER, project, new ProjectCommand.Close()), 10);
+            joiner.scan((2L * i + 1) * MINUTE);
+        }
+        awaitBalance(900);
+    }
+
+    @Test
+    void join13AParticipantTakesItsStakeFromACompleteProjectToTheNext() {
+        useRealLockTimes();
+        var job = new ParticipantConfig(Role.SOLVER, "me", Stake.fixed(Amount.ofTokens(1_000)), Optional.empty());
+        for (int i = 0; i < 2; i++) {
+            ProcessId project = project(100, 100);
+            var participant = work.join(project, state(project).terms(), job).orElseThrow();
+            awaitMember(project);
+            Local.await(client.submit(OWNER, project, new ProjectCommand.Close()), 10);
+            Local.await(participant.finished().thenApply(done -> true), 10);
+        }
+        awaitBalance(0);
+    }
+
+    private void awaitMember(ProcessId project) {
+        Patience.await("a stake", 30, () -> !state(project).roster().isEmpty());
     }
 
     @Test

@@ -1,0 +1,64 @@
+package computer.autonet.service.work;
+
+import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.project.OpenProjects;
+import computer.autonet.protocol.project.ProjectStaffing;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.role.Role;
+import java.nio.ByteBuffer;
+
+/**
+ * Decides whether and when a worker stakes in a project that others join too (JOIN-12). Anyone can fill a roster with keys of their
+ * own, so some workers join whatever it holds. Their tickets are secret, so no choice of keys or project ids can exclude them.
+ *
+ * @param value uniform from 0 to 1; a low one wins
+ */
+public record RosterTicket(Role role, double value) {
+    /** Higher than for other roles, because a majority of coordinators can slash honest work. */
+    private static final double COORDINATOR_CHANCE = 1.0 / 2;
+
+    private static final double OTHER_CHANCE = 1.0 / 3;
+
+    /** The same after a restart. */
+    public static RosterTicket of(SigningKey key, ProcessId project, Role role) {
+        int bits = ByteBuffer.wrap(
+                        key.salt(project, 0, "roster-" + role.label()).toArray())
+                .getInt();
+        return new RosterTicket(role, Math.scalb((double) Integer.toUnsignedLong(bits), -Integer.SIZE));
+    }
+
+    private boolean wins() {
+        return value < (role == Role.COORDINATOR ? COORDINATOR_CHANCE : OTHER_CHANCE);
+    }
+
+    /** Spreads the other workers over the first half of the joining time, so that each sees the earlier stakes. */
+    boolean isDue(ProjectState.Founded project, long nowMillis, long timeDivisor) {
+        long length = project.terms().scalingOrNone().joiningTime(timeDivisor).toMillis();
+        return wins()
+                || !project.stage().isJoiningTime()
+                || nowMillis >= project.stage().deadlineMillis() - length + (long) (value * length / 2);
+    }
+
+    /**
+     * Whether to stake. Twice the places and one more suffice for checkers, a recheck and an appeal.
+     *
+     * @param arriving this machine's other participants of the role that are about to stake
+     */
+    public boolean joins(ProjectState.Founded project, long arriving, Law law) {
+        return wins()
+                || !OpenProjects.isCandidate(project)
+                || project.eligible(role, law).owners() + arriving <= 2L * new ProjectStaffing(project).places(role)
+                || isFailing(project, law);
+    }
+
+    /** Whether the members have forged, have failed at the current round, or cannot open it although no role is short. */
+    private static boolean isFailing(ProjectState.Founded project, Law law) {
+        boolean stuck = project.stage().equals(Stage.Gathering.MEMBERS)
+                && project.nonFinal().pending().isEmpty()
+                && new ProjectStaffing(project).missing(law).isEmpty();
+        return stuck || project.attempt() > 1 || !project.nonFinal().withdrawn().isEmpty();
+    }
+}
