@@ -52,7 +52,8 @@ final class EnvironmentPreparation {
         this.choice = requireLanguageModel(LocalModelName.resolve(options.choice(), Path.of(".")));
         this.file = options.has(TrainOption.ENVIRONMENT)
                 ? EnvironmentFile.read(options.get(TrainOption.ENVIRONMENT))
-                : EnvironmentFile.reward(options.get(TrainOption.REWARD));
+                : EnvironmentFile.reward(
+                        options.get(TrainOption.REWARD), importer.options().revision());
     }
 
     private static ModelDesigner.Choice requireLanguageModel(ModelDesigner.Choice choice) {
@@ -121,16 +122,14 @@ final class EnvironmentPreparation {
 
     private TaskSplit read(Path path) {
         listener.status("reading the questions");
-        Function<Path, List<TaskText>> reader = each -> QuestionFile.read(
-                importer,
-                each,
-                EnvironmentFile.NUMBER.equals(options.find(TrainOption.REWARD).orElse("")),
-                options.has(TrainOption.CURRICULUM));
+        Function<Path, List<TaskText>> reader =
+                QuestionFile.reader(importer, options.get(TrainOption.REWARD), options.has(TrainOption.CURRICULUM));
         return TaskSplit.of(
                 reader.apply(path),
                 importer.splitting().validation().map(reader),
                 workflow.locations().test().map(reader).orElse(List.of()),
-                choice.seed());
+                choice.seed(),
+                importer::note);
     }
 
     private TaskImporter.Imported encode(TaskSplit tasks, Environment.Description description, EnvironmentCheck check) {

@@ -2,6 +2,7 @@ package computer.autonet.ml.data.tasks;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.port.environment.EnvironmentException;
 import computer.autonet.port.environment.EnvironmentProgram;
 import computer.autonet.port.environment.EnvironmentRuntime;
@@ -62,13 +63,13 @@ public record EnvironmentFile(String name, EnvironmentProgram program) {
 
     /** The value of {@code --reward}: a built-in scorer or a file. */
     public static EnvironmentFile reward(String nameOrPath) {
-        return reward(nameOrPath, false);
+        return reward(nameOrPath, ReaderRevision.THIRD);
     }
 
-    /** @param asFormat3 whether to give the scorer of release d98cdfe3, whose source is part of the identity of its runs */
-    public static EnvironmentFile reward(String nameOrPath, boolean asFormat3) {
+    /** An earlier revision gets its own scorer, whose source is part of a run's identity. */
+    public static EnvironmentFile reward(String nameOrPath, ReaderRevision revision) {
         if (nameOrPath.equals(EXACT) || nameOrPath.equals(NUMBER)) {
-            String resource = nameOrPath.equals(NUMBER) && !asFormat3 ? "number-2" : nameOrPath;
+            String resource = nameOrPath.equals(NUMBER) && revision.isCurrent() ? "number-2" : nameOrPath;
             try (InputStream source =
                     Objects.requireNonNull(EnvironmentFile.class.getResourceAsStream(resource + ".lua"))) {
                 return lua(nameOrPath, new String(source.readAllBytes(), StandardCharsets.UTF_8));

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -94,7 +95,11 @@ public record TaskSplit(int levels, List<TaskText> training, List<TaskText> vali
 
     /** Splits questions. Without validation data, a fifth of the distinct prompts is held out, up to a hundred. */
     public static TaskSplit of(
-            List<TaskText> questions, Optional<List<TaskText>> validation, List<TaskText> test, long seed) {
+            List<TaskText> questions,
+            Optional<List<TaskText>> validation,
+            List<TaskText> test,
+            long seed,
+            Consumer<String> notes) {
         List<TaskText> shuffled = new ArrayList<>(without(questions, prompts(test)));
         Collections.shuffle(shuffled, new Random(seed));
         Map<List<ChatTurn>, TaskText> distinct = new LinkedHashMap<>();
@@ -109,6 +114,12 @@ public record TaskSplit(int levels, List<TaskText> training, List<TaskText> vali
                     "there are only " + (validation.isEmpty() ? distinct.size() : 0)
                             + " different questions to learn from",
                     "give at least " + MIN_QUESTIONS + ", beside those of --validation and --test");
+        }
+        int repeated = questions.size() - training.size() - (validation.isEmpty() ? heldOut.size() : 0);
+        if (repeated > 0) {
+            notes.accept(
+                    "note: " + repeated + " of " + questions.size()
+                            + " questions are left out, because they repeat a prompt that is held out for validation or testing");
         }
         int levels = Stream.of(training, heldOut, test)
                 .flatMap(List::stream)

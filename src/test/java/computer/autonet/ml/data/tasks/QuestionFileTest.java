@@ -29,7 +29,8 @@ class QuestionFileTest {
 
     private List<TaskText> read(String content, boolean numbers) throws IOException {
         try (var importer = new DataImporter(ReadOptions.DEFAULTS, notes::add)) {
-            return QuestionFile.read(importer, Files.writeString(folder.resolve("questions"), content), numbers, true);
+            return QuestionFile.reader(importer, numbers ? "number" : "exact", true)
+                    .apply(Files.writeString(folder.resolve("questions"), content));
         }
     }
 
@@ -85,13 +86,78 @@ class QuestionFileTest {
 
         for (TaskSplit split : List.of(
                 TaskSplit.generate(environment, 3, 60, 1),
-                TaskSplit.of(questions, Optional.empty(), questions.subList(0, 2), 1))) {
+                TaskSplit.of(questions, Optional.empty(), questions.subList(0, 2), 1, notes::add))) {
             List<List<ChatTurn>> heldOut = Stream.concat(split.validation().stream(), split.test().stream())
                     .map(TaskText::prompt)
                     .toList();
             assertThat(split.validation()).isNotEmpty();
             assertThat(heldOut).doesNotHaveDuplicates();
             assertThat(split.training()).hasSizeGreaterThan(40).noneMatch(task -> heldOut.contains(task.prompt()));
+        }
+        assertThat(notes).singleElement().asString().contains("12 of 60 questions are left out");
+    }
+
+    @Test
+    void aQuestionKeepsItsInputContextAndSystemPrompt() throws IOException {
+        List<TaskText> questions = read(
+                "instruction,input,context,system,output\nAdd 1 to:,seven,in digits,Be brief.,8\nTwo?,,,,2\n", true);
+
+        assertThat(questions)
+                .map(TaskText::prompt)
+                .containsExactly(
+                        List.of(
+                                new ChatTurn("system", "Be brief."),
+                                new ChatTurn("user", "Add 1 to:\n\nseven\n\nin digits")),
+                        TaskText.asking("Two?"));
+        assertThat(read("input,output\nseven,7\n", true).get(0).prompt()).isEqualTo(TaskText.asking("seven"));
+        assertThat(notes).isEmpty();
+    }
+
+    @Test
+    void choicesThatTheModelDoesNotSeeGetAWarning() throws IOException {
+        read("{\"question\": \"Which?\", \"choices\": [\"x\", \"y\"], \"answer\": 1}", false);
+
+        assertThat(notes).anyMatch(note -> note.startsWith("warning") && note.contains("'choices.0'"));
+    }
+
+    @Test
+    void aStoredNumberIsSpelledAsPeopleWriteIt() throws IOException {
+        List<TaskText> questions = read("""
+                {"prompt": 1.2345678E7, "answer": 5.0E-4}
+                {"prompt": "b", "answer": "5.0E-4"}
+                {"prompt": "c", "answer": NaN}
+                """, false);
+
+        assertThat(questions).map(TaskText::truth).containsExactly("0.0005", "5.0E-4");
+        assertThat(questions.get(0).prompt()).isEqualTo(TaskText.asking("12345678"));
+        assertThat(String.join("\n", notes)).contains("--reward number", "first line 3");
+    }
+
+    @Test
+    void aDecimalCommaHoldsForTheTestFileAndNeverForStoredNumbers() throws IOException {
+        Path training = Files.writeString(
+                folder.resolve("a"),
+                "{\"prompt\": \"a\", \"answer\": \"2,5\"}\n{\"prompt\": \"b\", \"answer\": 1.125}");
+        Path test = Files.writeString(folder.resolve("b"), "prompt;answer\nc;1,125\n");
+        try (var importer = new DataImporter(ReadOptions.DEFAULTS, notes::add)) {
+            var reader = QuestionFile.reader(importer, "number", false);
+
+            assertThat(reader.apply(training)).map(TaskText::truth).containsExactly("2.5", "1.125");
+            assertThat(reader.apply(test)).map(TaskText::truth).containsExactly("1.125");
+        }
+    }
+
+    @Test
+    void aRunOfThePreviousReleaseKeepsItsQuestions() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("a"), "{\"instruction\": \"a\", \"input\": \"b\", \"output\": 5.0E-4}");
+        try (var importer = new DataImporter(ReadOptions.DEFAULTS, notes::add)) {
+            TaskText question = QuestionFile.reader(importer.previous(), "exact", false)
+                    .apply(file)
+                    .get(0);
+
+            assertThat(question.prompt()).isEqualTo(TaskText.asking("a"));
+            assertThat(question.truth()).isEqualTo("5.0E-4");
         }
     }
 }
