@@ -9,21 +9,34 @@ import computer.autonet.audit.ExportFolder;
 import computer.autonet.audit.Exporter;
 import computer.autonet.audit.LogSource;
 import computer.autonet.audit.Verifier;
+import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RemoteGateway;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.GenesisCodec;
 import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.Recipe;
+import computer.autonet.protocol.role.Role;
 import computer.autonet.service.node.Node;
 import computer.autonet.service.settings.Settings;
 import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Local;
+import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Printed;
+import computer.autonet.testkit.TinyProject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +44,7 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -65,12 +79,13 @@ class NodeFoldersCompatTest {
     }
 
     @Test
-    void law03ANodeOfVersion3EnactsVersion4() throws Exception {
+    void law03ANodeOfVersion3EnactsVersion4AndThenReusesAStake() throws Exception {
         List<String> later = FakeTime.afterTheEnactmentNotice();
         Released.D98CDFE3.unpack("node", folder);
         Path settings = settings("net");
         try (Node node = start(settings)) {
-            String amendment = asOwner(port(node), "law propose --title Upgrade rules-version=4")
+            // The recorded time divisor would end the usual lock time after two minutes.
+            String amendment = asOwner(port(node), "law propose --title Upgrade rules-version=4 aggregator-lock=365d")
                     .path("amendment")
                     .asText();
             asOwner(port(node), "law judge " + amendment + " --support yes");
@@ -87,6 +102,54 @@ class NodeFoldersCompatTest {
                             .flatMap(entry -> EntryCodec.read(account, entry).draft().law().stream())
                             .map(Law::rulesVersion))
                     .containsExactly(3, 4);
+            assertReusesAStake(new NetworkClient(gateway), account);
+        }
+    }
+
+    /** STAKE-07: the owner's whole balance backs two projects in a row. */
+    private void assertReusesAStake(NetworkClient client, ProcessId account) throws IOException {
+        SigningKey owner = TinyProject.owner(folder.resolve("net"));
+        Supplier<AccountState> state = () ->
+                Local.await(client.account(owner.identity().address()), 120).state();
+        Amount stake = state.get().balance();
+        var terms = new ProjectTerms(
+                "reuse",
+                new Recipe("mlp", 8, 8, 10, 1, 20, 32, 1_000, 10),
+                Local.await(client.putBlob(owner, new byte[] {1}), 120),
+                1,
+                Amount.ofTokens(1),
+                1,
+                3,
+                1,
+                List.of(),
+                1,
+                PhaseTimes.each(60_000),
+                false);
+        for (int i = 0; i < 2; i++) {
+            var create = new AccountCommand.Create(new ProjectCommand.Found(owner.identity(), terms));
+            ProcessId project = Local.await(client.submit(owner, account, create), 120)
+                    .created()
+                    .get(0);
+            long now = Local.await(client.network(), 120).nowMillis();
+            Local.await(
+                    client.submit(owner, account, ProjectCommand.Join.stake(project, Role.AGGREGATOR, stake, now)),
+                    120);
+            Patience.await(
+                    "a member",
+                    120,
+                    () -> Local.await(
+                            client.project(project)
+                                    .handle((seen, absent) -> absent == null
+                                            && seen.state() instanceof ProjectState.Founded founded
+                                            && !founded.roster().isEmpty()),
+                            120));
+            Local.await(client.submit(owner, project, new ProjectCommand.Leave(Role.AGGREGATOR)), 120);
+            Patience.await(
+                    "the release",
+                    120,
+                    () -> state.get().locks().values().stream()
+                            .anyMatch(lock -> lock.holder().equals(project) && lock.released()));
+            assertThat(state.get().balance()).isEqualTo(Amount.ZERO);
         }
     }
 

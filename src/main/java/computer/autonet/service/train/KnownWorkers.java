@@ -5,8 +5,12 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.engine.work.Stake;
+import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.account.Lock;
+import computer.autonet.protocol.account.StakeReuse;
 import computer.autonet.protocol.coordinator.CoordinatorState;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.solver.SolverState;
@@ -16,32 +20,63 @@ import computer.autonet.terminal.Session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
- * The solvers and coordinators that have announced themselves to a network, by their free balances. Some may have left since, so
+ * The solvers and coordinators that have announced themselves to a network, by the ATN that they can stake. Some may have left since, so
  * these are upper bounds. An empty list proves nothing: a worker without {@code --auto} is unknown until its first project.
+ *
+ * @param released the same workers once their current projects have released their stakes; empty if stakes cannot be reused
  */
-record KnownWorkers(List<Amount> solvers, List<Amount> coordinators) {
+record KnownWorkers(List<Amount> solvers, List<Amount> coordinators, Optional<KnownWorkers> released) {
     static final KnownWorkers NONE = new KnownWorkers(List.of(), List.of());
 
+    /** Without reuse, a warning comes when stakes cover fewer further projects than this. */
+    private static final int SPARE_PROJECTS = 3;
+
+    KnownWorkers(List<Amount> solvers, List<Amount> coordinators) {
+        this(solvers, coordinators, Optional.empty());
+    }
+
     static KnownWorkers on(Session session) {
-        List<Amount> solvers = new ArrayList<>();
-        List<Amount> coordinators = new ArrayList<>();
+        List<AccountState> solvers = new ArrayList<>();
+        List<AccountState> coordinators = new ArrayList<>();
         for (ProcessId id : session.await(session.client().processes(Kind.SOLVER))) {
             session.await(session.client().state(id, SolverState.class))
                     .flatMap(SolverState::owner)
-                    .ifPresent(owner -> solvers.add(balance(session, owner)));
+                    .ifPresent(owner -> solvers.add(account(session, owner)));
         }
         for (ProcessId id : session.await(session.client().processes(Kind.COORDINATOR))) {
             session.await(session.client().state(id, CoordinatorState.class))
                     .flatMap(CoordinatorState::owner)
-                    .ifPresent(owner -> coordinators.add(balance(session, owner)));
+                    .ifPresent(owner -> coordinators.add(account(session, owner)));
         }
-        return new KnownWorkers(solvers, coordinators);
+        return of(solvers, coordinators, session.await(session.client().law()));
     }
 
-    private static Amount balance(Session session, Identity owner) {
-        return session.await(session.client().account(owner.address())).state().balance();
+    static KnownWorkers of(List<AccountState> solvers, List<AccountState> coordinators, Law law) {
+        var released = new KnownWorkers(
+                solvers.stream().map(KnownWorkers::withStakes).toList(),
+                coordinators.stream().map(KnownWorkers::withStakes).toList());
+        return new KnownWorkers(
+                solvers.stream()
+                        .map(account -> StakeReuse.available(account, law))
+                        .toList(),
+                coordinators.stream()
+                        .map(account -> StakeReuse.available(account, law))
+                        .toList(),
+                RulesFeature.STAKE_REUSE.isEnacted(law) ? Optional.of(released) : Optional.empty());
+    }
+
+    private static AccountState account(Session session, Identity owner) {
+        return session.await(session.client().account(owner.address())).state();
+    }
+
+    private static Amount withStakes(AccountState account) {
+        return account.locks().values().stream()
+                .filter(StakeReuse::isProjectStake)
+                .map(Lock::amount)
+                .reduce(account.balance(), Amount::plus);
     }
 
     int count() {
@@ -55,8 +90,31 @@ record KnownWorkers(List<Amount> solvers, List<Amount> coordinators) {
         return (order.jobs().size() * slots + machines - 1) / machines;
     }
 
-    /** The refusal if these workers cannot staff {@code trials} projects with these terms. */
+    /** The warning if the stakes suffice, but are in use or will soon run out. */
+    Optional<String> stakeWarning(ProjectTerms terms, int trials, Law law) {
+        if (shortage(terms, trials, law).isPresent()) {
+            return Optional.empty();
+        }
+        if (released.isPresent()) {
+            return shortageNow(terms, trials, law)
+                    .map(
+                            busy ->
+                                    "the workers' stakes are in use, so training waits until other projects release them; fund or add workers to start sooner");
+        }
+        return IntStream.range(0, SPARE_PROJECTS)
+                .filter(more -> shortageNow(terms, trials + more + 1, law).isPresent())
+                .mapToObj(more -> "the workers can stake for "
+                        + (more == 0 ? "no further project" : "only " + Report.count(more, "further project"))
+                        + " until their lock times end; fund them, or enact rules version 4, which reuses stakes")
+                .findFirst();
+    }
+
+    /** The refusal if these workers cannot staff {@code trials} projects with these terms, even after their current ones. */
     Optional<UserError> shortage(ProjectTerms terms, int trials, Law law) {
+        return released.orElse(this).shortageNow(terms, trials, law);
+    }
+
+    private Optional<UserError> shortageNow(ProjectTerms terms, int trials, Law law) {
         Amount stake = terms.minimumStake(Role.SOLVER, law);
         long able = places(solvers, stake, 1);
         if (!solvers.isEmpty() && able < terms.solvers()) {

@@ -81,6 +81,8 @@ record TrainingQuote(TrainingOrder order, TrainingOffer offer, KnownWorkers work
 
     void reportStake(TrainingListener listener) {
         listener.line("stake      a solver needs %s ATN per project", ProjectFollower.rounded(solverStake()));
+        workers.stakeWarning(draft(order.first()), order.jobs().size(), law)
+                .ifPresent(warning -> listener.warning("%s", warning));
     }
 
     /** The first reason why the order cannot be filled. */

@@ -12,6 +12,7 @@ import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.Observed;
 import computer.autonet.client.ProjectReviews;
+import computer.autonet.client.RefusedException;
 import computer.autonet.engine.work.Participant;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.port.keys.Keys;
@@ -23,6 +24,8 @@ import computer.autonet.protocol.coordinator.CoordinatorCommand;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.OpenProjects;
 import computer.autonet.protocol.project.ProjectState;
@@ -39,6 +42,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -55,10 +60,13 @@ public final class AutoJoiner implements AutoCloseable {
     static final Duration IDLE = Duration.ofMinutes(10);
     private static final long SCAN_SECONDS = 2;
     private static final long WITHDRAWAL_MILLIS = 20_000;
-    /** A scan lists all processes, so on a large network the pause grows with the time that the listing takes. */
+    /** The pause between scans grows with the time that a listing takes, to spare a busy gateway. */
     private static final int PAUSE_PER_LISTING = 10;
 
     private static final long MAX_PAUSE_MILLIS = 30_000;
+
+    /** A declined project whose log is silent is read again after this fraction of its silence, as it may have been funded or approved. */
+    private static final int REVIEWS_PER_SILENCE = 10;
 
     /** What the trials of one search have in common. */
     private record Upload(Identity owner, List<BlobId> shards) {}
@@ -73,11 +81,31 @@ public final class AutoJoiner implements AutoCloseable {
         /** The length of the project's log when this machine left; 0 if it may join. */
         long leftAtSlot;
 
+        /** Whether the last review found a place for a participant, but no stake. */
+        boolean lacksStake;
+
+        /** Whether another project lacked a stake when this machine began to leave. */
+        boolean contended;
+
+        boolean retried;
+        long seenSlot;
+        long changedMillis;
+        long nextReviewMillis;
         String said = "";
 
         Engagement(ProjectState.Founded project) {
             upload = new Upload(
                     project.owner(), project.terms().ownerData().orElseThrow().shards());
+        }
+
+        void scheduleReview(long nextSlot, long nowMillis) {
+            if (nextSlot != seenSlot) {
+                seenSlot = nextSlot;
+                changedMillis = nowMillis;
+            }
+            long silence = nowMillis - changedMillis;
+            boolean dormant = started.isEmpty() && !lacksStake && silence >= IDLE.toMillis();
+            nextReviewMillis = dormant ? nowMillis + silence / REVIEWS_PER_SILENCE : 0;
         }
 
         long arriving(Role role, ProjectState.Founded project) {
@@ -97,7 +125,7 @@ public final class AutoJoiner implements AutoCloseable {
     private final Set<MemberKey> introduced = new HashSet<>();
     private final Map<MemberKey, String> idleReasons = new HashMap<>();
     private final Map<ProcessId, Engagement> engagements = new HashMap<>();
-    private final Set<ProcessId> ignored = new HashSet<>();
+    private final ProjectFeed feed;
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-auto"));
     private @Nullable StakeBudget budget;
@@ -121,6 +149,9 @@ public final class AutoJoiner implements AutoCloseable {
                 new MemberKey(job.role(), keys.signer(job.identity()).identity()), job));
         candidates.forEach((member, job) -> returns.put(
                 member, new StakeReturn(client, keys.signer(job.identity()), job.identity(), job.role(), console)));
+        feed = new ProjectFeed(
+                client,
+                candidates.keySet().stream().map(MemberKey::identity).distinct().toList());
         work.delegateOwnerData(candidates.keySet());
     }
 
@@ -161,13 +192,24 @@ public final class AutoJoiner implements AutoCloseable {
             reporting(() -> returns.values().forEach(StakeReturn::withdrawReleased));
         }
         long began = client.timer().millis();
-        List<ProcessId> processes = await(client.processes());
+        // Sorted, so that workers with one stake each prefer the same project.
+        var due = new TreeSet<>(feed.poll());
         nextScanMillis = nowMillis
                 + Math.min(MAX_PAUSE_MILLIS, PAUSE_PER_LISTING * (client.timer().millis() - began));
-        for (ProcessId process : processes) {
-            if (process.kind() == Kind.PROJECT && !ignored.contains(process)) {
-                reporting(() -> review(process, stakes, nowMillis));
+        engagements.forEach((id, part) -> {
+            // Before all reviews, so that a freed stake is offered in their order.
+            if (part.started.isEmpty()) {
+                stakes.forget(id);
             }
+            if (nowMillis >= part.nextReviewMillis) {
+                due.add(id);
+            }
+        });
+        for (ProcessId project : due) {
+            reporting(() -> {
+                read(project).ifPresent(seen -> review(project, seen, stakes, nowMillis));
+                feed.markRead(project);
+            });
         }
         if (readsAccounts) {
             reporting(() -> candidates.forEach(this::explainIdleness));
@@ -254,8 +296,19 @@ public final class AutoJoiner implements AutoCloseable {
         }
     }
 
-    private void review(ProcessId id, StakeBudget stakes, long nowMillis) {
-        Observed<ProjectState> seen = await(client.project(id));
+    /** Empty for a log that was started by a message to a nonexistent project. */
+    private Optional<Observed<ProjectState>> read(ProcessId project) {
+        try {
+            return Optional.of(await(client.project(project)));
+        } catch (CompletionException e) {
+            if (Causes.of(e) instanceof RefusedException refused && refused.is(Code.NO_SUCH_PROCESS)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    private void review(ProcessId id, Observed<ProjectState> seen, StakeBudget stakes, long nowMillis) {
         if (!(seen.state() instanceof ProjectState.Founded project)) {
             return;
         }
@@ -267,7 +320,7 @@ public final class AutoJoiner implements AutoCloseable {
                     }
                 });
             }
-            ignored.add(id);
+            feed.ignore(id);
             engagements.remove(id);
             stakes.forget(id);
             return;
@@ -293,20 +346,28 @@ public final class AutoJoiner implements AutoCloseable {
         // After a restart, stakes that are already locked carry duties whatever the policy says.
         members.forEach(member ->
                 start(id, project, part, member, Tables.at(candidates, member).stake()));
+        part.lacksStake = false;
         part.leaving |= nowMillis - part.activeMillis >= IDLE.toMillis();
         if (part.leaving && members.isEmpty()) {
             part.started.values().forEach(participant -> participant.abandon(project.terms()));
             part.started.clear();
             part.leaving = false;
-            part.leftAtSlot = project.stage() instanceof Stage.Paused ? 0 : seen.nextSlot();
-            stakes.forget(id);
+            // Two projects can each hold stakes that the other waits for. After leaving both, workers meet in the
+            // first.
+            boolean retries =
+                    !part.retried && part.contended && RulesFeature.STAKE_REUSE.isEnacted(await(client.law()));
+            part.retried |= retries;
+            part.leftAtSlot = retries || project.stage() instanceof Stage.Paused ? 0 : seen.nextSlot();
             say("left", id, part, "there was no work for " + IDLE.toMinutes() + " minutes");
+
         } else if (part.leaving) {
+            part.contended |= engagements.values().stream().anyMatch(other -> other.lacksStake);
             returns.values().forEach(stake -> stake.leave(id, project));
         } else if (part.leftAtSlot == 0
                 || project.roster().values().stream().anyMatch(member -> member.since() >= part.leftAtSlot)) {
             join(id, project, part, stakes);
         }
+        part.scheduleReview(seen.nextSlot(), nowMillis);
     }
 
     private void join(ProcessId id, ProjectState.Founded project, Engagement part, StakeBudget stakes) {
@@ -353,6 +414,7 @@ public final class AutoJoiner implements AutoCloseable {
                             () -> unfunded.add(job.identity() + " (" + minimum.toTokens(4) + " ATN)"));
         }
         if (!unfunded.isEmpty()) {
+            part.lacksStake = true;
             say("skips", id, part, "--max-stake or the balance leaves no stake for " + String.join(", ", unfunded));
         } else if (!spare.isEmpty()) {
             say("skips", id, part, "enough others have staked, so it does not need " + String.join(", ", spare));

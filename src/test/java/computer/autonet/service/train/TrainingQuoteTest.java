@@ -3,9 +3,16 @@ package computer.autonet.service.train;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.Asset;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
 import computer.autonet.cli.train.TrainRuns;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.port.training.ModelFamily;
+import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.account.Lock;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.project.ProjectBudget;
@@ -13,7 +20,10 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.task.ScalingTerms;
 import computer.autonet.support.UserError;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -126,6 +136,53 @@ class TrainingQuoteTest {
         assertThat(refusal("50", workers, "--coordinators=5")).contains("NETWORK_TOO_SMALL", "use --coordinators 3,");
         assertThat(refusal("50", workers, "--search=5")).isEmpty();
         assertThat(penguins.quote("50", workers, "--solvers=8").refusal(true)).isEmpty();
+    }
+
+    /** What an owner is told if three workers of each role have this balance and a stake of 1,000 ATN. */
+    private String stakeAdvice(int rulesVersion, long balance, boolean released) {
+        Law law = PenguinOrders.LAW.with(Parameter.RULES_VERSION, rulesVersion);
+        var stake = new Lock(
+                new ProcessId(Kind.PROJECT, Hash.digest("earlier")),
+                "solver",
+                Asset.ATN,
+                Amount.ofTokens(1_000),
+                1,
+                released,
+                Optional.empty());
+        List<AccountState> accounts = Collections.nCopies(
+                3,
+                new AccountState(
+                        Optional.empty(),
+                        Amount.ofTokens(balance),
+                        Tables.with(Tables.empty(), 0L, stake),
+                        1,
+                        Tables.empty(),
+                        1,
+                        Tables.empty(),
+                        Tables.empty()));
+        var quote = new TrainingQuote(
+                penguins.order(), PenguinOrders.offer("50"), KnownWorkers.of(accounts, accounts, law), law);
+        List<String> lines = new ArrayList<>();
+        quote.reportStake(lines::add);
+        quote.refusal(false).ifPresent(refusal -> lines.add(refusal.getMessage()));
+        return String.join("\n", lines.subList(1, lines.size()));
+    }
+
+    @Test
+    void theOwnerIsWarnedWhenStakesRunShort() {
+        assertThat(stakeAdvice(4, 0, true)).isEmpty();
+        assertThat(stakeAdvice(4, 0, false)).contains("stakes are in use").doesNotContain("NETWORK_TOO_SMALL");
+        assertThat(stakeAdvice(3, 4_000, true)).isEmpty();
+        assertThat(stakeAdvice(3, 3_000, true)).contains("only 2 further projects", "rules version 4");
+        assertThat(stakeAdvice(3, 0, true)).startsWith("NETWORK_TOO_SMALL");
+    }
+
+    @Test
+    void proj33APublicProjectGivesWorkersTimeToJoin() {
+        assertThat(terms(penguins.quote("50", KnownWorkers.NONE))
+                        .scalingOrNone()
+                        .joiningMillis())
+                .isBetween(10_000L, 12_000L);
     }
 
     @Test

@@ -363,6 +363,59 @@ class JoiningTest {
         awaitBalance(0);
     }
 
+    @Test
+    void join04AStakeThatTwoWaitingProjectsNeedGoesToTheFirstAndThenToTheOther() {
+        useRealLockTimes();
+        List<ProcessId> projects =
+                Stream.of(project(100, 100), project(100, 100, 3)).sorted().toList();
+        AutoJoiner joiner = joiner("0", "100");
+        long now = 0;
+        joiner.scan(now);
+        for (int wait = 0; wait < 2; wait++) {
+            awaitMember(projects.get(0));
+            now += AutoJoiner.IDLE.toMillis() + MINUTE;
+            joiner.scan(now);
+            assertThat(state(projects.get(0)).roster()).isEmpty();
+            joiner.scan(now + MINUTE);
+            now += 2 * MINUTE;
+            joiner.scan(now);
+        }
+        awaitMember(projects.get(1));
+    }
+
+    @Test
+    void join14AWorkerReadsOnlyOpenProjectsItsOwnAndWhatChanges() {
+        ProcessId past = project(100, 100);
+        ProcessId holding = project(100, 100);
+        ProcessId open = project(100, 100);
+        stake(ME, holding, Role.SOLVER);
+        Stream.of(past, holding)
+                .forEach(project -> Local.await(client.submit(OWNER, project, new ProjectCommand.Close()), 10));
+        var feed = new ProjectFeed(client, List.of(ME.identity()));
+
+        assertThat(feed.poll()).containsExactlyInAnyOrder(holding, open);
+        feed.markRead(open);
+        ProcessId created = project(100, 100);
+        assertThat(feed.poll()).containsExactlyInAnyOrder(holding, created);
+    }
+
+    @Test
+    void join14AProjectThatIsFundedAfterALongSilenceIsJoined() {
+        ProcessId project = project(100, 99);
+        AutoJoiner joiner = joiner("0", "");
+        joiner.scan(0);
+        joiner.scan(100 * MINUTE);
+        Local.await(
+                client.submit(
+                        OWNER,
+                        Local.await(client.network(), 10)
+                                .owned(Kind.ACCOUNT, OWNER.identity().address()),
+                        new AccountCommand.Transfer(project.hash(), Amount.ofTokens(1))),
+                10);
+        joiner.scan(110 * MINUTE);
+        awaitMember(project);
+    }
+
     private void awaitMember(ProcessId project) {
         Patience.await("a stake", 30, () -> !state(project).roster().isEmpty());
     }
