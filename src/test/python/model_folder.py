@@ -161,6 +161,14 @@ def encode_cycle(cycle: str, seconds: float | None) -> list[float]:
     return [np.sin(2 * np.pi * turn), np.cos(2 * np.pi * turn)]
 
 
+def encode_rank(value: float, knots: list[float]) -> float:
+    below = min(max(int(np.searchsorted(knots, value, side="right")) - 1, 0), len(knots) - 2)
+    share = (value - knots[below]) / (knots[below + 1] - knots[below])
+    inside = min(max(share, 0), 1)
+    position = below + inside + np.copysign(np.log1p(abs(share - inside)), share)
+    return (4 * position + 1) / len(knots) - 2
+
+
 def encode_number(cell: str, column: dict, form: dict) -> list[float]:
     adjustment = column.get("adjustment", {})
     if "-" in cell and sorted(map(unicodedata.category, "".join(cell.split()))) == ["Pd", "Sc"]:
@@ -172,9 +180,12 @@ def encode_number(cell: str, column: dict, form: dict) -> list[float]:
     elif float(number := parse_number(cell, form)) in adjustment.get("placeholders", []):
         value = None
     else:
-        value = float(np.float32(number - Decimal(adjustment.get("offset", 0))))
+        shifted = number - Decimal(adjustment.get("offset", 0))
+        value = float(shifted if "ranks" in column else np.float32(shifted))
     inputs = [0]
-    if value is not None:
+    if value is not None and "ranks" in column:
+        inputs = [encode_rank(value, column["ranks"]["knots"])]
+    elif value is not None:
         clipped = np.clip(value, adjustment.get("min", -np.inf), adjustment.get("max", np.inf))
         inputs = [(clipped - column["mean"]) / column["scale"]]
     if column["missingFlag"]:
@@ -203,6 +214,10 @@ def encode_row(row: dict[str, str], spec: dict, conventions: dict) -> list[float
     inputs = []
     for column in spec["numeric"]:
         inputs += encode_number(row[column["column"]], column, conventions.get(column["column"], {}))
+    for column in spec["categorical"]:
+        if means := column.get("means"):
+            one_hot = encode_category(row[column["column"]], means["categories"], conventions.get(column["column"], {}))
+            inputs += [[*values, 0][one_hot.index(True)] for values in means["values"]]
     for column in spec["categorical"]:
         inputs += encode_category(row[column["column"]], column["categories"], conventions.get(column["column"], {}))
     return inputs
@@ -341,7 +356,7 @@ def main(folder, data, pretrained=None):
     preprocessing = config["preprocessing"]
     spec, conventions = preprocessing["input"], preprocessing.get("conventions", {})
     tensors = load_file(folder / "model.safetensors")
-    if spec["type"] in ("table", "extended-table"):
+    if spec["type"] in ("table", "extended-table", "tree-table"):
         inputs = encode_table(read_rows(data), spec, conventions)
         scores = run_trees(tensors, inputs, preprocessing) if "trees" in tensors else run_mlp(tensors, inputs)
         outputs = {"onnx": run_onnx(folder, inputs), "safetensors": scores}

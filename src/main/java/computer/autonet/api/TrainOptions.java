@@ -142,6 +142,11 @@ public final class TrainOptions {
         return with(TrainOption.SPLIT_TIME, value);
     }
 
+    /** The column that says how much each row counts. */
+    public TrainOptions weight(String column) {
+        return with(TrainOption.WEIGHT, column);
+    }
+
     /** {@code auto}, a family such as {@code trees}, an ONNX file, or a pretrained model's name or folder. */
     public TrainOptions model(String value) {
         return with(TrainOption.MODEL, value);

@@ -39,6 +39,7 @@ public final class DataCommand implements Runnable {
     int inspect(
             @Mixin OutputOptions output,
             @Mixin ReadingFlags reading,
+            @Mixin WeightFlags weight,
             @Mixin SplitFlags splitting,
             @Option(
                             names = "--test",
@@ -63,7 +64,10 @@ public final class DataCommand implements Runnable {
                             paramLabel = "PATH",
                             description = "A table, a text file, a folder of images or IDX files, or a zip of these.")
                     Path path) {
-        try (var importer = new DataImporter(reading.options(), splitting.options(), output::progress)) {
+        try (var importer = new DataImporter(
+                reading.options(),
+                splitting.options().weightedBy(Optional.ofNullable(weight.column)),
+                output::progress)) {
             var choice = new ModelDesigner.Choice(Optional.ofNullable(model), 0, Optional.empty(), seed, List.of());
             DataInspection inspection = model == null
                     ? importer.inspect(path, Optional.ofNullable(test), seed)

@@ -55,6 +55,7 @@ final class FlagBinding {
         set("--sheet", reading.sheet, TrainOptions::sheet);
         set("--image-size", reading.imageSize, TrainOptions::imageSize);
         set("--max-tokens", reading.maxTokens, TrainOptions::maxTokens);
+        set("--weight", command.weight.column, TrainOptions::weight);
         set("--validation", command.splitting.validation, TrainOptions::validation);
         set("--split-by", command.splitting.groupColumn, TrainOptions::splitBy);
         set("--split-time", command.splitting.timeColumn, TrainOptions::splitTime);

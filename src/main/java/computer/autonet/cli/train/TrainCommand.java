@@ -57,6 +57,9 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
     ReadingFlags reading = new ReadingFlags();
 
     @Mixin
+    WeightFlags weight = new WeightFlags();
+
+    @Mixin
     SplitFlags splitting = new SplitFlags();
 
     @Mixin

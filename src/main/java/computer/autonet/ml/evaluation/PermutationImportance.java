@@ -133,6 +133,7 @@ public final class PermutationImportance {
             } else {
                 builder.addFeatures(numbers, codes, target);
             }
+            builder.weigh(examples.weight(rows[i]));
         }
         return builder.build();
     }

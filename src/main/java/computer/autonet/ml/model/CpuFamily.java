@@ -25,6 +25,7 @@ public abstract class CpuFamily extends ReproducibleFamily {
         NeuralNetwork network = network(manifest.schema(), settings, frozen);
         float penalty = settings.fraction(PENALTY);
         ClassWeights classWeights = ClassWeights.read(settings, manifest.schema());
+        settings.allowRowWeights();
         settings.requireAllRead();
         if (network.layout().size() != manifest.parameterCount()
                 || network.costPerExample() != manifest.costPerExample()) {
@@ -33,6 +34,11 @@ public abstract class CpuFamily extends ReproducibleFamily {
         }
         frozen.load();
         return new CpuModel(network, Objective.of(manifest.schema()), classWeights, penalty, Backend.cpu(threads));
+    }
+
+    @Override
+    public boolean supportsRowWeights() {
+        return true;
     }
 
     @Override

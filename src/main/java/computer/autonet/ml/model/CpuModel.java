@@ -79,7 +79,7 @@ public record CpuModel(
         T losses = objective.losses(ops, network.forward(ops, weights, examples, indices), examples, indices);
         float[] shares = new float[indices.length];
         for (int i = 0; i < shares.length; i++) {
-            shares[i] = share * classWeights.weight(examples, indices[i]);
+            shares[i] = share * classWeights.weight(examples, indices[i]) * examples.weight(indices[i]);
         }
         ops.backward(losses, shares);
         for (Slot slot : network.layout().slots()) {
@@ -91,7 +91,7 @@ public record CpuModel(
         double total = 0;
         float[] values = ops.values(losses);
         for (int i = 0; i < values.length; i++) {
-            total += values[i] * classWeights.weight(examples, indices[i]);
+            total += values[i] * classWeights.weight(examples, indices[i]) * examples.weight(indices[i]);
         }
         return total;
     }

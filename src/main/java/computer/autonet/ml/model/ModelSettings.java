@@ -1,5 +1,6 @@
 package computer.autonet.ml.model;
 
+import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingException.Reason;
 import java.util.Map;
@@ -47,6 +48,11 @@ public final class ModelSettings {
             throw invalid("setting " + name + " is not a hexadecimal float from 0 to 1");
         }
         return Float.parseFloat(text);
+    }
+
+    /** Consumes the optional setting of {@link ModelManifest#hasRowWeights}. */
+    public void allowRowWeights() {
+        unread.remove(ModelManifest.ROW_WEIGHTS, "1");
     }
 
     /** Throws RECIPE_INVALID if a setting was not read. */

@@ -9,6 +9,9 @@ import java.util.stream.IntStream;
 
 /** What a network's outputs mean: their loss, metric and predictions (KERNEL-06). */
 public sealed interface Objective {
+    /** The cap on any measured loss, also after weighting. */
+    double MAX_LOSS = 1e6;
+
     /** The objective for a schema whose target is a class or a number. */
     static Objective of(ExampleSchema schema) {
         return schema.target() instanceof ExampleSchema.Classes classes
@@ -31,11 +34,19 @@ public sealed interface Objective {
     /** An example's result as an integer: the predicted class, or the bits of the predicted value. */
     int outcome(float[] output);
 
-    /** Computes the metric and the evidence from each example's loss and {@link #outcome}. */
+    /** Computes the metric and the evidence from each example's loss and {@link #outcome}. Row weights scale the losses, and not the metric. */
     Trainer.Measured summarize(double[] losses, int[] outcomes, EncodedExamples examples);
 
     /** Class probabilities, or the value in its original unit. */
     float[] prediction(float[] output);
+
+    private static double[] weighted(double[] losses, EncodedExamples examples) {
+        return examples.hasWeights()
+                ? IntStream.range(0, losses.length)
+                        .mapToDouble(i -> Math.min(MAX_LOSS, losses[i] * examples.weight(i)))
+                        .toArray()
+                : losses;
+    }
 
     private static byte[] evidence(int[] outcomes) {
         byte[] bytes = new byte[outcomes.length];
@@ -74,7 +85,7 @@ public sealed interface Objective {
             double correct = (double) IntStream.range(0, outcomes.length)
                     .filter(i -> outcomes[i] == examples.label(i))
                     .count();
-            return new Trainer.Measured(losses, correct / outcomes.length, evidence(outcomes));
+            return new Trainer.Measured(weighted(losses, examples), correct / outcomes.length, evidence(outcomes));
         }
 
         @Override
@@ -117,7 +128,7 @@ public sealed interface Objective {
         /** An error of 1,000 standard deviations, so that real outliers count in full towards the RMSE. */
         @Override
         public double maxLoss() {
-            return 1e6;
+            return MAX_LOSS;
         }
 
         @Override
@@ -128,7 +139,8 @@ public sealed interface Objective {
         @Override
         public Trainer.Measured summarize(double[] losses, int[] outcomes, EncodedExamples examples) {
             double meanSquare = Arrays.stream(losses).reduce(0, Double::sum) / losses.length;
-            return new Trainer.Measured(losses, 0, evidence(outcomes), target.scale() * Math.sqrt(meanSquare));
+            return new Trainer.Measured(
+                    weighted(losses, examples), 0, evidence(outcomes), target.scale() * Math.sqrt(meanSquare));
         }
 
         @Override

@@ -98,9 +98,11 @@ public final class InitialModel {
         if (choice.model().equals(Optional.of(JepaFamily.NAME))) {
             return importer.analyzeUnlabelled(data);
         }
-        return earlier.isPresent()
-                ? importer.analyze(data, earlier.get().preprocessing())
-                : importer.analyze(data, this::fetchPretrained, textUse);
+        if (earlier.isPresent()) {
+            return importer.analyze(data, earlier.get().preprocessing());
+        }
+        DataAnalysis analysis = importer.analyze(data, this::fetchPretrained, textUse);
+        return growsTrees() ? importer.forTrees(analysis) : analysis;
     }
 
     /** A bare word that is not a folder is taken for a misspelled family, and is not looked up on the hub. */
@@ -156,7 +158,14 @@ public final class InitialModel {
     /** The model for the result of {@link #analyze}. */
     public SavedModel create(DataAnalysis analysis, EncodedExamples sample, long exampleCount) {
         if (earlier.isPresent()) {
-            return earlier.get();
+            // The new data decides the row weights, and may have updated the label means.
+            SavedModel model = earlier.get();
+            var manifest = model.manifest()
+                    .withRowWeights(false)
+                    .withFiles(
+                            model.manifest().frozen(),
+                            request(analysis, sample, exampleCount).preprocessing());
+            return new SavedModel(manifest, model.frozen(), analysis.files(), model.parameters());
         }
         ModelFamily.Request request = request(analysis, sample, exampleCount);
         return initialize(

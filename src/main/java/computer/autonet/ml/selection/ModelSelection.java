@@ -91,6 +91,7 @@ public final class ModelSelection {
         }
         model.knownFamily().ifPresent(family -> FamilyOption.check(options, family));
         DataAnalysis analysis = model.analyze(importer, data);
+        importer.noteRareCategories(analysis);
         if (model.knownFamily().isEmpty() && !options.isEmpty()) {
             FamilyOption.check(options, model.family(analysis.schema()).name());
         }

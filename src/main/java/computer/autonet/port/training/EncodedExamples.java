@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Format, big-endian: magic {@code AEX2}, the schema, the count (4 bytes), then each example: its target (int32 or float32) and
  * its input (float32 numbers followed by uint16 codes; pixel bytes; or a uint16 length followed by int32 token ids). A row with a text
  * has the first of these and then the last. A task's target is its level less one, and its input is followed by its truth (a uint16
- * length and UTF-8).
+ * length and UTF-8). Unless all weights are 1, the set ends with a float32 weight for each example.
  */
 public final class EncodedExamples implements Examples {
     public static final int MAX_COUNT = 1 << 20;
@@ -31,6 +31,9 @@ public final class EncodedExamples implements Examples {
 
     static final int MAGIC = 0x41455832;
     private static final int TARGET_BYTES = 4;
+
+    /** Weights average 1, and no table has more rows than this. */
+    private static final float MAX_WEIGHT = 1 << 27;
     /** Heap per example for its offset, leaf hash and tree node. */
     private static final int INDEX_MEMORY = 128;
 
@@ -67,7 +70,23 @@ public final class EncodedExamples implements Examples {
             }
         }
         offsets[count] = bytes.position();
+        if (bytes.remaining() == Float.BYTES * count) {
+            checkWeights();
+        }
         require(!bytes.hasRemaining(), "bytes follow the last example");
+    }
+
+    private void checkWeights() {
+        require(
+                schema.target() instanceof ExampleSchema.Classes || schema.target() instanceof ExampleSchema.Regression,
+                "examples without a label have weights");
+        boolean needed = false;
+        while (bytes.hasRemaining()) {
+            float weight = bytes.getFloat();
+            require(weight > 0 && weight <= MAX_WEIGHT, "a weight is out of range");
+            needed |= weight != 1;
+        }
+        require(needed, "weights that are all 1 are spelled out");
     }
 
     private void checkTarget() {
@@ -181,6 +200,16 @@ public final class EncodedExamples implements Examples {
         return bytes.getFloat(offsets[index]);
     }
 
+    /** Whether any example has a weight other than 1. */
+    public boolean hasWeights() {
+        return offsets[count()] < bytes.capacity();
+    }
+
+    /** The positive factor of an example's loss. */
+    public float weight(int index) {
+        return hasWeights() ? bytes.getFloat(offsets[count()] + Float.BYTES * index) : 1;
+    }
+
     public float numeric(int index, int feature) {
         return bytes.getFloat(offsets[index] + TARGET_BYTES + Float.BYTES * feature);
     }
@@ -242,15 +271,20 @@ public final class EncodedExamples implements Examples {
         return leafIndex().keySet().stream();
     }
 
-    /** A leaf is the hash of the schema followed by the example's bytes. */
+    /** A leaf is the hash of the schema followed by the example's bytes, and by its weight unless that is 1. */
     private SortedMap<Hash, Integer> leafIndex() {
         SortedMap<Hash, Integer> index = leafIndex;
         if (index == null) {
             index = new TreeMap<>();
-            byte[] leaf = Arrays.copyOf(Hash.digest(schema.toBytes()).toArray(), Hash.SIZE + maxExampleBytes(schema));
+            byte[] leaf = Arrays.copyOf(
+                    Hash.digest(schema.toBytes()).toArray(), Hash.SIZE + maxExampleBytes(schema) + Float.BYTES);
             for (int i = 0; i < count(); i++) {
                 int length = offsets[i + 1] - offsets[i];
                 bytes.get(offsets[i], leaf, Hash.SIZE, length);
+                if (weight(i) != 1) {
+                    ByteBuffer.wrap(leaf).putFloat(Hash.SIZE + length, weight(i));
+                    length += Float.BYTES;
+                }
                 index.putIfAbsent(MerkleTree.leaf(leaf, 0, Hash.SIZE + length), i);
             }
             leafIndex = index;
@@ -300,6 +334,10 @@ public final class EncodedExamples implements Examples {
         private final ExampleSchema schema;
         private final ByteArrayOutputStream body = new ByteArrayOutputStream();
         private final byte[] row;
+
+        /** Examples beyond its end have weight 1. */
+        private float[] weights = {};
+
         private int count;
 
         private Builder(ExampleSchema schema) {
@@ -384,7 +422,20 @@ public final class EncodedExamples implements Examples {
             require(source.schema.equals(schema), "the sets have different schemas");
             int length = source.offsets[index + 1] - source.offsets[index];
             source.bytes.get(source.offsets[index], row, 0, length);
-            return append(length);
+            return append(length).weigh(source.weight(index));
+        }
+
+        /** Sets the weight of the example that was added last. The default is 1. */
+        public Builder weigh(float weight) {
+            int known = weights.length;
+            if (count > known && weight != 1) {
+                weights = Arrays.copyOf(weights, 2 * count);
+                Arrays.fill(weights, known, weights.length, 1);
+            }
+            if (count <= weights.length) {
+                weights[count - 1] = weight;
+            }
+            return this;
         }
 
         private ByteBuffer start(float target) {
@@ -415,12 +466,19 @@ public final class EncodedExamples implements Examples {
          */
         public EncodedExamples build() {
             byte[] header = schema.toBytes();
-            return new EncodedExamples(ByteBuffer.allocate(2 * Integer.BYTES + header.length + body.size())
-                    .putInt(MAGIC)
-                    .put(header)
-                    .putInt(count)
-                    .put(body.toByteArray())
-                    .array());
+            boolean weighted = IntStream.range(0, weights.length).anyMatch(i -> weights[i] != 1);
+            ByteBuffer tail = ByteBuffer.allocate(weighted ? Float.BYTES * count : 0);
+            for (int i = 0; tail.hasRemaining(); i++) {
+                tail.putFloat(i < weights.length ? weights[i] : 1);
+            }
+            return new EncodedExamples(
+                    ByteBuffer.allocate(2 * Integer.BYTES + header.length + body.size() + tail.capacity())
+                            .putInt(MAGIC)
+                            .put(header)
+                            .putInt(count)
+                            .put(body.toByteArray())
+                            .put(tail.array())
+                            .array());
         }
     }
 }

@@ -127,6 +127,11 @@ public interface ModelFamily {
         return false;
     }
 
+    /** Whether training and the measured losses follow {@link EncodedExamples#weight}. */
+    default boolean supportsRowWeights() {
+        return false;
+    }
+
     /** All families on the class path. Autonet's own come first, so that no other can take over their names. */
     static List<ModelFamily> installed() {
         return FamilyProviders.all().stream().map(ServiceLoader.Provider::get).toList();

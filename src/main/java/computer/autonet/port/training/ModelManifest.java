@@ -38,6 +38,9 @@ public record ModelManifest(
         int parameterCount,
         long costPerExample)
         implements ModelDefinition {
+    /** The setting that admits weighted examples. A worker that cannot read them does not know it, and refuses the model. */
+    public static final String ROW_WEIGHTS = "row_weights";
+
     private static final int MAGIC = 0x414d4d31;
     /** Names may become file names and appear in terminals. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
@@ -151,6 +154,21 @@ public record ModelManifest(
                 family, schema, settings, frozenFiles, preprocessingFiles, parameterCount, costPerExample);
     }
 
+    /** Whether its examples may have weights. */
+    public boolean hasRowWeights() {
+        return settings.containsKey(ROW_WEIGHTS);
+    }
+
+    /** The same model for examples with or without weights. */
+    public ModelManifest withRowWeights(boolean weighted) {
+        Map<String, String> changed = new TreeMap<>(settings);
+        changed.remove(ROW_WEIGHTS);
+        if (weighted) {
+            changed.put(ROW_WEIGHTS, "1");
+        }
+        return new ModelManifest(family, schema, changed, frozen, preprocessing, parameterCount, costPerExample);
+    }
+
     /** The form in which a recipe carries it. */
     public DeclaredModel declared() {
         List<BlobId> blobs = Stream.concat(frozen.values().stream(), preprocessing.values().stream())
@@ -161,12 +179,15 @@ public record ModelManifest(
 
     @Override
     public boolean accepts(Examples examples) {
-        return examples instanceof EncodedExamples && examples.schema().equals(schema);
+        return examples instanceof EncodedExamples encoded
+                && encoded.schema().equals(schema)
+                && (hasRowWeights() || !encoded.hasWeights());
     }
 
     @Override
     public long maxBytes(int count) {
-        return EncodedExamples.maxBytes(schema, count);
+        long weights = hasRowWeights() ? (long) Float.BYTES * count : 0;
+        return Math.min(EncodedExamples.MAX_BYTES, EncodedExamples.maxBytes(schema, count) + weights);
     }
 
     @Override

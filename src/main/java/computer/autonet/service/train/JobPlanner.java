@@ -54,11 +54,25 @@ record JobPlanner(TrainSettings settings) {
                 progress);
     }
 
-    /** Applies {@code --class-weight} to initial models. Without it, a balanced model from {@code --from} is balanced for the new data. */
+    /** Applies {@code --weight} and {@code --class-weight} to initial models. Without the latter, a balanced model from {@code --from} is balanced for the new data. */
     UnaryOperator<SavedModel> weighting(SavedModel initial, ImportedData data) {
         ClassWeighting inherited =
                 ClassWeights.of(initial.manifest()).isBalanced() ? ClassWeighting.BALANCED : ClassWeighting.NONE;
-        return settings.find(TrainOption.CLASS_WEIGHT).orElse(inherited).forData(data);
+        UnaryOperator<SavedModel> byClass =
+                settings.find(TrainOption.CLASS_WEIGHT).orElse(inherited).forData(data);
+        return settings.has(TrainOption.WEIGHT) && data.hasWeights()
+                ? model -> withRowWeights(byClass.apply(model))
+                : byClass;
+    }
+
+    private static SavedModel withRowWeights(SavedModel model) {
+        ModelFamily family = ModelFamily.named(model.manifest().family());
+        if (!family.supportsRowWeights()) {
+            throw new UserError(
+                    "FLAG_INVALID", "--weight does not apply to " + family.name(), "leave it out, or use --model auto");
+        }
+        return new SavedModel(
+                model.manifest().withRowWeights(true), model.frozen(), model.preprocessing(), model.parameters());
     }
 
     /** Fills in the family's defaults. */

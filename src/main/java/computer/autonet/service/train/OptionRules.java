@@ -32,6 +32,7 @@ record OptionRules(TrainSettings settings) {
     private static final List<TrainOption<?>> NOT_WITH_REWARDS = List.of(
             TrainOption.SEARCH,
             TrainOption.CLASS_WEIGHT,
+            TrainOption.WEIGHT,
             TrainOption.PROBE,
             TrainOption.TRAIN,
             TrainOption.TASK,

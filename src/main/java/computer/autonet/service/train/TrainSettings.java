@@ -136,6 +136,10 @@ public final class TrainSettings {
     }
 
     SplitOptions splitting() {
-        return new SplitOptions(find(TrainOption.VALIDATION), find(TrainOption.SPLIT_BY), find(TrainOption.SPLIT_TIME));
+        return new SplitOptions(
+                find(TrainOption.VALIDATION),
+                find(TrainOption.SPLIT_BY),
+                find(TrainOption.SPLIT_TIME),
+                find(TrainOption.WEIGHT));
     }
 }

@@ -79,7 +79,8 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
                 data.test().isEmpty() ? "" : String.format(Locale.ROOT, ", %,d for testing", data.testCount()));
         listener.relay(split);
         listener.status("building the model");
-        SavedModel created = chooser.create(analysis, data.shards().get(0), data.trainingCount());
+        DataAnalysis fitted = analysis.fittedOn(data);
+        SavedModel created = chooser.create(fitted, data.shards().get(0), data.trainingCount());
         UnaryOperator<SavedModel> weighting = planner.weighting(created, data);
         TrainingJob job = planner.job(weighting.apply(created), data, scaling);
         SavedModel initial = job.initial();
@@ -102,7 +103,7 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
                 : SearchSpace.trials(
                         planner.settings().get(TrainOption.SEARCH),
                         job,
-                        chooser.variants(analysis, data.shards().get(0), data.trainingCount()).stream()
+                        chooser.variants(fitted, data.shards().get(0), data.trainingCount()).stream()
                                 .map(weighting)
                                 .toList(),
                         planner);

@@ -78,6 +78,9 @@ record TrainingResult(
                 && ClassWeights.of(manifest).isBalanced()) {
             lines.put("weights", "balanced: every class counts equally in the training and validation loss");
         }
+        if (ModelDefinition.of(recipe) instanceof ModelManifest manifest && manifest.hasRowWeights()) {
+            lines.put("rows", "weighted in the training and validation loss; the scores count each row once");
+        }
         lines.put("replay", replay(terms));
         terms.taskProposers()
                 .ifPresent(proposers -> lines.put(

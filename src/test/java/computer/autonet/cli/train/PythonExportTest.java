@@ -156,6 +156,23 @@ class PythonExportTest {
     }
 
     @Test
+    void treesAgreeOnRanksAndLabelMeans() throws Exception {
+        IntFunction<String> row =
+                i -> (1 + i % 7) + "e-" + i % 61 + ",shop " + i % 400 + ",c" + (i % 61 > 50 ? 0 : i % 400 % 3);
+        Path data = Files.write(
+                temp.resolve("shops.csv"),
+                Stream.concat(Stream.of("p,shop,y"), IntStream.range(0, 2_000).mapToObj(row))
+                        .toList());
+        new TrainRuns(temp).train("trained", data, "--label=y", "--model=trees", "--rounds=1", "--solvers=1");
+        List<String> unusual = List.of(",shop 3,c0", "1e9,new,c1", "-5,,c2", "2.5e-55,SHOP 399,c0");
+
+        assertThat(temp.resolve("trained/config.json")).content().contains("knots", "means");
+        assertCurrentScriptAgrees(
+                ModelFolder.read(temp.resolve("trained")),
+                table("p,shop,y", i -> i < unusual.size() ? unusual.get(i) : row.apply(13 * i)));
+    }
+
+    @Test
     void treesThatTrainingRarelyGrowsAgree() throws Exception {
         Path data = table("x,kind,y", i -> (i % 5 - 2) * 1.5 + ",k" + i % 3 + ",c" + i % 2);
         SavedModel model = LocalModels.trees(data, "y");

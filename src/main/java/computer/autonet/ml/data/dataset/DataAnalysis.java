@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.column.ColumnProfile.Occurrence;
 import computer.autonet.port.training.ExampleSchema;
 import java.nio.file.Path;
 import java.util.List;
@@ -9,16 +10,41 @@ import java.util.Map;
 public final class DataAnalysis {
     final Path path;
     final ExampleSource source;
+
+    /** For a new model, the columns that have more values than codes, with those values by frequency. */
+    final Map<String, List<Occurrence>> cutCategories;
+
     private final Map<String, byte[]> files;
     private final Preprocessing preprocessing;
     private final DataSummary summary;
 
     DataAnalysis(Path path, ExampleSource source, Map<String, byte[]> files, DataSummary summary) {
+        this(path, source, files, summary, Map.of());
+    }
+
+    DataAnalysis(
+            Path path,
+            ExampleSource source,
+            Map<String, byte[]> files,
+            DataSummary summary,
+            Map<String, List<Occurrence>> cutCategories) {
+        this.cutCategories = cutCategories;
         this.path = path;
         this.source = source;
         this.files = Map.copyOf(files);
         this.preprocessing = Preprocessing.from(files);
         this.summary = summary;
+    }
+
+    /** The same table with another encoding of its columns. */
+    DataAnalysis with(Preprocessing other, DataSummary described) {
+        TableSource table = ((TableSource) source).with(other);
+        return new DataAnalysis(path, table, table.files(), described);
+    }
+
+    /** With the constants that were fitted on the training side of this data's split. */
+    public DataAnalysis fittedOn(ImportedData split) {
+        return split.fitted().map(other -> with(other, summary)).orElse(this);
     }
 
     /** The preprocessing files of the model manifest, by name. */

@@ -134,6 +134,16 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
         return sources.infer(path, pretrained, textUse);
     }
 
+    /** Adds ranks and label means to a new model's encoding where trees need them. Use {@link DataAnalysis#fittedOn} after the split. */
+    public DataAnalysis forTrees(DataAnalysis data) {
+        return options().revision().isCurrent() ? new TreeEncoding(data, progress).apply() : data;
+    }
+
+    /** Reports the categories that a new model loses without {@link #forTrees}. */
+    public void noteRareCategories(DataAnalysis data) {
+        new TreeEncoding(data, progress).noteLosses();
+    }
+
     /** Resizes images or texts for a model that reads examples of this shape, where 0 stands for any length. */
     public DataAnalysis fit(DataAnalysis data, int[] shape) {
         return sources.fit(data, shape);
@@ -205,12 +215,13 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
         }
         return splitting
                 .validation()
-                .map(path -> splitter.validateOn(sources.open(path, data.files(), SourceOpener.Purpose.TESTING)))
+                .map(path -> sources.openValidation(path, data.files()))
+                .map(other -> splitter.validateOn(other, sources.weights(other)))
                 .orElseGet(() -> splitter.splitBy(rule(data, splitting, seed)));
     }
 
     final DataSplitter splitter(DataAnalysis data, Optional<Path> test, long seed, SetSizes sizes) {
-        var splitter = new DataSplitter(scratch, data, seed, sizes, progress);
+        var splitter = new DataSplitter(scratch, data, sources.weights(data), seed, sizes, progress);
         sources.test(data, test).ifPresent(source -> splitter.addTest(test.orElse(data.path), source));
         return splitter;
     }

@@ -5,8 +5,10 @@ import computer.autonet.ml.data.dataset.OverlapCheck.Part;
 import computer.autonet.ml.data.table.Cells;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -24,13 +26,26 @@ final class DataSplitter {
     private final LabelLeakCheck leaks;
     private final SpooledSets validation;
     private final SpooledSets test;
+    private final WeightedRecords weights;
+    private final CrossFitting means;
+    private final InputGrid grid;
+    private long trainingCount;
     private long validationCount;
     private long testCount;
 
-    DataSplitter(ScratchFolder scratch, DataAnalysis data, long seed, SetSizes sizes, Consumer<String> notes) {
+    DataSplitter(
+            ScratchFolder scratch,
+            DataAnalysis data,
+            WeightedRecords weights,
+            long seed,
+            SetSizes sizes,
+            Consumer<String> notes) {
         this.scratch = scratch;
         this.data = data;
         this.seed = seed;
+        this.weights = weights;
+        this.means = new CrossFitting(data.preprocessing());
+        this.grid = new InputGrid(data.preprocessing().input());
         this.notes = notes;
         this.classes = data.preprocessing().labels();
         this.sizes = sizes;
@@ -44,7 +59,7 @@ final class DataSplitter {
     }
 
     void addTest(Path path, ExampleSource source) {
-        testCount = encoder.encode(path, source, (example, record) -> {
+        testCount = encoder.encode(path, means.numbered(source), (example, record) -> {
             test.append(record);
             overlap.add(Part.TEST, record, example.name);
         });
@@ -56,18 +71,21 @@ final class DataSplitter {
     }
 
     /** Trains on all the data, and validates on {@code other}. */
-    ImportedData validateOn(DataAnalysis other) {
+    ImportedData validateOn(DataAnalysis other, WeightedRecords otherWeights) {
         var sample = new SeededShuffle(scratch, seed);
-        encoder.encode(other.path, other.source, (example, record) -> {
-            sample.add(record);
+        encoder.encode(other.path, means.numbered(other.source), (example, record) -> {
+            sample.add(otherWeights.pack(example, record));
             overlap.add(Part.VALIDATION, record, example.name);
         });
-        sample.drain(this::addValidation, notes);
+        sample.drain(packed -> addValidation(otherWeights.record(packed), otherWeights.weight(packed)), notes);
         var shuffle = new SeededShuffle(scratch, seed);
-        long count = encoder.encode(data.path, data.source, (example, record) -> shuffle.add(record));
+        long count = encoder.encode(data.path, means.numbered(data.source), (example, record) -> {
+            grid.add(example.input());
+            shuffle.add(weights.pack(example, record), Arrays.hashCode(example.input()));
+        });
         sizes.requireEnough(count);
         var shards = new SpooledSets(scratch, data.schema(), sizes.shards(count));
-        shuffle.drain(record -> addTraining(record, shards), notes);
+        shuffle.drainTagged((packed, group) -> addTraining(packed, group, !grid.isDiscrete(), shards), notes);
         return finish(shards, count);
     }
 
@@ -75,24 +93,27 @@ final class DataSplitter {
     ImportedData splitBy(SplitRule rule) {
         var shuffle = new SeededShuffle(scratch, seed);
         var index = new GroupIndex(scratch, Math.max(1, classes.size()));
-        long count = encoder.encode(data.path, data.source, (example, record) -> {
+        long count = encoder.encode(data.path, means.numbered(data.source), (example, record) -> {
+            grid.add(example.input());
             long group = rule.group(example);
             index.add(group, classOf(record));
-            shuffle.add(record, group);
+            shuffle.add(weights.pack(example, record), group);
         });
         sizes.requireEnough(count);
         Holdout holdout = rule.choose(index, sizes.validationTarget(count), validationLimit);
         noteUnvalidatedClasses(holdout);
         long training = count - holdout.size();
+        boolean grouped = !(rule instanceof RandomSplit && grid.isDiscrete());
         var shards = new SpooledSets(scratch, data.schema(), sizes.shards(training));
         shuffle.drainTagged(
-                (record, group) -> {
-                    if (holdout.take(group, classOf(record))) {
-                        addValidation(record);
+                (packed, group) -> {
+                    if (holdout.take(group, classOf(packed))) {
+                        byte[] record = weights.record(packed);
+                        addValidation(record, weights.weight(packed));
                         overlap.add(Part.HELD_OUT, record, "");
                         leaks.add(record);
                     } else {
-                        addTraining(record, shards);
+                        addTraining(packed, group, grouped, shards);
                     }
                 },
                 notes);
@@ -115,15 +136,19 @@ final class DataSplitter {
         return classes.isEmpty() ? 0 : (int) ByteBuffer.wrap(record).getFloat();
     }
 
-    private void addTraining(byte[] record, SpooledSets shards) {
-        shards.append(record);
+    /** Unless {@code grouped}, equal inputs are separate observations, and may be in different folds. */
+    private void addTraining(byte[] packed, long group, boolean grouped, SpooledSets shards) {
+        byte[] record = weights.record(packed);
+        float weight = weights.weight(packed);
+        trainingCount++;
+        shards.append(means.add(record, grouped ? group : trainingCount, weight), weight);
         overlap.add(Part.TRAINING, record, "");
         leaks.add(record);
     }
 
-    private void addValidation(byte[] record) {
+    private void addValidation(byte[] record, float weight) {
         if (validationCount++ < validationLimit) {
-            validation.append(record);
+            validation.append(record, weight);
         }
     }
 
@@ -156,7 +181,8 @@ final class DataSplitter {
                             + " alone gives the label away; if that is a leak, and unknown when you predict, leave it out with --ignore;"
                             + " if it names a group of rows, such as a patient, use --split-by");
         }
-        return new ImportedData(shards, training, validation.get(0), test, testCount);
+        Optional<Preprocessing> fitted = means.finish(shards, List.of(validation, test));
+        return new ImportedData(shards, training, validation.get(0), test, testCount, fitted);
     }
 
     private String spelling(String column) {

@@ -4,6 +4,7 @@ import computer.autonet.ml.data.table.Cells;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /** How data is read, for people: an overview, and the use of each column. */
 public record DataSummary(String overview, List<ColumnUse> columns) {
@@ -22,12 +23,31 @@ public record DataSummary(String overview, List<ColumnUse> columns) {
 
     /** Says of an ignored column that it decides the split. */
     DataSummary splitBy(String name) {
+        return explaining(name, "decides the split");
+    }
+
+    /** Appends to the details of some columns, given by their keys. */
+    DataSummary withRemarks(Map<String, String> remarks) {
+        return new DataSummary(
+                overview,
+                columns.stream()
+                        .map(column -> {
+                            String remark = remarks.get(Cells.columnKey(column.name()));
+                            return remark == null
+                                    ? column
+                                    : new ColumnUse(column.name(), column.role(), column.detail() + "; " + remark);
+                        })
+                        .toList());
+    }
+
+    /** Gives the reason for an ignored column. */
+    DataSummary explaining(String name, String reason) {
         return new DataSummary(
                 overview,
                 columns.stream()
                         .map(column -> column.role().equals("ignored")
                                         && Cells.columnKey(column.name()).equals(Cells.columnKey(name))
-                                ? new ColumnUse(column.name(), column.role(), "decides the split")
+                                ? new ColumnUse(column.name(), column.role(), reason)
                                 : column)
                         .toList());
     }
@@ -43,7 +63,13 @@ public record DataSummary(String overview, List<ColumnUse> columns) {
                     Locale.ROOT, "  %-" + width + "s %-11s  %s", column.name(), column.role(), column.detail()));
         }
         if (columns.size() > shown.size()) {
-            lines.add("  and " + (columns.size() - shown.size()) + " more columns, which data inspect lists");
+            List<String> ignored = columns.stream()
+                    .skip(shown.size())
+                    .filter(column -> column.role().equals("ignored"))
+                    .map(ColumnUse::name)
+                    .toList();
+            lines.add("  and " + (columns.size() - shown.size()) + " more columns, which data inspect lists"
+                    + (ignored.isEmpty() ? "" : "; " + ignored.size() + " ignored: " + firstFew(ignored)));
         }
         return lines;
     }

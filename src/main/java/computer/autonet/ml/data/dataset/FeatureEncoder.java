@@ -19,6 +19,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
+import java.util.function.ToIntFunction;
 
 /** Encodes a row as standardized numbers followed by category codes. A column that the table lacks is missing in every row. */
 final class FeatureEncoder {
@@ -45,6 +46,14 @@ final class FeatureEncoder {
             columns.add(table.find(column.column())
                     .map(index -> numbers(index, column))
                     .orElse((row, out) -> column.encode(Double.NaN, out)));
+        }
+        for (CategoricalColumn column : input.categorical()) {
+            LabelMeans means = column.means();
+            if (means != null) {
+                columns.add(table.find(column.column())
+                        .map(index -> means(index, column.column(), means))
+                        .orElse((row, out) -> means.encode(-1, out)));
+            }
         }
         for (CategoricalColumn column : input.categorical()) {
             columns.add(table.find(column.column())
@@ -87,23 +96,43 @@ final class FeatureEncoder {
             } else if (deviations > UNUSUAL_DEVIATIONS) {
                 found.add(UNUSUAL, row);
             } else if (Double.isNaN(value) && !column.missingFlag()) {
-                found.add("rarely or never missing in the training data, so its mean is used", row);
+                found.add(
+                        "rarely or never missing in the training data, so its "
+                                + (column.ranks() == null ? "mean" : "middle rank") + " is used",
+                        row);
             }
             column.encode(value, out);
         };
     }
 
+    private BiConsumer<TableRow, ByteBuffer> means(int index, String name, LabelMeans means) {
+        ColumnNotes found = notes.computeIfAbsent(name, key -> new ColumnNotes(table, index));
+        ToIntFunction<TableRow> positions =
+                positions(cells.categories(index, means.categories(), found), means.categories(), -1, found);
+        return (row, out) -> means.encode(positions.applyAsInt(row), out);
+    }
+
+    /** A column with means is reported by those, because they know more of its values. */
     private BiConsumer<TableRow, ByteBuffer> codes(int index, CategoricalColumn column) {
-        ColumnNotes found = notes.computeIfAbsent(column.column(), key -> new ColumnNotes(table, index));
+        ColumnNotes found = column.means() != null
+                ? new ColumnNotes(table, index)
+                : notes.computeIfAbsent(column.column(), key -> new ColumnNotes(table, index));
         Function<TableRow, String> values =
                 column.hasBuckets() ? cells.buckets(index) : cells.categories(index, column.categories(), found);
-        Map<String, Integer> codes = Preprocessing.indexOf(column.categories());
-        return (row, out) -> {
+        ToIntFunction<TableRow> codes =
+                positions(values, column.categories(), column.categories().size(), found);
+        return (row, out) -> out.putInt(codes.applyAsInt(row));
+    }
+
+    private static ToIntFunction<TableRow> positions(
+            Function<TableRow, String> values, List<String> known, int otherwise, ColumnNotes found) {
+        Map<String, Integer> codes = Preprocessing.indexOf(known);
+        return row -> {
             String value = values.apply(row);
             if (!value.isEmpty() && !codes.containsKey(value)) {
                 found.add(UNKNOWN, row);
             }
-            out.putInt(codes.getOrDefault(value, column.categories().size()));
+            return codes.getOrDefault(value, otherwise);
         };
     }
 }

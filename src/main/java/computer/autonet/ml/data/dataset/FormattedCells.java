@@ -65,11 +65,11 @@ record FormattedCells(TableFile table, Map<Integer, ColumnFormat> learned, Map<I
                 notes.add(NumberFit.PLACEHOLDER, row);
                 return Double.NaN;
             }
+            double shifted = offset.isPresent()
+                    ? reader.exact(row).subtract(offset.get()).doubleValue()
+                    : value;
             // Rounding to a float hides the last digits, in which a workbook and its CSV export differ.
-            return (float)
-                    (offset.isPresent()
-                            ? reader.exact(row).subtract(offset.get()).doubleValue()
-                            : value);
+            return column.ranks() == null ? (float) shifted : shifted;
         };
     }
 

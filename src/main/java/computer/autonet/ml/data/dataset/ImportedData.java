@@ -2,6 +2,7 @@ package computer.autonet.ml.data.dataset;
 
 import computer.autonet.port.training.EncodedExamples;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Encoded examples, shuffled and split (DATA-10). The lists load each set from disk when it is asked for, and are valid until
@@ -9,10 +10,26 @@ import java.util.List;
  *
  * @param shards the training examples; sizes differ by at most one
  * @param test empty if there is no test data
+ * @param fitted the preprocessing, if it has constants that depend on the split
  */
 public record ImportedData(
         List<EncodedExamples> shards,
         long trainingCount,
         EncodedExamples validation,
         List<EncodedExamples> test,
-        long testCount) {}
+        long testCount,
+        Optional<Preprocessing> fitted) {
+    public ImportedData(
+            List<EncodedExamples> shards,
+            long trainingCount,
+            EncodedExamples validation,
+            List<EncodedExamples> test,
+            long testCount) {
+        this(shards, trainingCount, validation, test, testCount, Optional.empty());
+    }
+
+    /** Whether any example has a weight other than 1. It may read every shard. */
+    public boolean hasWeights() {
+        return validation.hasWeights() || shards.stream().anyMatch(EncodedExamples::hasWeights);
+    }
+}

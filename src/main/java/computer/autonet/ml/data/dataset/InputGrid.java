@@ -22,11 +22,14 @@ final class InputGrid {
 
     private final List<Set<Integer>> values = new ArrayList<>();
     private int numeric;
+    private int firstMean;
     private boolean discrete;
     private long combinations;
 
-    InputGrid(ExampleSchema.Input shape) {
-        if (shape instanceof ExampleSchema.Features features) {
+    InputGrid(Preprocessing.InputEncoding input) {
+        if (input instanceof Preprocessing.TableInput table) {
+            ExampleSchema.Features features = table.schema();
+            firstMean = table.firstMean();
             discrete = true;
             numeric = features.numeric();
             IntStream.range(0, numeric + features.categories().size()).forEach(i -> values.add(new HashSet<>()));
@@ -38,10 +41,17 @@ final class InputGrid {
         combinations = 1;
         for (int i = 0; discrete && i < values.size(); i++) {
             Set<Integer> seen = values.get(i);
-            seen.add(in.getInt());
+            int value = in.getInt();
+            // A column with label means counts once, by its code.
+            seen.add(i >= firstMean && i < numeric ? 0 : value);
             combinations *= seen.size();
             discrete = combinations <= MAX_COMBINATIONS && (i >= numeric || seen.size() <= MAX_NUMBERS);
         }
+    }
+
+    /** Whether the inputs so far allow only few combinations. */
+    boolean isDiscrete() {
+        return discrete;
     }
 
     /** Whether at least half of the possible combinations occur, several times each on average. */

@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,9 @@ public record Preprocessing(
 
     /** Likewise for a table whose categories are known only by their hashes. */
     private static final String HASHED_TABLE = "hashed-table";
+    /** Likewise for a table with ranks or label means. */
+    private static final String TREE_TABLE = "tree-table";
+
     /** Likewise for images with a sample range. */
     private static final String DEEP_IMAGE = "deep-image";
 
@@ -94,7 +98,7 @@ public record Preprocessing(
         @JsonSubTypes.Type(
                 value = TableInput.class,
                 name = "table",
-                names = {EXTENDED_TABLE, HASHED_TABLE}),
+                names = {EXTENDED_TABLE, HASHED_TABLE, TREE_TABLE}),
         @JsonSubTypes.Type(value = TextInput.class, name = "text"),
         @JsonSubTypes.Type(value = TextTableInput.class, name = "text-and-table"),
         @JsonSubTypes.Type(value = CorpusInput.class, name = "corpus"),
@@ -124,6 +128,7 @@ public record Preprocessing(
      * Gives {@code (value - mean) / scale}, or 0 if missing. With {@code missingFlag} a second input is 1 if missing.
      *
      * @param cycles further inputs for a date, whose value is in seconds since 1970; null for a number
+     * @param ranks replaces the mean and scale; null if they are used
      */
     public record NumericColumn(
             String column,
@@ -131,9 +136,34 @@ public record Preprocessing(
             double scale,
             boolean missingFlag,
             @OmittedIfNull @Nullable ValueAdjustment adjustment,
-            @OmittedIfNull @Nullable List<CalendarCycle> cycles) {
+            @OmittedIfNull @Nullable List<CalendarCycle> cycles,
+            @OmittedIfNull @Nullable RankScale ranks) {
+        public NumericColumn(
+                String column,
+                double mean,
+                double scale,
+                boolean missingFlag,
+                @Nullable ValueAdjustment adjustment,
+                @Nullable List<CalendarCycle> cycles) {
+            this(column, mean, scale, missingFlag, adjustment, cycles, null);
+        }
+
         public NumericColumn(String column, double mean, double scale, boolean missingFlag) {
             this(column, mean, scale, missingFlag, null, null);
+        }
+
+        /** Ranks need no clipping. */
+        NumericColumn withRanks(RankScale other) {
+            var unclipped =
+                    new ValueAdjustment(adjusted().placeholders(), adjusted().offset(), null, null);
+            return new NumericColumn(
+                    column,
+                    mean,
+                    scale,
+                    missingFlag,
+                    unclipped.equals(ValueAdjustment.NONE) ? null : unclipped,
+                    cycles,
+                    other);
         }
 
         ValueAdjustment adjusted() {
@@ -148,7 +178,10 @@ public record Preprocessing(
         }
 
         double standardize(double value) {
-            return Double.isNaN(value) ? 0 : (adjusted().clip(value) - mean) / scale;
+            if (Double.isNaN(value)) {
+                return 0;
+            }
+            return ranks != null ? ranks.encode(value) : (adjusted().clip(value) - mean) / scale;
         }
 
         /** Writes the inputs for a value from {@link CellReaders#numbers}. */
@@ -167,13 +200,34 @@ public record Preprocessing(
      * Gives the index of a value in {@code categories}, or their number for a missing, rare or unknown value.
      *
      * @param hashed true if {@code categories} are the numbers of {@link CategoryHash} buckets; null if they are spelled out
+     * @param means further inputs for a column with more values than codes; otherwise null
      */
     public record CategoricalColumn(
             String column,
             List<String> categories,
-            @OmittedIfNull @Nullable Boolean hashed) {
+            @OmittedIfNull @Nullable Boolean hashed,
+            @OmittedIfNull @Nullable LabelMeans means) {
+        public CategoricalColumn(String column, List<String> categories, @Nullable Boolean hashed) {
+            this(column, categories, hashed, null);
+        }
+
         public CategoricalColumn(String column, List<String> categories) {
             this(column, categories, null);
+        }
+
+        CategoricalColumn withMeans(LabelMeans other) {
+            return new CategoricalColumn(column, categories, hashed, other);
+        }
+
+        int meansWidth() {
+            return means == null ? 0 : means.width();
+        }
+
+        /** The values that the model tells apart. */
+        List<String> known() {
+            return means == null
+                    ? categories
+                    : means.categories().stream().sorted().toList();
         }
 
         boolean hasBuckets() {
@@ -181,13 +235,16 @@ public record Preprocessing(
         }
     }
 
-    /** Numeric inputs, followed by category codes. */
+    /** The inputs of numeric columns, then any label means, then category codes. */
     public record TableInput(List<NumericColumn> numeric, List<CategoricalColumn> categorical)
             implements InputEncoding {
         @Override
         public ExampleSchema.Features schema() {
             return new ExampleSchema.Features(
-                    numeric.stream().mapToInt(NumericColumn::width).sum(),
+                    firstMean()
+                            + categorical.stream()
+                                    .mapToInt(CategoricalColumn::meansWidth)
+                                    .sum(),
                     categorical.stream()
                             .map(column -> column.categories().size() + 1)
                             .toList());
@@ -206,11 +263,33 @@ public record Preprocessing(
             return Optional.of(this);
         }
 
+        /** The index of the numeric input at which label means start. */
+        int firstMean() {
+            return numeric.stream().mapToInt(NumericColumn::width).sum();
+        }
+
+        /** Replaces the means of each column that has some, given its name. */
+        TableInput withMeans(BiFunction<String, LabelMeans, LabelMeans> change) {
+            return new TableInput(
+                    numeric,
+                    categorical.stream()
+                            .map(column -> column.means() == null
+                                    ? column
+                                    : column.withMeans(change.apply(column.column(), column.means())))
+                            .toList());
+        }
+
         /** The column behind each numeric input, and then behind each category code. */
         public List<String> sources() {
             return Stream.concat(
-                            numeric.stream()
-                                    .flatMap(column -> Collections.nCopies(column.width(), column.column()).stream()),
+                            Stream.concat(
+                                    numeric.stream()
+                                            .flatMap(column ->
+                                                    Collections.nCopies(column.width(), column.column()).stream()),
+                                    categorical.stream()
+                                            .flatMap(column ->
+                                                    Collections.nCopies(column.meansWidth(), column.column())
+                                                            .stream())),
                             categorical.stream().map(CategoricalColumn::column))
                     .toList();
         }
@@ -476,7 +555,9 @@ public record Preprocessing(
                             .anyMatch(column -> format(column.column()).respelled());
             String type = extended ? EXTENDED_TABLE : "table";
             boolean hashed = table.categorical().stream().anyMatch(CategoricalColumn::hasBuckets);
-            json.withObjectProperty("input").put("type", hashed ? HASHED_TABLE : type);
+            boolean forTrees = table.numeric().stream().anyMatch(column -> column.ranks() != null)
+                    || table.categorical().stream().anyMatch(column -> column.means() != null);
+            json.withObjectProperty("input").put("type", hashed ? HASHED_TABLE : forTrees ? TREE_TABLE : type);
         } else if (input instanceof TextTableInput) {
             json.withObjectProperty("input").withObjectProperty("table").put("type", EXTENDED_TABLE);
         } else if (input instanceof ImageInput image) {

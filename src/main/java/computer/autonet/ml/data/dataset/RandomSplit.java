@@ -18,7 +18,7 @@ final class RandomSplit implements SplitRule {
     RandomSplit(DataAnalysis data, long seed, Consumer<String> notes) {
         this.name = ScratchFolder.nameOf(data.path);
         this.seed = seed;
-        this.grid = new InputGrid(data.schema().input());
+        this.grid = new InputGrid(data.preprocessing().input());
         this.notes = notes;
     }
 

@@ -38,7 +38,7 @@ import java.util.stream.Stream;
 
 /** Decides the task and the use of each column of a table (DATA-08). */
 final class SchemaInference {
-    private static final int MAX_CATEGORIES = 255;
+    static final int MAX_CATEGORIES = 255;
     private static final String TO_USE = " (name it in --numeric to use it)";
 
     private final TableFile table;
@@ -49,6 +49,7 @@ final class SchemaInference {
     private final Map<TrainingColumn, NumberFit> fits = new LinkedHashMap<>();
     private final SortedMap<String, NumericColumn> numeric = new TreeMap<>();
     private final SortedMap<String, CategoricalColumn> categorical = new TreeMap<>();
+    private final SortedMap<String, List<Occurrence>> cutCategories = new TreeMap<>();
     private final SortedMap<Integer, ColumnUse> uses = new TreeMap<>();
     private Optional<InferredLabel> label = Optional.empty();
     private Predicate<TableRow> labelled = row -> true;
@@ -148,6 +149,11 @@ final class SchemaInference {
 
     private CellReaders cells() {
         return new FormattedCells(table, formats, formats);
+    }
+
+    /** See {@link DataAnalysis#cutCategories}. */
+    Map<String, List<Occurrence>> cutCategories() {
+        return cutCategories;
     }
 
     boolean hasFeatures() {
@@ -315,6 +321,9 @@ final class SchemaInference {
                 .sorted(Comparator.comparing(column.values::key))
                 .toList();
         categorical.put(column.key(), new CategoricalColumn(column.key(), kept));
+        if (kept.size() < values.size()) {
+            cutCategories.put(column.key(), values);
+        }
         String count = kept.size() < values.size()
                 ? "the most frequent " + kept.size() + " of " + values.size()
                 : "" + kept.size();

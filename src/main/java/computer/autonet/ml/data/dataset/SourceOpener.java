@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Tells tables from images, and opens either with a new or an existing preprocessing. */
 final class SourceOpener {
@@ -40,6 +41,7 @@ final class SourceOpener {
     private final ReadOptions options;
     private final Consumer<String> progress;
     private final SplitOptions splitting;
+    private final Map<TableFile, WeightColumn> weightColumns = new HashMap<>();
 
     /** Spools a pipe or unpacks an archive, once for each path. */
     private final Function<Path, DataPath> resolver;
@@ -148,15 +150,62 @@ final class SourceOpener {
                 column.isPresent() && column.equals(options.label().flatMap(table::find)),
                 "the label cannot decide the split",
                 "give --split-by or --split-time another column");
+        Optional<Integer> weight = splitting.weightColumn().map(table::require);
+        refuseIf(
+                weight.isPresent()
+                        && Stream.concat(options.label().stream(), options.text().stream())
+                                .map(table::find)
+                                .anyMatch(weight::equals),
+                "the label or text cannot be the weight",
+                "give --weight another column");
+        openWeights(table);
+        ReadOptions reading = splitting
+                .weightColumn()
+                .filter(name -> Stream.concat(options.numeric().stream(), options.categorical().stream())
+                        .map(table::find)
+                        .noneMatch(weight::equals))
+                .map(options::ignoring)
+                .orElse(options);
         return new SchemaInference(
                 table,
                 splitting
                         .groupColumn()
                         .filter(name -> !column.equals(options.text().flatMap(table::find)))
-                        .map(options::ignoring)
-                        .orElse(options),
+                        .map(reading::ignoring)
+                        .orElse(reading),
                 textUse,
                 progress);
+    }
+
+    private void openWeights(TableFile table) {
+        splitting.weightColumn().ifPresent(name -> weightColumns.put(table, WeightColumn.open(table, name, options)));
+    }
+
+    /** The weights of training or validation data that was opened here. */
+    WeightedRecords weights(DataAnalysis data) {
+        refuseIf(
+                splitting.weightColumn().isPresent() && !(data.source instanceof TableSource),
+                "--weight needs a table with a label",
+                "leave it out");
+        return new WeightedRecords(data.source
+                .table()
+                .map(weightColumns::get)
+                .flatMap(column -> column.normalized((TableSource) data.source)));
+    }
+
+    /** Unlike test data, it is weighted if it has the column. */
+    DataAnalysis openValidation(Path path, Map<String, byte[]> files) {
+        return open(
+                path,
+                files,
+                Purpose.TESTING,
+                table -> splitting
+                        .weightColumn()
+                        .filter(name -> table.find(name).isEmpty())
+                        .ifPresentOrElse(
+                                name -> progress.accept("note: " + table.name() + " has no column " + Cells.quote(name)
+                                        + ", so its rows count equally"),
+                                () -> openWeights(table)));
     }
 
     private TextInput textInput(int vocabulary, int modelTokens) {
@@ -173,12 +222,16 @@ final class SourceOpener {
             Path path, SchemaInference inference, Preprocessing.InputEncoding input, Map<String, byte[]> tokenizer) {
         Map<String, byte[]> files = new HashMap<>(tokenizer);
         files.put(Preprocessing.FILE, inference.preprocessing(input).toBytes());
-        DataSummary summary = inference.summary();
+        DataSummary summary = splitting
+                .weightColumn()
+                .map(name -> inference.summary().explaining(name, "weights the rows"))
+                .orElseGet(inference::summary);
         return new DataAnalysis(
                 path,
                 inference.source(files),
                 files,
-                splitting.column().map(summary::splitBy).orElse(summary));
+                splitting.column().map(summary::splitBy).orElse(summary),
+                inference.cutCategories());
     }
 
     boolean hasImages(Path path) {
@@ -321,6 +374,10 @@ final class SourceOpener {
     }
 
     DataAnalysis open(Path path, Map<String, byte[]> files, Purpose purpose) {
+        return open(path, files, purpose, purpose == Purpose.TRAINING ? this::openWeights : table -> {});
+    }
+
+    private DataAnalysis open(Path path, Map<String, byte[]> files, Purpose purpose, Consumer<TableFile> opened) {
         DataPath data = resolve(path);
         Preprocessing.InputEncoding input = Preprocessing.from(files).input();
         if (input instanceof Preprocessing.CorpusInput) {
@@ -344,7 +401,8 @@ final class SourceOpener {
                 files,
                 options,
                 purpose != Purpose.PREDICTION,
-                progress);
+                progress,
+                opened);
         return new DataAnalysis(path, table, files, new DataSummary(table.summary(), List.of()));
     }
 

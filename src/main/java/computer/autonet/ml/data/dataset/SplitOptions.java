@@ -11,8 +11,13 @@ import java.util.stream.Stream;
  * @param validation separate data to validate on
  * @param groupColumn rows with the same value in it stay on one side
  * @param timeColumn the latest rows by it are held out
+ * @param weightColumn says how much each row counts, on both sides
  */
-public record SplitOptions(Optional<Path> validation, Optional<String> groupColumn, Optional<String> timeColumn) {
+public record SplitOptions(
+        Optional<Path> validation,
+        Optional<String> groupColumn,
+        Optional<String> timeColumn,
+        Optional<String> weightColumn) {
     public static final SplitOptions RANDOM = new SplitOptions(Optional.empty(), Optional.empty(), Optional.empty());
 
     public SplitOptions {
@@ -25,6 +30,14 @@ public record SplitOptions(Optional<Path> validation, Optional<String> groupColu
                     "--validation, --split-by and --split-time each choose the validation set",
                     "give only one of them");
         }
+    }
+
+    public SplitOptions(Optional<Path> validation, Optional<String> groupColumn, Optional<String> timeColumn) {
+        this(validation, groupColumn, timeColumn, Optional.empty());
+    }
+
+    public SplitOptions weightedBy(Optional<String> column) {
+        return new SplitOptions(validation, groupColumn, timeColumn, column);
     }
 
     /** The column that decides the split. */

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.RandomAccess;
 import java.util.function.IntToLongFunction;
+import java.util.function.UnaryOperator;
 
 /** Cuts a stream of records into sets of given sizes, which it keeps on disk. */
 final class SpooledSets extends AbstractList<EncodedExamples> implements RandomAccess {
@@ -28,7 +29,12 @@ final class SpooledSets extends AbstractList<EncodedExamples> implements RandomA
     }
 
     void append(byte[] record) {
+        append(record, 1);
+    }
+
+    void append(byte[] record, float weight) {
         RawExample.append(record, schema.input(), current);
+        current.weigh(weight);
         if (current.count() == sizes.applyAsLong(sets.size())) {
             flush();
         }
@@ -39,10 +45,22 @@ final class SpooledSets extends AbstractList<EncodedExamples> implements RandomA
         if (current.count() == 0) {
             return;
         }
-        byte[] bytes = current.build().toBytes();
-        sets.add(new Extent(spool.size(), bytes.length));
-        spool.append(bytes);
+        sets.add(write(current.build()));
         current = EncodedExamples.builder(schema);
+    }
+
+    /** Replaces each finished set, one at a time. */
+    void rewrite(UnaryOperator<EncodedExamples> change) {
+        for (int index = 0; index < sets.size(); index++) {
+            sets.set(index, write(change.apply(get(index))));
+        }
+    }
+
+    private Extent write(EncodedExamples set) {
+        byte[] bytes = set.toBytes();
+        var extent = new Extent(spool.size(), bytes.length);
+        spool.append(bytes);
+        return extent;
     }
 
     @Override

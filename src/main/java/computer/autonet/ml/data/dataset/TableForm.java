@@ -39,7 +39,7 @@ public final class TableForm {
         Stream<Column> numbers = table.numeric().stream()
                 .map(column -> new Column(column.column(), List.of(), example(column, model.format(column.column()))));
         Stream<Column> categories = table.categorical().stream()
-                .map(column -> new Column(column.column(), column.hasBuckets() ? List.of() : column.categories(), ""));
+                .map(column -> new Column(column.column(), column.hasBuckets() ? List.of() : column.known(), ""));
         return new TableColumns(
                 Stream.concat(numbers, categories).toList(), model.target().column());
     }

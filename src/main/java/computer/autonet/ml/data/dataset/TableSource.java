@@ -21,6 +21,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /** Encodes the rows of a table as features, token ids or both. Columns are found by name, so their order does not matter. */
@@ -62,6 +63,17 @@ final class TableSource implements ExampleSource {
             ReadOptions options,
             boolean labelledOnly,
             Consumer<String> progress) {
+        return open(file, files, options, labelledOnly, progress, table -> {});
+    }
+
+    /** The same; {@code opened} gets the table before any row is read. */
+    static TableSource open(
+            DataFile file,
+            Map<String, byte[]> files,
+            ReadOptions options,
+            boolean labelledOnly,
+            Consumer<String> progress,
+            Consumer<TableFile> opened) {
         Preprocessing model = Preprocessing.from(files);
         if (options.text().isPresent() && model.input().textPart().isEmpty()) {
             throw new DataException(Reason.OPTIONS_INVALID, "the model does not read text", "leave out --text");
@@ -75,6 +87,7 @@ final class TableSource implements ExampleSource {
                 .file(file.path(), file.name(), progress);
         TableFile table = TableFile.open(
                 encoded, Stream.concat(inputs.stream(), Stream.of(labelName)).toList());
+        opened.accept(table);
         Optional<Integer> label = labelledOnly || options.label().isPresent()
                 ? Optional.of(table.require(labelName))
                 : table.find(labelName);
@@ -187,6 +200,34 @@ final class TableSource implements ExampleSource {
                     sink);
             texts.cutNote(table.name()).ifPresent(progress);
         }
+    }
+
+    /** The same rows with another encoding of the same columns. */
+    TableSource with(Preprocessing other) {
+        Map<String, byte[]> changed = new TreeMap<>(files);
+        changed.put(Preprocessing.FILE, other.toBytes());
+        return new TableSource(table, cells, changed, options, labelledOnly, progress);
+    }
+
+    Map<String, byte[]> files() {
+        return files;
+    }
+
+    /** Reads a column's values without notes. */
+    ToDoubleFunction<TableRow> numbers(Preprocessing.NumericColumn column) {
+        int index = table.require(column.column());
+        return cells.numbers(index, column, new ColumnNotes(table, index));
+    }
+
+    void forEachLabelled(Consumer<TableRow> sink) {
+        Function<TableRow, String> labels = labels(new ColumnNotes(table, label.orElse(0)));
+        var counter = new ProgressCounter("measuring " + table.name(), progress);
+        table.forEach(row -> {
+            counter.increment();
+            if (!labels.apply(row).isEmpty()) {
+                sink.accept(row);
+            }
+        });
     }
 
     private static byte[] concat(byte[] first, byte[] second) {

@@ -18,6 +18,12 @@ final class TimeOrder {
 
     /** Gives a row's date, time or number; NaN if it is missing. Any other text is refused. */
     static ToDoubleFunction<TableRow> of(TableFile table, int index, ReadOptions options) {
+        return reader(table, index, options, true, "name a column of dates, times or numbers in --split-time");
+    }
+
+    /** Reads a column that is no input of the model; {@code remedy} ends the error for an unreadable cell. */
+    static ToDoubleFunction<TableRow> reader(
+            TableFile table, int index, ReadOptions options, boolean dates, String remedy) {
         // Other columns may show the conventions.
         List<Integer> columns = IntStream.range(0, table.columns().size())
                 .filter(each -> each == index
@@ -27,14 +33,13 @@ final class TimeOrder {
                 .toList();
         var profile = new TableProfile(table, columns, Optional.empty(), options, line -> {});
         ColumnFormat format = new FileConventions(profile, options, line -> {})
-                .infer(index, profile.column(index).looksLikeDates(), List.of());
+                .infer(index, dates && profile.column(index).looksLikeDates(), List.of());
         var reader = new CellInterpreter(table, index, format, new ColumnNotes(table, index), OptionalDouble.empty());
         return row -> {
             try {
                 return reader.read(row);
             } catch (DataException e) {
-                throw new DataException(
-                        e.reason(), e.problem(), "name a column of dates, times or numbers in --split-time", e);
+                throw new DataException(e.reason(), e.problem(), remedy, e);
             }
         };
     }

@@ -10,6 +10,7 @@ public record SkippedRows(Cause cause, long count, List<Long> firstLines) {
 
     /** Why a row is not data. */
     public enum Cause {
+        WEIGHTLESS("row%s of weight 0"),
         ABOVE_HEADER("row%s above the header"),
         EMPTY("empty row%s"),
         REPEATED_HEADER("repeated header%s");

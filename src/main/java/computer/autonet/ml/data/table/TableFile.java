@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -29,6 +30,8 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
     final DataFile file;
     private final String name;
     private final Map<SkippedRows.Cause, SkippedRows> skipped = new EnumMap<>(SkippedRows.Cause.class);
+
+    private Predicate<TableRow> weightless = row -> false;
 
     TableFile(DataFile file) {
         this.file = file;
@@ -112,6 +115,8 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
                 }
                 if (row.usedWidth() == 0) {
                     skip(SkippedRows.Cause.EMPTY, row.line());
+                } else if (weightless.test(row)) {
+                    skip(SkippedRows.Cause.WEIGHTLESS, row.line());
                 } else {
                     found.incrementAndGet();
                     rows.accept(row);
@@ -143,6 +148,11 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
     /** The rows that the latest pass left out. */
     public final List<SkippedRows> skipped() {
         return List.copyOf(skipped.values());
+    }
+
+    /** Makes later passes leave out, and count, the rows whose weight is 0. */
+    public final void leaveOutWeightless(Predicate<TableRow> rows) {
+        weightless = rows;
     }
 
     abstract Map<String, Integer> indexByKey();

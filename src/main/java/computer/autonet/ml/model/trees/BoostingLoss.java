@@ -16,7 +16,9 @@ final class BoostingLoss {
 
     private final int outputs;
     private final boolean regression;
-    private final ClassWeights weights;
+
+    /** Each row's own weight times that of its class. */
+    private final float[] weights;
     /** Each row's standardized number, or its class. */
     private final float[] targets;
 
@@ -26,13 +28,14 @@ final class BoostingLoss {
     private final float[] largestScores;
     private final float[] softmaxSums;
 
-    BoostingLoss(EncodedExamples examples, ClassWeights weights) {
-        this.weights = weights;
+    BoostingLoss(EncodedExamples examples, ClassWeights classWeights) {
+        weights = new float[examples.count()];
         outputs = outputs(examples.schema());
         regression = examples.schema().target() instanceof ExampleSchema.Regression;
         targets = new float[examples.count()];
         for (int row = 0; row < targets.length; row++) {
             targets[row] = regression ? examples.target(row) : examples.label(row);
+            weights[row] = classWeights.weight(examples, row) * examples.weight(row);
         }
         gradients = new float[targets.length];
         hessians = new float[targets.length];
@@ -57,8 +60,8 @@ final class BoostingLoss {
         if (!regression) {
             double[] totals = new double[Math.max(2, outputs)];
             Arrays.fill(totals, 0.5);
-            for (float label : targets) {
-                totals[(int) label] += weights.weight((int) label);
+            for (int row = 0; row < targets.length; row++) {
+                totals[(int) targets[row]] += weights[row];
             }
             for (int output = 0; output < outputs; output++) {
                 priors[output] =
@@ -98,8 +101,8 @@ final class BoostingLoss {
 
     private void squared(float[] scores) {
         for (int row = 0; row < targets.length; row++) {
-            gradients[row] = scores[row] - targets[row];
-            hessians[row] = 1;
+            gradients[row] = weights[row] * (scores[row] - targets[row]);
+            hessians[row] = weights[row];
         }
     }
 
@@ -108,7 +111,7 @@ final class BoostingLoss {
             float odds = ScalarMath.exp(scores[row] > MAX_LOGIT ? MAX_LOGIT : scores[row]);
             float negative = 1 / (1 + odds);
             float positive = odds * negative;
-            float weight = weights.weight((int) targets[row]);
+            float weight = weights[row];
             gradients[row] = weight * (positive - targets[row]);
             hessians[row] = weight * positive * negative;
         }
@@ -118,8 +121,8 @@ final class BoostingLoss {
         for (int row = 0; row < targets.length; row++) {
             int label = (int) targets[row];
             float probability = ScalarMath.exp(scores[row] - largestScores[row]) / softmaxSums[row];
-            gradients[row] = weights.weight(label) * (probability - (label == output ? 1 : 0));
-            hessians[row] = weights.weight(label) * probability * (1 - probability);
+            gradients[row] = weights[row] * (probability - (label == output ? 1 : 0));
+            hessians[row] = weights[row] * probability * (1 - probability);
         }
     }
 }

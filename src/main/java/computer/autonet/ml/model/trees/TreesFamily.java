@@ -43,6 +43,11 @@ public final class TreesFamily extends ReproducibleFamily implements BoostedFami
     }
 
     @Override
+    public boolean supportsRowWeights() {
+        return true;
+    }
+
+    @Override
     public Design design(Request request) {
         return design(request, defaultsFor(request).settings());
     }
@@ -121,6 +126,7 @@ public final class TreesFamily extends ReproducibleFamily implements BoostedFami
         var declared = new ModelSettings(manifest.settings());
         TreeSettings settings = TreeSettings.read(declared);
         ClassWeights weights = ClassWeights.read(declared, manifest.schema());
+        declared.allowRowWeights();
         declared.requireAllRead();
         if (!manifest.frozen().isEmpty() || manifest.costPerExample() != cost(shape)) {
             throw ModelSettings.invalid("manifest must declare no frozen weights and a cost of " + cost(shape));

@@ -124,7 +124,7 @@ final class TreesModel implements TrainableModel {
         double total = 0;
         for (int i = 0; i < count; i++) {
             int row = i * examples.count() / count;
-            total += loss(output(scores, row), examples, row);
+            total += examples.weight(row) * loss(output(scores, row), examples, row);
         }
         return (float) (total / count);
     }
