@@ -27,6 +27,7 @@ from sklearn.exceptions import NotFittedError
 from sklearn.model_selection import GridSearchCV, cross_val_score
 from sklearn.pipeline import make_pipeline
 from sklearn.preprocessing import OneHotEncoder, StandardScaler
+from sklearn.utils.estimator_checks import check_estimator
 
 import autonet
 from autonet import AutonetClassifier, AutonetError, AutonetRegressor, AutonetWarning, connection
@@ -253,13 +254,28 @@ class WithoutProgram(InFolder):
     def test_estimators_have_the_parameters_that_scikit_learn_expects(self):
         estimator = AutonetClassifier(rounds=2).set_params(seed=3, model="mlp")
         expected = {"model": "mlp", "program": None, "progress": False, "rounds": 2, "seed": 3}
-        self.assertEqual(clone(estimator).get_params(), expected)
+        self.assertEqual(clone(estimator).get_params(), expected | {"n_jobs": None, "random_state": None})
         self.assertEqual(repr(estimator), "AutonetClassifier(model='mlp', rounds=2, seed=3)")
         for unfitted in (estimator, AutonetRegressor()):
             self.assertRaises(NotFittedError, unfitted.predict, [[1.0]])
         self.refusal("OPTIONS_INVALID", AutonetRegressor(out="m").fit, [[1.0]], [1.0])
         self.assertRaisesRegex(ValueError, "continuous", estimator.fit, [[1], [2]], [0.5, 1.5])
         self.assertRaisesRegex(ValueError, "inconsistent", estimator.fit, [[1], [2]], [0, 1, 1])
+        for weights in ([1], [1, -1], [0, 0], [1, np.nan]):
+            self.assertRaisesRegex(ValueError, "sample_weight", estimator.fit, [[1], [2]], [0, 1], weights)
+        self.refusal("OPTIONS_INVALID", AutonetRegressor(weight="x0").fit, [[1.0]], [1.0], [1])
+
+    def test_random_state_and_n_jobs_become_seed_and_threads(self):
+        def options(**parameters):
+            return AutonetRegressor(**parameters)._train_options()
+
+        self.assertEqual(options(), {})
+        self.assertEqual(options(random_state=0, n_jobs=3), {"seed": 0, "threads": 3})
+        with mock.patch("os.cpu_count", return_value=6):
+            self.assertEqual([options(n_jobs=n)["threads"] for n in (-1, -2, -9, 99)], [6, 5, 1, 64])
+        random = np.random.RandomState(1)
+        self.assertNotEqual(options(random_state=random), options(random_state=random))
+        self.assertRaisesRegex(ValueError, "n_jobs", options, n_jobs=0)
 
 
 class RoundTrip(InFolder):
@@ -481,7 +497,41 @@ frame, options = test_training.table(), dict(model="mlp", rounds=12, steps=300, 
         self.assertFalse(journal.exists())
 
 
+class Conformance(InFolder):
+    """scikit-learn's own checks. docs/sdk.md lists the exceptions."""
+
+    def check(self, estimator):
+        sampled = "rows are held out and sampled, so a weight of 2 does not give the model of two copies"
+        exceptions = {f"check_sample_weight_equivalence_on_{kind}_data": sampled for kind in ("dense", "sparse")}
+        results = check_estimator(estimator, expected_failed_checks=exceptions, on_fail=None, on_skip=None)
+        failed = {each["check_name"]: each["exception"] for each in results if each["status"] == "failed"}
+        self.assertEqual(failed, {})
+        self.assertEqual({each["check_name"] for each in results if each["status"] == "xfail"}, set(exceptions))
+
+    def test_the_classifier_passes(self):
+        self.check(AutonetClassifier(rounds=1, solvers=1))
+
+    def test_the_regressor_passes(self):
+        self.check(AutonetRegressor(rounds=1, solvers=1))
+
+
 class Estimators(InFolder):
+    def test_numbers_are_features_whatever_they_look_like_and_other_unread_columns_are_named(self):
+        rows = np.arange(300)
+        X = pd.DataFrame({"x": rows, "id": (rows * 7 % 300).astype(object), "code": np.where(rows < 9, 999, rows % 20)})
+        X = X.assign(name=[f"person {row} of town" for row in rows], same=1, Skipped=rows)
+        y = np.sin(rows / 30)
+        with self.assertWarnsRegex(AutonetWarning, r"columns of X: \['name'\]"):
+            fitted = AutonetRegressor(rounds=2, solvers=1, random_state=0, n_jobs=1, ignore="skipped").fit(X, y)
+        self.assertGreater(fitted.score(X, y), 0.95)
+        numeric = config(fitted.model_.save("saved"))["preprocessing"]["input"]["numeric"]
+        self.assertEqual([each["column"] for each in numeric if "adjustment" not in each], ["code", "id", "x"])
+
+    def test_sample_weights_decide_the_probabilities(self):
+        X, y = np.arange(600).reshape(-1, 1) % 2, np.tile(["a", "b", "c"], 200)
+        fitted = AutonetClassifier(rounds=1, solvers=1).fit(X, y, sample_weight=np.tile([1, 0, 4], 200))
+        np.testing.assert_allclose(fitted.predict_proba([[0]]), [[0.2, 0, 0.8]], atol=0.03)
+
     def test_a_classifier_of_a_frame_survives_pickling(self):
         frame = table()
         X, y = frame.drop(columns="y").assign(X=1.5), frame["y"].astype("Int64")

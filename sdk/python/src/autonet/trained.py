@@ -152,6 +152,12 @@ class TrainedModel:
             self._require_unchanged()
         return model
 
+    def _columns(self) -> set[str]:
+        """The keys of the numeric and categorical columns that the model reads."""
+        inputs = self._config["preprocessing"]["input"]
+        table = inputs.get("table", inputs)
+        return {column["column"] for use in ("numeric", "categorical") for column in table.get(use, [])}
+
     def _learn_labels(self, frame: pd.DataFrame) -> None:
         """Saves the types of the training labels beside the model."""
         for name, column in frame.items():

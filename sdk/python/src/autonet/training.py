@@ -16,7 +16,7 @@ if TYPE_CHECKING:
 # With one of these options, the model and the use of each column are already decided.
 FIXING_OPTIONS = ("federation", "from", "resume")
 
-COLUMN_OPTIONS = ("label", "text", "split_by", "split_time")
+COLUMN_OPTIONS = ("label", "text", "split_by", "split_time", "weight")
 COLUMN_LIST_OPTIONS = ("categorical", "ignore", "numeric")
 
 
@@ -102,7 +102,7 @@ def _categorical_columns(frame: pd.DataFrame, options: dict[str, Any]) -> list[s
     from .frames import is_categorical
 
     label = column_key(options["label"])
-    uses = ("text", "split_by", "split_time", *COLUMN_LIST_OPTIONS)
+    uses = ("text", "split_by", "split_time", "weight", *COLUMN_LIST_OPTIONS)
     decided = {column_key(name) for use in uses for name in as_list(options.get(use))}
     if options.get("task", "classification") != "classification":
         decided.add(label)

@@ -85,7 +85,8 @@ class PythonReleaseTest {
     /** Two classes run at a time, because a small training uses little more than one core. */
     @Test
     void pythonTrainsLocally() throws InterruptedException {
-        List<Callable<String>> classes = Stream.of("Estimators", "Local", "Interruption", "Lifetime", "Notebook")
+        List<Callable<String>> classes = Stream.of(
+                        "Conformance", "Estimators", "Local", "Interruption", "Lifetime", "Notebook")
                 .<Callable<String>>map(name -> () -> {
                     PythonSdk.test(name, release.resolve("autonet"));
                     return name;
