@@ -12,7 +12,6 @@ import computer.autonet.codec.SealedEntry;
 import computer.autonet.codec.StateCodec;
 import computer.autonet.protocol.committee.Batch;
 import computer.autonet.protocol.committee.Beacon;
-import computer.autonet.protocol.committee.Certificate;
 import computer.autonet.protocol.committee.CertifiedHeads;
 import computer.autonet.protocol.committee.LogHead;
 import computer.autonet.protocol.constitution.ConstitutionState;
@@ -36,13 +35,14 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All logs up to the last certificate, from which the next one is made and checked (CERT-08 to CERT-10). It keeps the state of
- * every process, and of entries only the hashes of messages that are under way. What it has read beyond that certificate it
+ * All logs up to the last certificate, from which the next one is made and checked (CERT-08 to CERT-10). It keeps the head of
+ * every log, the states that are not on disk, and of entries only the hashes of messages that are under way. What it has read beyond that certificate it
  * reads once, however long the next one takes. For one thread, which may have others help to read.
  */
 public final class CertifiedLogs {
@@ -127,20 +127,19 @@ public final class CertifiedLogs {
             boolean early,
             @Nullable Break broken) {}
 
-    /** A log's revision, and how many entries it had when it was next read to its end. */
-    private record End(long revision, long entries) {}
-
     private final Genesis genesis;
     private final LogSource source;
     private final TimeMarks marks;
     private final ProcessId constitution;
 
     private CertifiedHeads heads = CertifiedHeads.NONE;
-    private final Map<ProcessId, ProcessState<?>> states = new HashMap<>();
+    private CertifiedStates states = new CertifiedStates(process -> {
+        throw new IllegalStateException("the state of " + process + " was never saved");
+    });
     private final Map<Way, Deque<Hash>> underWay = new HashMap<>();
     private final Map<ProcessId, Stretch> read = new HashMap<>();
     private final Map<ProcessId, Stretch> judged = new HashMap<>();
-    private final Map<ProcessId, End> ends = new HashMap<>();
+    private final PendingLogs pending;
 
     /** Of what was read beyond the last certificate. Thousands of messages go the same way, and each has ids of its own. */
     private final Map<Way, Way> ways = new ConcurrentHashMap<>();
@@ -159,6 +158,7 @@ public final class CertifiedLogs {
         this.genesis = genesis;
         this.source = source;
         this.threads = threads;
+        this.pending = new PendingLogs(source);
         this.constitution = ExportedLaws.constitution(genesis);
     }
 
@@ -166,32 +166,57 @@ public final class CertifiedLogs {
         return heads;
     }
 
-    private static LogHead headOf(ProcessState<?> state) {
+    public PendingLogs pending() {
+        return pending;
+    }
+
+    /** The state of a process at the last certificate. */
+    public ProcessState<?> certified(ProcessId process) {
+        return before(process);
+    }
+
+    /** The laws that were adopted up to the last certificate. */
+    public LawSchedule certifiedLaws() {
+        return laws(before(constitution));
+    }
+
+    /** The processes that have yet to receive a certified message. */
+    public List<ProcessId> receivers() {
+        return underWay.keySet().stream().map(Way::receiver).distinct().sorted().toList();
+    }
+
+    public static LogHead headOf(ProcessState<?> state) {
         return new LogHead(state.nextSlot(), state.head(), StateCodec.root(state));
     }
 
-    /** @param number of the last certificate that was taken */
+    /**
+     * The messages in flight, and the states that changed since {@link #saved}.
+     *
+     * @param number of the last certificate that was taken
+     */
     public LogsSnapshot snapshot(long number) {
         List<LogsSnapshot.UnderWay> messages = new ArrayList<>();
         underWay.forEach((way, open) ->
                 messages.add(new LogsSnapshot.UnderWay(way.source(), way.receiver(), List.copyOf(open))));
-        return new LogsSnapshot(number, List.copyOf(states.values()), messages);
+        return new LogsSnapshot(number, states.unsaved(), messages);
     }
 
-    /** CERT-19: begins at a certificate, before anything was read. Returns false and takes nothing if the snapshot is not of it. */
-    public boolean restore(LogsSnapshot snapshot, Certificate certificate) {
-        Map<ProcessId, LogHead> all = new HashMap<>();
-        snapshot.states().forEach(state -> all.put(state.id(), headOf(state)));
-        CertifiedHeads found = CertifiedHeads.NONE.with(all);
-        if (!found.match(certificate) || !snapshot.hasAllUnderWay()) {
-            return false;
-        }
-        heads = found;
-        snapshot.states().forEach(state -> states.put(state.id(), state));
-        snapshot.underWay()
-                .forEach(open ->
-                        underWay.put(new Way(open.source(), open.receiver()), new ArrayDeque<>(open.messages())));
-        return true;
+    /** Says that the last {@link #snapshot} is on disk, so that its states may leave memory. */
+    public void saved() {
+        states.saved();
+    }
+
+    /**
+     * CERT-19: begins at a verified snapshot, before anything was read.
+     *
+     * @param disk returns the saved state of a process
+     */
+    public void resume(
+            CertifiedHeads certified, List<LogsSnapshot.UnderWay> messages, Function<ProcessId, ProcessState<?>> disk) {
+        heads = certified;
+        states = new CertifiedStates(disk);
+        messages.forEach(
+                open -> underWay.put(new Way(open.source(), open.receiver()), new ArrayDeque<>(open.messages())));
     }
 
     /** CERT-05: from now on this log is judged, whoever is drawn for it. Otherwise most proposals would name it again. */
@@ -211,9 +236,6 @@ public final class CertifiedLogs {
         private final Predicate<ProcessId> judged;
         private LawSchedule laws;
 
-        /** As the source named them before anything was read. */
-        private Map<ProcessId, Long> revisions = Map.of();
-
         private Part(Predicate<ProcessId> judged) {
             this.judged = judged;
             // A part without the constitution goes by what it had decided before.
@@ -225,10 +247,14 @@ public final class CertifiedLogs {
             return read != null ? read.state : before(process);
         }
 
+        private long length(ProcessId process) {
+            return lengthOf(process, after.get(process));
+        }
+
         /** Where {@link #read} begins. */
         private LogSource.Place begin(ProcessId process, long entries, long atMillis) {
             Stretch known = known(process, entries, atMillis, judged.test(process));
-            return new LogSource.Place(process, (known != null ? known.state : before(process)).nextSlot());
+            return new LogSource.Place(process, lengthOf(process, known));
         }
 
         /**
@@ -240,6 +266,11 @@ public final class CertifiedLogs {
             boolean mine = judged.test(process);
             Stretch here = after.get(process);
             Stretch known = here != null ? here : known(process, entries, atMillis, mine);
+            long from = lengthOf(process, known);
+            List<Bytes> first = from < entries ? source.entries(process, from) : List.of();
+            if (first.isEmpty()) {
+                return new Reading(process, known, null, false, null);
+            }
             ProcessState<?> begin = known != null ? known.state : before(process);
             Replay<?, ?, ?> log = Replay.of(genesis, laws, process).from(begin);
             List<Note> notes = new ArrayList<>();
@@ -248,7 +279,9 @@ public final class CertifiedLogs {
             boolean more = true;
             try {
                 while (more && log.state().nextSlot() < entries) {
-                    List<Bytes> part = source.entries(process, log.state().nextSlot());
+                    List<Bytes> part = log.state().nextSlot() == from
+                            ? first
+                            : source.entries(process, log.state().nextSlot());
                     more = LogSource.isFull(part);
                     for (Bytes stored : part) {
                         EntryCodec.Opened opened = EntryCodec.open(process, stored);
@@ -350,18 +383,12 @@ public final class CertifiedLogs {
             return open;
         }
 
-        /** CERT-17: whether the last certificate has all of a log, as far as its revision tells. */
-        private boolean rests(ProcessId process) {
-            return new End(Tables.at(revisions, process), before(process).nextSlot()).equals(ends.get(process));
-        }
-
         /** @param whole whether the log was read to its end */
         private void remember(ProcessId process, boolean whole) {
-            long revision = revisions.getOrDefault(process, 0L);
-            if (whole && revision != 0) {
-                ends.put(process, new End(revision, state(process).nextSlot()));
+            if (whole) {
+                pending.readToEnd(process, length(process));
             } else {
-                ends.remove(process);
+                pending.add(process);
             }
         }
 
@@ -380,7 +407,8 @@ public final class CertifiedLogs {
         return read.domain() instanceof ConstitutionState state ? state.laws() : LawSchedule.unchanged(genesis.law());
     }
 
-    private static Hash digest(Input.FromProcess message) {
+    /** The hash under which a message in flight is kept. */
+    public static Hash digest(Input.FromProcess message) {
         return Hash.digest(PayloadCodec.encode(message).toArray());
     }
 
@@ -396,10 +424,13 @@ public final class CertifiedLogs {
         return null;
     }
 
+    private long lengthOf(ProcessId process, @Nullable Stretch read) {
+        return read != null ? read.state.nextSlot() : heads.entries(process);
+    }
+
     private ProcessState<?> before(ProcessId process) {
-        ProcessState<?> known = states.get(process);
-        return known != null
-                ? known
+        return heads.entries(process) > 0
+                ? states.get(process)
                 : Replay.of(genesis, LawSchedule.unchanged(genesis.law()), process)
                         .state();
     }
@@ -441,31 +472,9 @@ public final class CertifiedLogs {
         }
     }
 
-    /**
-     * CERT-08: the logs of which a batch leaves out an entry that holds and is stamped no later than {@code untilMillis}.
-     *
-     * @return how many such entries each has in all
-     */
-    public SortedMap<ProcessId, Long> leftOut(Batch batch, long untilMillis) {
-        // CERT-17: this search reads every log, also those whose revision is unchanged.
-        ends.clear();
-        CertifiedHeads covered = heads.with(batch);
-        var missing = new TreeMap<ProcessId, Long>();
-        next(batch.number(), untilMillis, batch.beacon(), any -> true)
-                .batch()
-                .logs()
-                .forEach((process, head) -> {
-                    if (head.entries() > covered.entries(process)) {
-                        missing.put(process, head.entries());
-                    }
-                });
-        return missing;
-    }
-
     private Optional<Break> readAll(Part part, Map<ProcessId, Long> limits, long atMillis) {
-        part.revisions = source.revisions();
-        List<ProcessId> all = new ArrayList<>(part.revisions.keySet());
-        all.removeIf(part::rests);
+        pending.refresh(heads);
+        List<ProcessId> all = new ArrayList<>(pending.logs());
         all.remove(constitution);
         all.add(0, constitution);
         source.expect(all.stream()
@@ -478,6 +487,7 @@ public final class CertifiedLogs {
         for (var open = part.unjustified(); broken.isEmpty() && !open.isEmpty(); open = part.unjustified()) {
             broken = readSenders(part, open, limits, atMillis);
         }
+        pending.dropCovered(heads);
         return broken;
     }
 
@@ -580,7 +590,7 @@ public final class CertifiedLogs {
         heads = heads.with(batch);
         ways.clear();
         part.after.forEach((process, last) -> {
-            states.put(process, last.state);
+            states.put(last.state);
             forget(process);
         });
         part.sent.forEach((way, messages) ->

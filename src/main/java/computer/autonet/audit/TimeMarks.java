@@ -11,6 +11,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** The marks of time that the committee's log has had so far (CERT-14), with which the stamps of other logs are compared. */
 public final class TimeMarks {
@@ -18,6 +19,19 @@ public final class TimeMarks {
     private final Set<TimeMark> marks = new LinkedHashSet<>();
 
     private Horizon horizon = Horizon.OPEN;
+    private Predicate<TimeMark> earlier = mark -> false;
+    private long forgottenMillis = Long.MIN_VALUE;
+
+    /**
+     * Starts in the middle of the committee's log.
+     *
+     * @param originMillis the timestamp of its first entry
+     * @param skipped whether the skipped part has a mark; may block
+     */
+    public synchronized void resume(long originMillis, Predicate<TimeMark> skipped) {
+        horizon = new Horizon(originMillis, Optional.empty());
+        earlier = skipped;
+    }
 
     /** @param committee its state after each of its entries, in their order */
     public synchronized void take(ProcessState<?> committee) {
@@ -31,6 +45,7 @@ public final class TimeMarks {
 
     /** Entries that name one of these do not hold any more. */
     public synchronized void forgetBefore(long millis) {
+        forgottenMillis = millis;
         Iterator<TimeMark> oldest = marks.iterator();
         while (oldest.hasNext() && oldest.next().atMillis() < millis) {
             oldest.remove();
@@ -43,7 +58,7 @@ public final class TimeMarks {
     }
 
     synchronized boolean has(TimeMark mark) {
-        return marks.contains(mark);
+        return marks.contains(mark) || (mark.atMillis() >= forgottenMillis && earlier.test(mark));
     }
 
     /**

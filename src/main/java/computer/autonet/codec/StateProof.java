@@ -164,7 +164,7 @@ public record StateProof(Bytes rest, List<Hash> tables, Optional<Asked> asked) {
                 found.getPathList().stream().map(StateProof::step).toList());
     }
 
-    private static RowProof.Step step(ProofStep step) {
+    static RowProof.Step step(ProofStep step) {
         if (step.getBit() < 0) {
             throw new CodecException("keys have no bit " + step.getBit());
         }

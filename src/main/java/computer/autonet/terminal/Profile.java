@@ -28,4 +28,17 @@ public record Profile(
     public Profile {
         gateways = List.copyOf(gateways);
     }
+
+    public Profile withCheckpoint(Hash id) {
+        return new Profile(
+                name,
+                gateways,
+                authority,
+                clientCertificate,
+                keystore,
+                passwordFile,
+                identity,
+                Optional.of(id),
+                workDir);
+    }
 }

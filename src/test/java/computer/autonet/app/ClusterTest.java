@@ -139,7 +139,7 @@ class ClusterTest {
             }
             paidOnce(client, project);
             certifiedSince(client, killedMillis);
-            Path snapshot = cluster.data(OTHER).resolve("certified.snapshot");
+            Path snapshot = cluster.data(OTHER).resolve("certified");
             Patience.await("a member keeps what is certified (CERT-19)", 15, () -> Files.exists(snapshot));
             TinyProject.requireChargedNoneBut(client, project, identities(cluster.keys(VICTIM)));
             Payments.check(

@@ -98,18 +98,11 @@ class CertifiedLogsTest {
         var mine = logs(network);
         var first = next(mine, 1);
         mine.take(first.batch(), first.part());
-        LogsSnapshot kept =
-                LogsSnapshot.decode(mine.snapshot(1).encode(Long.MAX_VALUE).orElseThrow());
-        assertThat(kept.encode(1_000)).as("beyond its bound").isEmpty();
+        LogsSnapshot kept = LogsSnapshot.ofManifest(mine.snapshot(1).manifest());
         assertThat(kept.underWay()).isNotEmpty();
 
         var started = logs(network);
-        assertThat(started.restore(
-                        new LogsSnapshot(1, kept.states(), List.of()), certificate(CertifiedHeads.NONE, first.batch())))
-                .as("without them it would object to their receivers' logs")
-                .isFalse();
-        assertThat(started.restore(kept, certificate(CertifiedHeads.NONE, first.batch())))
-                .isTrue();
+        started.resume(mine.heads(), kept.underWay(), mine::certified);
         assertThat(started.heads()).isEqualTo(mine.heads());
         network.settle();
         Batch second = next(mine, 2).batch();
@@ -251,7 +244,7 @@ class CertifiedLogsTest {
     }
 
     @Test
-    void cert17WhatARevisionHidesIsFoundAsLeftOutAndThenProposed() {
+    void cert17WhatARevisionHidesIsFoundByAProbeAndThenProposed() {
         var source = new Revised();
         var mine = afterFirstCertificate(source);
         source.stuck = true;
@@ -260,7 +253,7 @@ class CertifiedLogsTest {
         Batch blind = next(mine, 2).batch();
         assertThat(blind.logs()).isEmpty();
 
-        assertThat(mine.leftOut(blind, network.nowMillis)).containsOnlyKeys(owner, other);
+        mine.pending().probe(network.processes(), mine.heads());
         assertThat(next(mine, 2).batch().logs()).containsOnlyKeys(owner, other);
     }
 
@@ -423,9 +416,6 @@ class CertifiedLogsTest {
         Batch own = logs.next(1, network.nowMillis, BEACON, any -> false).batch();
         assertThat(Tables.at(own.logs(), owner).entries())
                 .isEqualTo(Tables.at(batch.logs(), owner).entries() - 1);
-        assertThat(logs(forged).leftOut(own, network.nowMillis))
-                .as("what does not hold is not missed")
-                .isEmpty();
         logs.follow(batch);
     }
 

@@ -1,19 +1,49 @@
 package computer.autonet.testkit;
 
+import computer.autonet.base.Bytes;
 import computer.autonet.port.journal.SnapshotStore;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** The disk of a machine that a test starts and stops. */
-public final class MemorySnapshot implements SnapshotStore {
-    private Optional<byte[]> kept = Optional.empty();
+public class MemorySnapshot implements SnapshotStore {
+    private final TreeMap<Bytes, Bytes> kept = new TreeMap<>();
 
     @Override
-    public Optional<byte[]> load() {
-        return kept.map(byte[]::clone);
+    public synchronized Optional<Bytes> get(Bytes key) {
+        return Optional.ofNullable(kept.get(key));
     }
 
     @Override
-    public void replace(byte[] snapshot) {
-        kept = Optional.of(snapshot.clone());
+    public synchronized SortedMap<Bytes, Bytes> scan(Bytes after, Bytes before, int maxBytes) {
+        var rows = new TreeMap<Bytes, Bytes>();
+        long bytes = 0;
+        for (var row = kept.higherEntry(after);
+                row != null && row.getKey().compareTo(before) < 0 && bytes < maxBytes;
+                row = kept.higherEntry(row.getKey())) {
+            rows.put(row.getKey(), row.getValue());
+            bytes += row.getKey().size() + row.getValue().size();
+        }
+        return rows;
     }
+
+    @Override
+    public synchronized void write(Map<Bytes, Bytes> rows) {
+        rows.forEach((key, value) -> kept.compute(key, (same, old) -> value.isEmpty() ? null : value));
+    }
+
+    /** A copy of the content. */
+    public synchronized SortedMap<Bytes, Bytes> rows() {
+        return new TreeMap<>(kept);
+    }
+
+    @Override
+    public synchronized void clear() {
+        kept.clear();
+    }
+
+    @Override
+    public void close() {}
 }

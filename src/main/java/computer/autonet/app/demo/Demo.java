@@ -3,7 +3,7 @@ package computer.autonet.app.demo;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import computer.autonet.adapter.chain.AnvilInstaller;
-import computer.autonet.adapter.work.SnapshotFile;
+import computer.autonet.adapter.journal.SnapshotDatabase;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.audit.AuditReport;
 import computer.autonet.audit.ExportFolder;
@@ -259,7 +259,7 @@ final class Demo {
                                     node.client(),
                                     engine::members,
                                     node.awareness()::fresh,
-                                    new SnapshotFile(dataDir.resolve("certified.snapshot")))
+                                    new SnapshotDatabase(dataDir.resolve("certified")))
                             .start();
                     var watch = node.client().watch(project, 0, attempts::follow)) {
                 lesson.start(engine, project, cast);

@@ -1,6 +1,6 @@
 package computer.autonet.app.demo;
 
-import computer.autonet.adapter.work.SnapshotFile;
+import computer.autonet.adapter.journal.SnapshotDatabase;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -68,7 +68,7 @@ public final class DemoLoad {
                                 node.client(),
                                 engine::members,
                                 node.awareness()::fresh,
-                                new SnapshotFile(folder.resolve("certified.snapshot")))
+                                new SnapshotDatabase(folder.resolve("certified")))
                         .start()) {
             NativeBulk.use();
             if (chain != null) {

@@ -1,7 +1,7 @@
 package computer.autonet.app.demo;
 
 import com.typesafe.config.ConfigFactory;
-import computer.autonet.adapter.work.SnapshotFile;
+import computer.autonet.adapter.journal.SnapshotDatabase;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
@@ -108,7 +108,7 @@ public final class LocalCloud implements AutoCloseable {
                         node.client(),
                         () -> validators,
                         () -> certifying,
-                        new SnapshotFile(folder.resolve("certified.snapshot")))
+                        new SnapshotDatabase(folder.resolve("certified")))
                 .start();
         circle = people.found(
                 "alice",

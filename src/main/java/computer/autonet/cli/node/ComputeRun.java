@@ -52,11 +52,15 @@ record ComputeRun(ComputeOptions options, GatewayAddress gateway, SignerOptions 
                 var past = new CertifiedPast(
                         seen.trusted(options.certificate, gateway),
                         Timer.MACHINE::millis,
-                        new CheckpointFindings(seen::write, unreliable::add, this::say));
+                        new CheckpointFindings(
+                                new ProfileCheckpoint(gateway).andThen(seen::write), unreliable::add, this::say));
                 var node = RemoteNode.connect(gateway, options.trustGateway ? Witness.NONE : past.witness());
                 var ingress = new ReplicaIngress(options.listen(), Optional.ofNullable(options.tls))) {
             if (!options.trustGateway) {
                 past.follow(node.client());
+            }
+            if (!unreliable.isEmpty()) {
+                throw unreliable(unreliable.remove());
             }
             serve(
                     new ComputeProvider.Setup(
@@ -71,6 +75,13 @@ record ComputeRun(ComputeOptions options, GatewayAddress gateway, SignerOptions 
                             this::say),
                     unreliable);
         }
+    }
+
+    private CliException unreliable(String why) {
+        return CliException.users(
+                "NODE_UNRELIABLE",
+                "the node at " + gateway.address() + " does not match the validators' checkpoints: " + why,
+                "use another gateway, or pass a trusted --certificate");
     }
 
     private void serve(ComputeProvider.Setup setup, BlockingQueue<String> unreliable) throws InterruptedException {
@@ -90,11 +101,7 @@ record ComputeRun(ComputeOptions options, GatewayAddress gateway, SignerOptions 
         var stopping = new Stopping(System.err, () -> leave(provider));
         try (provider;
                 stopping) {
-            throw CliException.users(
-                    "NODE_UNRELIABLE",
-                    "the node at " + gateway.address() + " does not match the validators' checkpoints: "
-                            + unreliable.take(),
-                    "use another gateway, or pass a trusted --certificate");
+            throw unreliable(unreliable.take());
         }
     }
 

@@ -1,7 +1,7 @@
 package computer.autonet.cli.node;
 
 import com.typesafe.config.Config;
-import computer.autonet.adapter.work.SnapshotFile;
+import computer.autonet.adapter.journal.SnapshotDatabase;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.ProcessId;
@@ -101,11 +101,10 @@ final class RunningNode {
                 node.awareness()::fresh,
                 new WorkReporter(console, false));
         engine.acceptCourts(courts);
-        var certifier = new Certifier(
-                        node.client(),
-                        engine::members,
-                        node.awareness()::fresh,
-                        new SnapshotFile(data.resolve("certified.snapshot")))
+        var snapshot = new SnapshotDatabase(data.resolve("certified"));
+        var certifier = new Certifier(node.client(), engine::members, node.awareness()::fresh, snapshot)
+                .sharing(engine.committee())
+                .servingWhile(node.serveStates(snapshot)::isKeeper)
                 .start();
         node.applyBackpressure();
         var work = new ProjectWork(

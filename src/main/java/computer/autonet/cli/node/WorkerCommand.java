@@ -1,7 +1,7 @@
 package computer.autonet.cli.node;
 
+import computer.autonet.adapter.journal.SnapshotDatabase;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
-import computer.autonet.adapter.work.SnapshotFile;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
@@ -200,11 +200,14 @@ public final class WorkerCommand implements Callable<Integer> {
             NativeBulk.useForSealing();
             var engine = new WorkEngine(client, trainer, new WorkFolder(workDir), threads, outside::serving, doings);
             engine.acceptCourts(courts);
-            past.follow(client);
+            past.follow(client, engine.committee());
+            ending.throwIfFailed();
             // Workers may share the folder.
-            var snapshot =
-                    new SnapshotFile(workDir.resolve(keys.signer(job.identity()).identity() + ".snapshot"));
-            try (var certifier = new Certifier(client, engine::members, outside::serving, snapshot).start();
+            var snapshot = new SnapshotDatabase(
+                    workDir.resolve(keys.signer(job.identity()).identity() + ".certified"));
+            try (var certifier = new Certifier(client, engine::members, outside::serving, snapshot)
+                            .sharing(engine.committee())
+                            .start();
                     var work = new ProjectWork(client, engine, keys, List.of(job), threads, auto ? console : ending);
                     var joiner = auto ? new AutoJoiner(client, work, keys, List.of(job), policy, console) : null) {
                 var stopped = new AtomicBoolean();
@@ -258,6 +261,7 @@ public final class WorkerCommand implements Callable<Integer> {
                 "get a newer checkpoint from a trusted source (committee show) and pass --certificate";
 
         private final KnownCertificate seen;
+        private final ProfileCheckpoint profile = new ProfileCheckpoint(gateway);
         private final Console console;
         private final CompletableFuture<String> over;
 
@@ -271,6 +275,7 @@ public final class WorkerCommand implements Callable<Integer> {
         public void certified(Hash id) {
             try {
                 seen.write(id);
+                profile.accept(id);
             } catch (UserError e) {
                 over.completeExceptionally(e);
             }
@@ -302,6 +307,15 @@ public final class WorkerCommand implements Callable<Integer> {
                             + "; if the network still produces checkpoints, " + ASK_FOR_NEWER
                             + ", or use another --gateway",
                     event -> event.with("since", since.toString()).with("why", why));
+        }
+
+        @Override
+        public void stale(String why, String remedy, boolean fatal) {
+            if (fatal) {
+                over.completeExceptionally(new UserError("CHECKPOINT_STALE", why, remedy));
+            } else {
+                console.say("stale", why + "; " + remedy, event -> event.with("why", why));
+            }
         }
 
         @Override
@@ -417,6 +431,12 @@ public final class WorkerCommand implements Callable<Integer> {
     private record Ending(Console console, AtomicBoolean joined, CompletableFuture<String> over)
             implements ProjectWork.Listener {
         private static final Set<String> SHOWN_AS_THEY_ARE = Set.of("DATA_MISSING", "CANNOT_BE_DRAWN");
+
+        void throwIfFailed() {
+            if (over.isCompletedExceptionally()) {
+                why();
+            }
+        }
 
         /** Waits for the end: empty if nothing is wrong. */
         String why() {

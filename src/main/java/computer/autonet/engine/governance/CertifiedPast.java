@@ -10,14 +10,18 @@ import computer.autonet.client.Witness;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.engine.governance.LightClient.Standing;
+import computer.autonet.engine.sync.CommitteeFeed;
+import computer.autonet.engine.sync.CommitteeStart;
 import computer.autonet.protocol.committee.Batch;
 import computer.autonet.protocol.committee.Certificate;
+import computer.autonet.protocol.committee.Certification;
 import computer.autonet.protocol.committee.CommitteeEvent;
 import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.committee.SignedCertificate;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.PeriodicTasks;
 import java.time.Duration;
@@ -43,6 +47,9 @@ public final class CertifiedPast implements AutoCloseable {
     /** CERT-16: after proposals that were dropped, honest members wait a heartbeat before the next. */
     static final int HEARTBEATS = 3;
 
+    /** Entries per request while the rest may still be skipped. */
+    private static final int PAGE_BEFORE_SKIP = 128;
+
     /** What it finds. Nothing follows {@link #differs} or {@link #lostTrack}. */
     public interface Findings {
         /** The newest certificate that is trusted and was compared, to be known the next time. */
@@ -62,13 +69,20 @@ public final class CertifiedPast implements AutoCloseable {
         void unconfirmed(long sinceMillis, String why);
 
         void confirmed();
+
+        /**
+         * SYNC-10: the known checkpoint is so old that its signers may have withdrawn their stakes.
+         *
+         * @param fatal whether nothing follows, because the user has to confirm a newer one
+         */
+        void stale(String why, String remedy, boolean fatal);
     }
 
     private final LongSupplier clock;
     private final LogConsistencyMonitor logs;
     private final LightClient continuity;
     private final Findings findings;
-    private final boolean firstContact;
+    private final Optional<Hash> known;
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-certificates"));
 
@@ -81,7 +95,7 @@ public final class CertifiedPast implements AutoCloseable {
         this.logs = new LogConsistencyMonitor(clock);
         this.continuity = new LightClient(known);
         this.findings = findings;
-        this.firstContact = known.isEmpty();
+        this.known = known;
     }
 
     /** Hears what the node shows; the client that is followed must be made with it. */
@@ -96,19 +110,51 @@ public final class CertifiedPast implements AutoCloseable {
 
     /** Compares until it is closed. To be called before the client follows any log. */
     public void follow(NetworkClient network) {
+        follow(network, new CommitteeFeed());
+    }
+
+    /** The same with a work engine's watch. A known checkpoint is examined before this returns, and so before anything is staked. */
+    public void follow(NetworkClient network, CommitteeFeed feed) {
+        Runnable look = begin(network, feed);
+        if (known.isPresent()) {
+            look.run();
+        }
         PeriodicTasks.repeat(
-                thread,
-                Duration.ZERO,
-                LOOK,
-                begin(network),
-                e -> LOG.warn("reading checkpoints failed, and is tried again", e));
+                thread, Duration.ZERO, LOOK, look, e -> LOG.warn("reading checkpoints failed, and is tried again", e));
     }
 
     /** Returns one look at the node, for one thread at a time. */
     Runnable begin(NetworkClient network) {
+        return begin(network, new CommitteeFeed());
+    }
+
+    Runnable begin(NetworkClient network, CommitteeFeed feed) {
+        Genesis genesis = NetworkLogs.await(network, network.genesis());
+        Optional<CommitteeStart> newest = fetch(network, genesis, Optional.empty());
+        Optional<CommitteeState> current =
+                known.map(id -> NetworkLogs.await(network, network.committee()).state());
+        Optional<CommitteeStart> first = newest.filter(start -> current.isEmpty() || isKnownSince(start, current.get()))
+                .or(() -> known.flatMap(id -> fetch(network, genesis, known)));
         long beganMillis = NetworkLogs.await(network, network.network()).nowMillis();
         logs.began(beganMillis);
-        return new Reader(network, NetworkLogs.await(network, network.genesis()), beganMillis)::look;
+        var reader = new Reader(network, genesis, feed, beganMillis, newest, current);
+        first.ifPresent(reader::skipTo);
+        return reader::look;
+    }
+
+    private static Optional<CommitteeStart> fetch(NetworkClient network, Genesis genesis, Optional<Hash> checkpoint) {
+        return network.timer()
+                .await(CommitteeStart.fetch(network, genesis, checkpoint).toCompletableFuture());
+    }
+
+    /** Whether the known checkpoint is one of the last two, which sources may not have yet, and not before this start. */
+    private boolean isKnownSince(CommitteeStart start, CommitteeState current) {
+        return current.certification()
+                .last()
+                .map(SignedCertificate::certificate)
+                .filter(last -> known.equals(Optional.of(last.id()))
+                        || (known.equals(Optional.of(last.parent())) && start.number() < last.number()))
+                .isPresent();
     }
 
     /** A certificate whose batch is still to be read. */
@@ -118,8 +164,17 @@ public final class CertifiedPast implements AutoCloseable {
     private final class Reader {
         private final NetworkClient network;
         private final ProcessId id;
-        private final Replica committee;
+        private final Genesis genesis;
+        private final CommitteeFeed feed;
         private final long beganMillis;
+        private final Law lawInForce;
+        private Replica committee;
+
+        /** The newest certified state when the connection began, until it is used. */
+        private Optional<CommitteeStart> shortcut;
+
+        /** The committee when the connection began, until the known checkpoint has been compared with it. */
+        private Optional<CommitteeState> current;
 
         /** Of the last trusted batch. Before that the node's genesis counts only where all else is believed, too. */
         private Law law;
@@ -133,12 +188,23 @@ public final class CertifiedPast implements AutoCloseable {
         private boolean warned;
         private boolean over;
 
-        Reader(NetworkClient network, Genesis genesis, long beganMillis) {
+        Reader(
+                NetworkClient network,
+                Genesis genesis,
+                CommitteeFeed feed,
+                long beganMillis,
+                Optional<CommitteeStart> shortcut,
+                Optional<CommitteeState> current) {
+            this.genesis = genesis;
+            this.feed = feed;
+            this.lawInForce = NetworkLogs.await(network, network.law());
+            this.shortcut = shortcut;
+            this.current = current;
             this.network = network;
             this.id = ProcessId.committee(genesis.networkId());
             this.committee = Replica.of(id, genesis);
             this.beganMillis = beganMillis;
-            this.law = firstContact ? genesis.law() : Law.FIRST;
+            this.law = known.isEmpty() ? genesis.law() : Law.FIRST;
         }
 
         void look() {
@@ -156,12 +222,20 @@ public final class CertifiedPast implements AutoCloseable {
 
         /** Returns whether there may be more to read now. */
         private boolean readOn() {
-            if (!compare()) {
+            if (!compare() || over) {
                 return false;
             }
-            List<Bytes> part = new NetworkLogs(network).entries(id, committee.nextSlot());
-            for (Bytes stored : part) {
-                take(EntryCodec.read(id, stored));
+            if (takeShortcut()) {
+                return true;
+            }
+            Optional<List<SealedEntry>> watched = feed.from(committee.nextSlot());
+            int page = shortcut.isPresent() ? PAGE_BEFORE_SKIP : LogSource.PART;
+            List<Bytes> part = watched.isPresent()
+                    ? List.of()
+                    : NetworkLogs.await(network, network.stored(id, committee.nextSlot(), page, LogSource.PART_BYTES));
+            for (SealedEntry entry : watched.orElseGet(() ->
+                    part.stream().map(stored -> EntryCodec.read(id, stored)).toList())) {
+                take(entry);
                 if (unread != null || continuity.problem().isPresent()) {
                     boolean compared = compare();
                     // Also here, or a node that is slow with each batch could put a warning off.
@@ -171,7 +245,31 @@ public final class CertifiedPast implements AutoCloseable {
                     }
                 }
             }
-            return LogSource.isFull(part);
+            return part.size() == page || LogSource.isFull(part);
+        }
+
+        private boolean takeShortcut() {
+            long next = ((CommitteeState) committee.state()).certification().number();
+            shortcut = shortcut.filter(start -> start.number() > next);
+            Optional<CommitteeStart> vouched = shortcut.filter(start -> continuity.vouchesFor(start.checkpoint()));
+            vouched.ifPresent(this::skipTo);
+            return vouched.isPresent();
+        }
+
+        /** The start's checkpoint covers its state, and is in turn covered by any later one through the parents. */
+        void skipTo(CommitteeStart start) {
+            continuity.skipTo(start.checkpoint().certificate());
+            committee = Replica.from(start.state(), genesis);
+            show();
+            for (SealedEntry entry : start.entries()) {
+                committee.take(entry);
+                show();
+            }
+            judge();
+        }
+
+        private void show() {
+            continuity.shown(committee.nextSlot() - 1, committee.process().head(), (CommitteeState) committee.state());
         }
 
         private void take(SealedEntry entry) {
@@ -183,16 +281,20 @@ public final class CertifiedPast implements AutoCloseable {
             if (!committee.take(entry)) {
                 return;
             }
-            var state = (CommitteeState) committee.state();
-            continuity.shown(entry.draft().slot(), entry.hash(), state);
+            show();
             if (entry.draft().events().stream().anyMatch(CommitteeEvent.Certified.class::isInstance)) {
-                SignedCertificate made = state.certification().last().orElseThrow();
-                recent |= made.atMillis() >= beganMillis;
-                Standing standing = continuity.judge(state, recent);
-                unproven = standing == Standing.UNPROVEN;
-                if (standing != Standing.USELESS) {
-                    unread = new Unread(made.certificate(), standing);
-                }
+                judge();
+            }
+        }
+
+        private void judge() {
+            var state = (CommitteeState) committee.state();
+            SignedCertificate made = state.certification().last().orElseThrow();
+            recent |= made.atMillis() >= beganMillis;
+            Standing standing = continuity.judge(state, recent);
+            unproven = standing == Standing.UNPROVEN;
+            if (standing != Standing.USELESS) {
+                unread = new Unread(made.certificate(), standing);
             }
         }
 
@@ -204,7 +306,11 @@ public final class CertifiedPast implements AutoCloseable {
             }
             Optional<Batch> read = Batches.read(network, next.certificate().batch());
             if (read.isEmpty()) {
-                return false;
+                // An old batch would only tell the new validators, as the next one does.
+                if (!recent && continuity.knowsValidators()) {
+                    unread = null;
+                }
+                return unread == null;
             }
             unread = null;
             Batch batch = read.get();
@@ -216,12 +322,33 @@ public final class CertifiedPast implements AutoCloseable {
                 boolean learnt =
                         continuity.learn(Optional.ofNullable(batch.logs().get(id)));
                 law = batch.law();
+                current.filter(state -> learnt).ifPresent(state -> reportIfStale(batch, state));
+                current = Optional.empty();
                 logs.trusted();
-                if (learnt && recent && logs.problem().isEmpty()) {
+                if (learnt && !over && recent && logs.problem().isEmpty()) {
                     findings.certified(next.certificate().id());
                 }
             }
             return true;
+        }
+
+        /** SYNC-10. The lock is not divided, or a test network would ask after two minutes. */
+        private void reportIfStale(Batch trusted, CommitteeState now) {
+            long age = clock.getAsLong() - trusted.atMillis();
+            Certification newest = now.certification();
+            if (age <= trusted.law().get(Parameter.COMMITTEE_LOCK)
+                    || newest.number() <= trusted.number() + 1
+                    || !continuity.validatorsDiffer(now)) {
+                return;
+            }
+            over = RulesFeature.CONFIRMED_CHECKPOINTS.isEnacted(trusted.law())
+                    || RulesFeature.CONFIRMED_CHECKPOINTS.isEnacted(lawInForce);
+            findings.stale(
+                    "the trusted checkpoint is " + Duration.ofMillis(age).toDays()
+                            + " days old and the validators have changed, so its signers may have no stake left",
+                    "get the newest checkpoint from a trusted source (committee show), and confirm it with --certificate ID; this node names "
+                            + newest.parent(),
+                    over);
         }
 
         private void tell() {

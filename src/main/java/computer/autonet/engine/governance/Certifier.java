@@ -1,6 +1,7 @@
 package computer.autonet.engine.governance;
 
 import computer.autonet.audit.CertifiedLogs;
+import computer.autonet.audit.TimeMarks;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Commitment;
@@ -12,6 +13,10 @@ import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
 import computer.autonet.codec.BatchCodec;
+import computer.autonet.codec.EntryCodec;
+import computer.autonet.codec.SealedEntry;
+import computer.autonet.engine.sync.CommitteeFeed;
+import computer.autonet.engine.sync.CommitteeStart;
 import computer.autonet.port.journal.SnapshotStore;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.committee.Candidate;
@@ -33,6 +38,8 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -64,7 +71,15 @@ public final class Certifier implements AutoCloseable {
     /** By so much a proposer's clock may be behind the committee's without making it useless to read ahead. */
     private static final long AHEAD_MARGIN_MILLIS = 1_000;
 
+    /** Between two turns of a machine that only serves states. */
+    private static final long SERVING_PAUSE_MILLIS = 10_000;
+
+    /** An idle network has no scans, and a saved cursor expires after some days. */
+    private static final long CURSOR_PAUSE_MILLIS = 3_600_000;
+
     private final NetworkClient network;
+    private final SnapshotStore store;
+    private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
     private final Supplier<? extends Collection<SigningKey>> members;
     private final BooleanSupplier fresh;
     private final ScheduledExecutorService thread;
@@ -72,10 +87,12 @@ public final class Certifier implements AutoCloseable {
     /** Threads that read logs. */
     private int readers = 1;
 
+    private CommitteeFeed feed = new CommitteeFeed();
+    private BooleanSupplier serves = () -> false;
+
     // Of that thread alone.
     private final Snapshots snapshots;
-    private @Nullable FollowedCommittee committee;
-    private @Nullable CheckpointValidator examiner;
+    private volatile @Nullable CheckpointValidator examiner;
     /** When it began to follow the committee, by the network's clock. */
     private long sinceMillis;
 
@@ -86,24 +103,40 @@ public final class Certifier implements AutoCloseable {
     private long readUntilMillis;
 
     private long complainedMillis;
+    private long servedMillis;
+    private long cursorMillis;
 
     /**
      * Does nothing before {@link #start}, or {@link #turn}.
      *
      * @param members keys of those who have a seat, or want one
      * @param fresh whether what the network says can be relied on now
-     * @param store of this certifier alone (CERT-19)
+     * @param store of this certifier alone, and closed with it (CERT-19)
      */
     public Certifier(
             NetworkClient network,
             Supplier<? extends Collection<SigningKey>> members,
             BooleanSupplier fresh,
             SnapshotStore store) {
-        this.snapshots = new Snapshots(store);
+        this.snapshots = new Snapshots(network, store);
+        this.store = store;
         this.network = network;
         this.members = members;
         this.fresh = fresh;
         this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-certifier"));
+    }
+
+    /** Uses a work engine's watch, and keeps its validators from enrolling until the logs are read. Call it before any turn. */
+    public Certifier sharing(CommitteeFeed shared) {
+        feed = shared;
+        shared.holdSeatsUntil(caughtUp);
+        return this;
+    }
+
+    /** Keeps the store current for other machines while this holds, even without members. Call it before any turn. */
+    public Certifier servingWhile(BooleanSupplier wanted) {
+        serves = wanted;
+        return this;
     }
 
     /** Looks repeatedly until it is closed. */
@@ -118,38 +151,29 @@ public final class Certifier implements AutoCloseable {
     /** Does what is due now, on one thread at a time. */
     public void turn() {
         Collection<SigningKey> mine = members.get();
-        if (mine.isEmpty() || !fresh.getAsBoolean()) {
+        if (!fresh.getAsBoolean() || (mine.isEmpty() && !isTurnToServe())) {
             return;
         }
         try {
             Genesis genesis = NetworkLogs.await(network, network.genesis());
-            FollowedCommittee followed = follow(genesis);
-            CheckpointValidator read = examiner;
-            if (read == null) {
-                snapshots.load(NetworkLogs.await(network, network.committee())
-                        .state()
-                        .certification()
-                        .number());
-                read = new CheckpointValidator(
-                        network,
-                        followed,
-                        new CertifiedLogs(genesis, new NetworkLogs(network), followed.marks(), readers));
-                examiner = read;
-            }
-            if (!snapshots.restore(followed, read.logs())) {
+            if (mine.isEmpty() && examiner == null && firstEntry(genesis).isEmpty()) {
                 return;
             }
-            for (var next = followed.next(); !next.isEmpty(); next = followed.next()) {
-                read.take(next);
-                followed.taken(next.size());
-                snapshots.saveIfDue(next, read.logs());
-                idleUntilMillis = 0;
+            CheckpointValidator read = catchUp(genesis);
+            if (mine.isEmpty()) {
+                return;
             }
-
+            FollowedCommittee followed = read.committee();
             for (SigningKey member : List.copyOf(mine)) {
                 act(member, genesis, followed, read);
             }
             readAhead(followed, read);
+            scan(followed, read);
+        } catch (UnusableSnapshotException e) {
+            examiner = null;
+            if (!thread.isShutdown()) {
+                snapshots.discard(e);
+            }
         } catch (RuntimeException e) {
             long now = network.timer().millis();
             if (!thread.isShutdown() && now - complainedMillis >= QUIET_MILLIS) {
@@ -160,17 +184,84 @@ public final class Certifier implements AutoCloseable {
         }
     }
 
-    private FollowedCommittee follow(Genesis genesis) {
-        FollowedCommittee known = committee;
-        if (known != null && !known.isOver()) {
-            return known;
+    private boolean isTurnToServe() {
+        long now = network.timer().millis();
+        if (Math.abs(now - servedMillis) < SERVING_PAUSE_MILLIS) {
+            return false;
         }
-        var begun = new FollowedCommittee(network, genesis);
-        committee = begun;
+        servedMillis = now;
+        return serves.getAsBoolean();
+    }
+
+    private Optional<SealedEntry> firstEntry(Genesis genesis) {
+        ProcessId id = ProcessId.committee(genesis.networkId());
+        return NetworkLogs.await(network, network.stored(id, 0, 1, 1)).stream()
+                .findFirst()
+                .map(stored -> EntryCodec.read(id, stored));
+    }
+
+    /** Brings the logs to the newest checkpoint: by a download if that is far ahead, and by replay for the rest. */
+    private CheckpointValidator catchUp(Genesis genesis) {
+        CheckpointValidator read = examiner;
+        if (read == null || read.committee().isOver()) {
+            long newest = NetworkLogs.await(network, network.committee())
+                            .state()
+                            .certification()
+                            .number()
+                    - 1;
+            read = restore(genesis);
+            while (snapshots.downloadIfBehind(genesis, newest - snapshots.savedNumber())) {
+                read = restore(genesis);
+            }
+        }
+        for (read.committee().advance();
+                read.committee().isAhead();
+                read.committee().advance()) {
+            if (thread.isShutdown()) {
+                throw new CancellationException("the certifier is closed");
+            }
+            if (snapshots.downloadIfBehind(genesis, read.committee().waiting())) {
+                read = restore(genesis);
+            } else {
+                List<Certificate> taken = read.take(read.committee().next());
+                read.committee().taken(taken.size());
+                snapshots.saveIfDue(genesis, taken, read.logs());
+            }
+            idleUntilMillis = 0;
+        }
+        return read;
+    }
+
+    private CheckpointValidator restore(Genesis genesis) {
         examiner = null;
+        var marks = new TimeMarks();
+        var logs = new CertifiedLogs(genesis, new NetworkLogs(network), marks, readers);
+        Optional<CommitteeStart> start = snapshots.restore(genesis, logs);
+        start.ifPresent(found -> marks.resume(
+                firstEntry(genesis).orElseThrow().draft().timestampMillis(),
+                new EarlierMarks(new BackwardLog(network, found.state()), logs.certifiedLaws())));
         readUntilMillis = 0;
         sinceMillis = NetworkLogs.await(network, network.network()).nowMillis();
-        return begun;
+        var restored =
+                new CheckpointValidator(network, new FollowedCommittee(network, genesis, feed, marks, start), logs);
+        examiner = restored;
+        return restored;
+    }
+
+    /** Runs after the members have answered, so that no approval waits for it. */
+    private void scan(FollowedCommittee followed, CheckpointValidator read) {
+        if (followed.isAhead()) {
+            return;
+        }
+        long now = network.timer().millis();
+        if (read.omissions().step(followed.state())
+                || (read.omissions().hasRun() && now - cursorMillis >= CURSOR_PAUSE_MILLIS)) {
+            snapshots.saveCursor(read.logs().pending());
+            cursorMillis = now;
+        }
+        if (read.omissions().hasRun()) {
+            caughtUp.complete(null);
+        }
     }
 
     private void act(SigningKey member, Genesis genesis, FollowedCommittee followed, CheckpointValidator read) {
@@ -196,13 +287,13 @@ public final class Certifier implements AutoCloseable {
             Candidate.Opinion own = candidate.opinions().get(who);
             if (own != null && own.broken().isEmpty()
                     || read.examine(candidate, () -> judged(state)).part().isPresent()) {
-                submit(member, genesis, signature(member, genesis, state, id));
+                submit(member, genesis, followed, signature(member, genesis, state, id));
             }
             return;
         }
         CertifiedLogs.Checked checked = read.examine(candidate, () -> judged(state));
         if (checked.part().isPresent() && read.approves(member)) {
-            submit(member, genesis, new CommitteeCommand.Approve(id, candidate.objections()));
+            submit(member, genesis, followed, new CommitteeCommand.Approve(id, candidate.objections()));
         } else if (checked.broken().isPresent()) {
             LOG.error(
                     "certificate {} names a log that does not hold: {}. Export it, verify it, and ask who hosts it",
@@ -211,6 +302,7 @@ public final class Certifier implements AutoCloseable {
             submit(
                     member,
                     genesis,
+                    followed,
                     new CommitteeCommand.Reject(id, checked.broken().get()));
         }
     }
@@ -275,7 +367,7 @@ public final class Certifier implements AutoCloseable {
         Certificate next = CertifiedHeads.next(
                 read.logs().heads(), made.batch(), state.certification().parent(), blob);
         read.made(next, made);
-        submit(member, genesis, new CommitteeCommand.Propose(next, now));
+        submit(member, genesis, followed, new CommitteeCommand.Propose(next, now));
     }
 
     /** CERT-04: who may propose the next certificate, in an order that each certificate changes. */
@@ -316,7 +408,7 @@ public final class Certifier implements AutoCloseable {
      * What was overtaken meanwhile is seen at the next look. The clock is asked for again: a machine whose own was set would
      * otherwise propose certificates of a wrong time for good.
      */
-    private void submit(SigningKey member, Genesis genesis, CommitteeCommand act) {
+    private void submit(SigningKey member, Genesis genesis, FollowedCommittee followed, CommitteeCommand act) {
         try {
             NetworkLogs.await(network, network.submit(member, ProcessId.committee(genesis.networkId()), act));
         } catch (CompletionException e) {
@@ -327,20 +419,20 @@ public final class Certifier implements AutoCloseable {
             network.forgetClock();
             idleUntilMillis = 0;
         }
+        followed.advance();
     }
 
     /** The last certificate that this machine has followed the logs to. */
     public Optional<SignedCertificate> last() {
-        FollowedCommittee known = committee;
-        return known == null ? Optional.empty() : known.state().certification().last();
+        CheckpointValidator known = examiner;
+        return known == null
+                ? Optional.empty()
+                : known.committee().state().certification().last();
     }
 
     @Override
     public void close() {
         thread.shutdownNow();
-        FollowedCommittee known = committee;
-        if (known != null) {
-            known.close();
-        }
+        store.close();
     }
 }

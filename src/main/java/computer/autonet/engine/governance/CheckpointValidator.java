@@ -14,10 +14,7 @@ import computer.autonet.protocol.committee.Certificate;
 import computer.autonet.protocol.committee.CertifiedHeads;
 import computer.autonet.protocol.committee.SignedCertificate;
 import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.law.Parameter;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -29,8 +26,8 @@ import org.slf4j.LoggerFactory;
 final class CheckpointValidator {
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointValidator.class);
 
-    /** So often in one heartbeat it looks for what proposals leave out, which means reading every log. */
-    private static final int LOOKS_PER_HEARTBEAT = 4;
+    /** The states of all logs in a group of checkpoints are in memory together. */
+    private static final int LOGS_AT_ONCE = 2_048;
 
     /**
      * What this machine found of one certificate.
@@ -50,19 +47,24 @@ final class CheckpointValidator {
     private final NetworkClient network;
     private final FollowedCommittee committee;
     private final CertifiedLogs logs;
+    private final OmissionScan omissions;
     private @Nullable Examined examined;
 
     private @Nullable Verdict verdict;
-
-    /** How many entries those logs had that a proposal left out when this machine last looked, and when that was. */
-    private Map<ProcessId, Long> owed = Map.of();
-
-    private long lookedMillis;
 
     CheckpointValidator(NetworkClient network, FollowedCommittee committee, CertifiedLogs logs) {
         this.network = network;
         this.committee = committee;
         this.logs = logs;
+        this.omissions = new OmissionScan(network, logs);
+    }
+
+    FollowedCommittee committee() {
+        return committee;
+    }
+
+    OmissionScan omissions() {
+        return omissions;
     }
 
     CertifiedLogs logs() {
@@ -75,25 +77,65 @@ final class CheckpointValidator {
         verdict = new Verdict(certificate.id(), true);
     }
 
-    /** CERT-10: goes on to the last of these certificates, and reads each log once for all of them. */
-    void take(List<Certificate> certificates) {
+    /** CERT-10: takes one or more of these certificates, reads each log once for all of them, and returns them. */
+    List<Certificate> take(List<SignedCertificate> certificates) {
         Examined known = examined;
+        examined = null;
+        Certificate first = certificates.get(0).certificate();
         if (known != null
-                && known.certificate()
-                        .equals(certificates.get(certificates.size() - 1).id())
+                && known.certificate().equals(first.id())
                 && known.checked().part().isPresent()) {
             logs.take(known.batch(), known.checked().part().get());
-        } else {
-            logs.follow(
-                    certificates.stream().map(this::batch).reduce(Batch::then).orElseThrow());
+            return List.of(first);
         }
-        examined = null;
+        return certificates.subList(0, follow(certificates)).stream()
+                .map(SignedCertificate::certificate)
+                .toList();
     }
 
-    private Batch batch(Certificate certificate) {
-        return Batches.read(network, certificate.batch())
-                .orElseThrow(() -> new IllegalStateException("blob " + certificate.batch() + " of checkpoint "
-                        + certificate.number() + " is missing; connect a node that has it"));
+    /** Follows the leading certificates whose batches are lost, and then those that have one. Returns their number. */
+    private int follow(List<SignedCertificate> certificates) {
+        int lost = 0;
+        int count = 0;
+        Batch group = null;
+        while (count < certificates.size() && (group == null || group.logs().size() < LOGS_AT_ONCE)) {
+            Optional<Batch> batch =
+                    Batches.read(network, certificates.get(count).certificate().batch());
+            if (batch.isPresent()) {
+                group = group == null ? batch.get() : group.then(batch.get());
+            } else if (group == null) {
+                lost++;
+            } else {
+                break;
+            }
+            count++;
+        }
+        logs.follow(
+                lost == 0 && group != null
+                        ? group
+                        : bridge(
+                                certificates.get(lost - 1),
+                                group,
+                                certificates.get(count - 1).certificate()));
+        return count;
+    }
+
+    /** SYNC-05: replaces lost batches by all entries up to their time. Later batches correct that guess, and the roots prove it. */
+    private Batch bridge(SignedCertificate lost, @Nullable Batch later, Certificate target) {
+        Certificate missing = lost.certificate();
+        Batch guess = logs.next(
+                        missing.number(), lost.atMillis(), committee.state().beacon(), any -> false)
+                .batch();
+        Batch all = later == null ? guess : guess.then(later);
+        if (!logs.heads().with(all).match(target)) {
+            throw new IllegalStateException("blob " + missing.batch() + " of checkpoint " + missing.number()
+                    + " is missing; connect a node that has it");
+        }
+        LOG.warn(
+                "the batch of checkpoint {} is missing, but the logs match checkpoint {}",
+                missing.number(),
+                target.number());
+        return all;
     }
 
     /** @param drawn the logs that members on this machine are to judge; those that anybody objects to are judged, too */
@@ -146,26 +188,11 @@ final class CheckpointValidator {
         });
     }
 
-    /** CERT-08. An entry may be recorded after its proposer has read, whatever its stamp, so only a later proposal must have it. */
     private boolean isComplete(Batch batch) {
-        Optional<SignedCertificate> last = committee.state().certification().last();
-        Law law = NetworkLogs.await(network, network.law());
-        long pause =
-                owed.isEmpty() ? law.get(Parameter.HEARTBEAT) / LOOKS_PER_HEARTBEAT : law.get(Parameter.CLOCK_SKEW);
-        if (last.isEmpty() || batch.atMillis() <= lookedMillis + pause) {
-            return true;
-        }
-        Map<ProcessId, Long> missing = logs.leftOut(batch, last.get().atMillis());
-        CertifiedHeads covered = logs.heads().with(batch);
-        for (ProcessId log : missing.keySet()) {
-            if (covered.entries(log) < owed.getOrDefault(log, 0L)) {
-                LOG.warn("certificate {} leaves out old entries of {} again, and is not approved", batch.number(), log);
-                return false;
-            }
-        }
-        owed = missing;
-        lookedMillis = NetworkLogs.await(network, network.network()).nowMillis();
-        return true;
+        Optional<ProcessId> omitted = omissions.omittedAgain(batch);
+        omitted.ifPresent(log -> LOG.warn(
+                "certificate {} leaves out old entries of {} again, and is not approved", batch.number(), log));
+        return omitted.isEmpty();
     }
 
     /** Whether a certificate is what follows from its batch. */

@@ -1,13 +1,16 @@
 package computer.autonet.engine.governance;
 
+import computer.autonet.audit.LogSource;
 import computer.autonet.audit.TimeMarks;
+import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Replica;
-import computer.autonet.client.Subscription;
+import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.SealedEntry;
+import computer.autonet.engine.sync.CommitteeFeed;
+import computer.autonet.engine.sync.CommitteeStart;
 import computer.autonet.protocol.committee.Beacon;
-import computer.autonet.protocol.committee.Certificate;
 import computer.autonet.protocol.committee.CommitteeEvent;
 import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.committee.SignedCertificate;
@@ -20,8 +23,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** The committee's log as it grows: its state, and each certificate and beacon once. */
-final class FollowedCommittee implements AutoCloseable {
+/** The committee's log as it grows: its state, and each certificate and beacon once. For one thread, except {@link #state}. */
+final class FollowedCommittee {
     /** A certificate names the newest beacon that its proposer knew, which is one since the last. More are made only in a long halt. */
     private static final int BEACONS = 65_536;
 
@@ -34,6 +37,9 @@ final class FollowedCommittee implements AutoCloseable {
     /** Whoever follows certificates keeps a hash of each of their messages until it has read all their logs: some 30 MB. */
     private static final long ENTRIES_AT_ONCE = 200_000;
 
+    /** Reading pauses while this many certificates wait to be taken. */
+    private static final int MAX_WAITING = 1_024;
+
     /**
      * A proposal that was certified or dropped.
      *
@@ -41,22 +47,52 @@ final class FollowedCommittee implements AutoCloseable {
      */
     record Decided(long atMillis, long entries) {}
 
-    private final TimeMarks marks = new TimeMarks();
+    private final TimeMarks marks;
     private final Replica replica;
-    private final Subscription watch;
+    private final NetworkClient network;
+    private final CommitteeFeed feed;
     private final Deque<SignedCertificate> certificates = new ArrayDeque<>();
     private final Deque<Beacon> beacons = new ArrayDeque<>();
     private long proposedEntries;
+    private boolean forked;
     private Decided decided = new Decided(0, 0);
 
-    FollowedCommittee(NetworkClient network, Genesis genesis) {
-        ProcessId committee = ProcessId.committee(genesis.networkId());
-        this.replica = Replica.of(committee, genesis);
-        beacons.add(((CommitteeState) replica.state()).beacon());
-        this.watch = network.watch(committee, 0, this::take);
+    /** @param start whose checkpoint counts as taken; empty to start at genesis */
+    FollowedCommittee(
+            NetworkClient network,
+            Genesis genesis,
+            CommitteeFeed feed,
+            TimeMarks marks,
+            Optional<CommitteeStart> start) {
+        this.network = network;
+        this.feed = feed;
+        this.marks = marks;
+        this.replica = start.map(found -> Replica.from(found.state(), genesis))
+                .orElseGet(() -> Replica.of(ProcessId.committee(genesis.networkId()), genesis));
+        beacons.add(state().beacon());
+        start.ifPresent(found -> found.entries().forEach(this::take));
+        certificates.clear();
     }
 
-    private synchronized void take(SealedEntry entry) {
+    /** Reads the new entries. */
+    void advance() {
+        ProcessId id = replica.process().id();
+        boolean more = true;
+        while (more && certificates.size() < MAX_WAITING) {
+            Optional<List<SealedEntry>> watched = feed.from(replica.nextSlot());
+            if (watched.isPresent()) {
+                watched.get().forEach(this::take);
+                return;
+            }
+            List<Bytes> part = new NetworkLogs(network).entries(id, replica.nextSlot());
+            part.forEach(stored -> take(EntryCodec.read(id, stored)));
+            more = LogSource.isFull(part);
+        }
+    }
+
+    private void take(SealedEntry entry) {
+        forked |= entry.draft().slot() == replica.nextSlot()
+                && !entry.previous().equals(replica.process().head());
         if (!replica.take(entry)) {
             return;
         }
@@ -83,63 +119,49 @@ final class FollowedCommittee implements AutoCloseable {
         }
     }
 
-    /** Whether the watch has broken for good; another is to be begun. */
+    /** Whether the log no longer continues what was read, as after a restore. */
     boolean isOver() {
-        return watch.ended().toCompletableFuture().isDone();
+        return forked;
     }
 
-    synchronized CommitteeState state() {
+    CommitteeState state() {
         return (CommitteeState) replica.state();
     }
 
-    /** Those of every entry that {@link #state} has. */
-    TimeMarks marks() {
-        return marks;
-    }
-
     /** The newest; before the first, one of no time and no entries. */
-    synchronized Decided decided() {
+    Decided decided() {
         return decided;
     }
 
-    synchronized boolean knows(Beacon beacon) {
+    boolean knows(Beacon beacon) {
         return beacons.contains(beacon);
     }
 
     /** Whether a certificate was not taken yet. */
-    synchronized boolean isAhead() {
+    boolean isAhead() {
         return !certificates.isEmpty();
     }
 
     /** The next certificates that were not taken yet: as many as name about {@link #ENTRIES_AT_ONCE} new entries together. */
-    synchronized List<Certificate> next() {
-        List<Certificate> some = new ArrayList<>();
+    List<SignedCertificate> next() {
+        List<SignedCertificate> some = new ArrayList<>();
         long entries = 0;
         for (var all = certificates.iterator(); all.hasNext() && entries < ENTRIES_AT_ONCE; ) {
-            Certificate next = all.next().certificate();
+            SignedCertificate next = all.next();
             some.add(next);
-            entries += next.entries();
+            entries += next.certificate().entries();
         }
         return some;
     }
 
-    /** If the log has shown it, and it was not taken yet. */
-    synchronized Optional<Certificate> certificate(long number) {
-        return certificates.stream()
-                .map(SignedCertificate::certificate)
-                .filter(one -> one.number() == number)
-                .findFirst();
+    int waiting() {
+        return certificates.size();
     }
 
     /** @param count of the oldest that were not taken before */
-    synchronized void taken(long count) {
+    void taken(long count) {
         for (long i = 0; i < count; i++) {
             certificates.remove();
         }
-    }
-
-    @Override
-    public void close() {
-        watch.close();
     }
 }

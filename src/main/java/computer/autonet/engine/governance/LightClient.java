@@ -94,11 +94,36 @@ final class LightClient {
     private final TreeMap<Long, Seen> log = new TreeMap<>();
     private Hash last = Certificate.NO_PARENT;
     private @Nullable Stakes trusted;
+    private Set<Bytes> validators = Set.of();
     private Optional<Problem> problem = Optional.empty();
 
     /** @param known is trusted; without one, the first recent certificate is */
     LightClient(Optional<Hash> known) {
         this.known = known;
+    }
+
+    /** SYNC-06: skips everything before a checkpoint. Its entries are to be shown from the head that it covers. */
+    void skipTo(Certificate next) {
+        log.clear();
+        last = next.parent();
+    }
+
+    /** Whether more than a third of the trusted validators' stake has signed it. */
+    boolean vouchesFor(SignedCertificate made) {
+        return trusted != null && trusted.vouchFor(made);
+    }
+
+    boolean knowsValidators() {
+        return trusted != null;
+    }
+
+    /** Whether validators have joined or left since the trusted checkpoint. Absences and stakes do not count. */
+    boolean validatorsDiffer(CommitteeState state) {
+        return !validators.equals(chainKeys(state.members()));
+    }
+
+    private static Set<Bytes> chainKeys(SortedMap<Identity, Member> members) {
+        return members.values().stream().map(Member::chain).collect(Collectors.toSet());
     }
 
     /** Takes the next entry of the committee's log, which follows the one before, with the state after it. */
@@ -163,6 +188,7 @@ final class LightClient {
             var stakes = Stakes.of(seen.members(), seen.epoch());
             if (!stakes.coming().isEmpty()) {
                 trusted = stakes;
+                validators = chainKeys(seen.members());
                 return true;
             }
         }

@@ -10,6 +10,7 @@ import computer.autonet.client.Observed;
 import computer.autonet.client.RefusedException;
 import computer.autonet.engine.stake.StakeRenewal;
 import computer.autonet.engine.stake.ValidatorPosition;
+import computer.autonet.engine.sync.CommitteeFeed;
 import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.WorkEvent;
@@ -47,6 +48,7 @@ final class CommitteeSeat implements AutoCloseable {
     private final StakeNotice notice;
     private final PendingStake pending;
     private final FollowedLog committee;
+    private final CommitteeFeed feed;
     private final CompletableFuture<Void> settled = new CompletableFuture<>();
 
     /** Set once it is to stop; completes when no epoch waits for it. */
@@ -55,6 +57,7 @@ final class CommitteeSeat implements AutoCloseable {
     /** Whether it has staked, or was seen to have. A former member enrols again only to renew its stake. */
     private boolean entered;
 
+    private boolean awaitsCertifier;
     private volatile boolean awaitsRetry;
     private long retryMillis = FIRST_RETRY_MILLIS;
 
@@ -78,6 +81,7 @@ final class CommitteeSeat implements AutoCloseable {
         this.renewal = RenewalEvents.renewal(context, CommitteeCommand.Enrol.PURPOSE, routine::wake);
         this.notice = new StakeNotice(context);
         this.pending = new PendingStake(context, CommitteeCommand.Enrol.PURPOSE);
+        this.feed = logs.committee();
         this.committee = new FollowedLog(logs, routine::wake, routine::wakeLater);
     }
 
@@ -175,7 +179,7 @@ final class CommitteeSeat implements AutoCloseable {
                 owing.complete(null);
                 return Duty.NOTHING;
             }
-            return awaitsRetry
+            return awaitsRetry || (!entered && isBehind(state))
                     ? Duty.NOTHING
                     : context.network().account(me.address()).thenCompose(account -> enrol(info, account));
         }
@@ -187,12 +191,24 @@ final class CommitteeSeat implements AutoCloseable {
         }
         boolean present = owing == null;
         if (!member.leaving() && member.present() != present) {
-            return submit(info, new CommitteeCommand.Attend(present));
+            return present && isBehind(state) ? Duty.NOTHING : submit(info, new CommitteeCommand.Attend(present));
         }
         if (owing != null) {
             owing.complete(null);
         }
         return Duty.NOTHING;
+    }
+
+    /** SYNC-08: every checkpoint would wait for a validator that counts and cannot check it yet. */
+    private boolean isBehind(CommitteeState state) {
+        if (state.certification().last().isEmpty() || feed.caughtUp().isDone()) {
+            return false;
+        }
+        if (!awaitsCertifier) {
+            awaitsCertifier = true;
+            var unused = feed.caughtUp().thenRun(routine::wake);
+        }
+        return true;
     }
 
     private CompletionStage<Void> submit(NetworkInfo info, CommitteeCommand act) {

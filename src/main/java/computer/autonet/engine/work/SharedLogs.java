@@ -1,10 +1,12 @@
 package computer.autonet.engine.work;
 
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Replica;
 import computer.autonet.client.Subscription;
 import computer.autonet.codec.SealedEntry;
+import computer.autonet.engine.sync.CommitteeFeed;
 import computer.autonet.protocol.process.Receipt;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -17,14 +19,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The logs that an engine's participants follow, and the states that follow from them: one replica and one watch each, however
- * many follow it (WORK-13, WORK-14). A node is asked for entries, never for a state.
+ * many follow it (WORK-13, WORK-14). Only the committee's replica starts from a state, which is verified (SYNC-06).
  */
 final class SharedLogs {
     private final NetworkClient network;
     private final Map<ProcessId, Shared> open = new HashMap<>();
+    private final CommitteeFeed committee = new CommitteeFeed();
 
     SharedLogs(NetworkClient network) {
         this.network = network;
+    }
+
+    CommitteeFeed committee() {
+        return committee;
     }
 
     /** The events of a followed log: a new entry, or the end of the watch. */
@@ -85,7 +92,7 @@ final class SharedLogs {
                 shared.reading = null;
                 if (failure == null) {
                     shared.replica = replica;
-                    shared.blind = false;
+                    setBlind(shared, false);
                     if (shared.watch == null && open.get(id) == shared) {
                         begun = network.watch(
                                 id, replica.nextSlot(), entry -> heard(shared, replica, entry), () -> blind(shared));
@@ -112,10 +119,13 @@ final class SharedLogs {
     private CompletionStage<Replica> read(Shared shared) {
         Replica known = shared.replica;
         CompletionStage<Replica> begun = known == null
-                ? network.genesis().thenApply(genesis -> Replica.of(shared.id, genesis))
+                ? network.genesis()
+                        .thenCompose(genesis -> shared.id.kind() == Kind.COMMITTEE
+                                ? committee.open(network, genesis)
+                                : CompletableFuture.completedFuture(Replica.of(shared.id, genesis)))
                 : CompletableFuture.completedFuture(known);
-        return begun.thenCompose(replica ->
-                network.entries(shared.id, replica::nextSlot, replica::take).thenApply(done -> replica));
+        return begun.thenCompose(replica -> network.entries(shared.id, replica::nextSlot, entry -> take(replica, entry))
+                .thenApply(done -> replica));
     }
 
     /** The next look at this process sees an act of ours, also if the watch is slower than the receipt was. */
@@ -134,6 +144,7 @@ final class SharedLogs {
             if (shared == null || !shared.followers.remove(follower) || !shared.followers.isEmpty()) {
                 return;
             }
+            setBlind(shared, true);
             open.remove(id);
             unused = shared.watch;
         }
@@ -142,15 +153,30 @@ final class SharedLogs {
         }
     }
 
+    private void setBlind(Shared shared, boolean blind) {
+        shared.blind = blind;
+        if (shared.id.kind() == Kind.COMMITTEE && open.get(shared.id) == shared) {
+            committee.setLive(!blind);
+        }
+    }
+
+    private void take(Replica replica, SealedEntry entry) {
+        if (entry.process().kind() == Kind.COMMITTEE) {
+            committee.take(replica, entry);
+        } else {
+            replica.take(entry);
+        }
+    }
+
     private void heard(Shared shared, Replica replica, SealedEntry entry) {
-        replica.take(entry);
+        take(replica, entry);
         followers(shared).forEach(Follower::wake);
     }
 
     /** While the watch is refused or broken, its followers read instead, at the pace of its attempts. */
     private void blind(Shared shared) {
         synchronized (this) {
-            shared.blind = true;
+            setBlind(shared, true);
         }
         followers(shared).forEach(Follower::wake);
     }
@@ -163,7 +189,7 @@ final class SharedLogs {
     private void lost(Shared shared) {
         synchronized (this) {
             shared.watch = null;
-            shared.blind = true;
+            setBlind(shared, true);
         }
         followers(shared).forEach(Follower::lost);
     }

@@ -5,6 +5,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
+import computer.autonet.engine.sync.CommitteeFeed;
 import computer.autonet.engine.work.training.CachingTrainer;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Duty;
@@ -235,6 +236,11 @@ public final class WorkEngine implements AutoCloseable {
             seat.wake();
             return seat;
         });
+    }
+
+    /** The committee's log, for the other parts of this program that follow it. */
+    public CommitteeFeed committee() {
+        return logs.committee();
     }
 
     /** The keys of those who have, or want, a seat on the network's committee. */

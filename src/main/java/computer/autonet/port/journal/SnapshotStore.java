@@ -1,15 +1,25 @@
 package computer.autonet.port.journal;
 
+import computer.autonet.base.Bytes;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 
 /**
- * Stores the latest snapshot of recomputable state. Not thread-safe; both methods throw {@link
- * java.io.UncheckedIOException} on a disk failure.
+ * An ordered key-value store for recomputable state. Thread-safe; a disk failure throws {@link java.io.UncheckedIOException}.
  */
-public interface SnapshotStore {
-    /** The caller owns the array. */
-    Optional<byte[]> load();
+public interface SnapshotStore extends AutoCloseable {
+    Optional<Bytes> get(Bytes key);
 
-    /** A crash leaves the old one or the new. */
-    void replace(byte[] snapshot);
+    /** The first rows strictly between two keys, as of one moment. Ends with the row that reaches {@code maxBytes}. */
+    SortedMap<Bytes, Bytes> scan(Bytes after, Bytes before, int maxBytes);
+
+    /** Writes all rows or none; an empty value deletes its row. A power cut may lose the latest writes, but keeps their order. */
+    void write(Map<Bytes, Bytes> rows);
+
+    /** Deletes everything, also from a damaged store. */
+    void clear();
+
+    @Override
+    void close();
 }

@@ -33,6 +33,15 @@ public record CheckpointFindings(Consumer<Hash> onCertified, Consumer<String> on
     }
 
     @Override
+    public void stale(String why, String remedy, boolean fatal) {
+        if (fatal) {
+            onUnreliable.accept(why + "; " + remedy);
+        } else {
+            events.accept("warning: " + why + "; " + remedy);
+        }
+    }
+
+    @Override
     public void confirmed() {
         events.accept("the gateway's entries are confirmed again");
     }

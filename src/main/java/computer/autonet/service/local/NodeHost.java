@@ -2,7 +2,7 @@ package computer.autonet.service.local;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import computer.autonet.adapter.work.SnapshotFile;
+import computer.autonet.adapter.journal.SnapshotDatabase;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.engine.governance.Certifier;
 import computer.autonet.ml.training.DispatchingTrainer;
@@ -57,7 +57,7 @@ public final class NodeHost implements EmbeddedHost {
 
     @Override
     public void certifyWith(Supplier<List<SigningKey>> validators) {
-        var snapshot = new SnapshotFile(folder.resolve("certified.snapshot"));
+        var snapshot = new SnapshotDatabase(folder.resolve("certified"));
         certifier = Optional.of(new Certifier(node.client(), validators, node.awareness()::fresh, snapshot).start());
     }
 

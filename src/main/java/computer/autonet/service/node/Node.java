@@ -18,6 +18,7 @@ import computer.autonet.engine.awareness.Awareness;
 import computer.autonet.engine.survival.PaidKeeping;
 import computer.autonet.engine.survival.SnapshotCollector;
 import computer.autonet.engine.survival.Survival;
+import computer.autonet.engine.sync.StateServer;
 import computer.autonet.entity.Entities;
 import computer.autonet.gateway.Backlog;
 import computer.autonet.gateway.Backpressure;
@@ -29,7 +30,9 @@ import computer.autonet.gateway.grpc.OperatorEndpoint;
 import computer.autonet.gateway.grpc.OperatorToken;
 import computer.autonet.gateway.http.HttpBinding;
 import computer.autonet.peer.overlay.Overlay;
+import computer.autonet.peer.state.StatePeers;
 import computer.autonet.port.Evaluators;
+import computer.autonet.port.journal.SnapshotStore;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.process.access.FollowedHorizon;
 import computer.autonet.process.access.FollowedLaws;
@@ -201,6 +204,13 @@ public final class Node implements AutoCloseable {
                 genesis.networkId(),
                 storage.key().identity(),
                 new NodeSporeSource(config, this, storage, joined.access().storage()));
+    }
+
+    /** Offers a snapshot to the cluster, and the cluster's snapshots at this gateway. Call it once. */
+    public StatePeers serveStates(SnapshotStore snapshot) {
+        var peers = new StatePeers(system, new StateServer(List.of(snapshot))::answer);
+        endpoint.serveStates(peers::ask);
+        return peers;
     }
 
     /**

@@ -39,6 +39,7 @@ import computer.autonet.protocol.process.Outcome;
 import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.testkit.MemoryProcesses;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -143,7 +144,7 @@ class ExitBalancesTest {
             }
         }
         assertThat(cuts)
-                .filteredOn(LogsSnapshot::hasAllUnderWay)
+                .filteredOn(ExitBalancesTest::hasAllUnderWay)
                 .hasSizeGreaterThan(10)
                 .allSatisfy(cut -> {
                     var state = (BridgeState) cut.states().get(1).domain();
@@ -171,6 +172,20 @@ class ExitBalancesTest {
         return LongStream.rangeClosed(from.get(process), processes.state(id).nextSlot())
                 .<ProcessState<?>>mapToObj(entries -> cursor.advance(entries, (before, entry) -> {}))
                 .toList();
+    }
+
+    private static boolean hasAllUnderWay(LogsSnapshot cut) {
+        Map<List<ProcessId>, Long> open = new HashMap<>();
+        for (ProcessState<?> state : cut.states()) {
+            state.sent().forEach((receiver, last) -> open.merge(List.of(state.id(), receiver), last, Long::sum));
+            state.received().forEach((source, last) -> open.merge(List.of(source, state.id()), -last, Long::sum));
+        }
+        cut.underWay()
+                .forEach(way -> open.merge(
+                        List.of(way.source(), way.receiver()),
+                        (long) -way.messages().size(),
+                        Long::sum));
+        return open.values().stream().allMatch(missing -> missing == 0);
     }
 
     private static LogsSnapshot cut(List<ProcessState<?>> states) {

@@ -2,7 +2,6 @@ package computer.autonet.cli.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.adapter.work.SnapshotFile;
 import computer.autonet.base.Hash;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,20 +35,15 @@ class SharedWorkFolderTest {
         } finally {
             threads.shutdownNow();
         }
-        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("certificate", "me.snapshot");
+        assertThat(folder.toFile().list()).containsExactlyInAnyOrder("certificate");
     }
 
     private Callable<Void> worker(Hash id) {
         var certificate = new KnownCertificate(folder);
-        var snapshot = new SnapshotFile(folder.resolve("me.snapshot"));
         return () -> {
             for (int i = 0; i < 25; i++) {
                 certificate.write(id);
-                snapshot.replace(id.toArray());
-                assertThat(IDS)
-                        .contains(
-                                certificate.read().orElseThrow(),
-                                Hash.of(snapshot.load().orElseThrow()));
+                assertThat(IDS).contains(certificate.read().orElseThrow());
             }
             return null;
         };

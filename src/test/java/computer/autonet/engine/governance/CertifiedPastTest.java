@@ -82,6 +82,11 @@ class CertifiedPastTest extends ThreeMembers {
         }
 
         @Override
+        public void stale(String why, String remedy, boolean fatal) {
+            found.add("stale: " + why);
+        }
+
+        @Override
         public void confirmed() {
             found.add("confirmed");
         }

@@ -2,7 +2,7 @@ package computer.autonet.engine.governance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.adapter.work.SnapshotFile;
+import computer.autonet.adapter.journal.SnapshotDatabase;
 import computer.autonet.audit.CertifiedLogs;
 import computer.autonet.audit.TimeMarks;
 import computer.autonet.base.Amount;
@@ -18,7 +18,6 @@ import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
 import computer.autonet.codec.BatchCodec;
 import computer.autonet.codec.Ids;
-import computer.autonet.codec.LogsSnapshot;
 import computer.autonet.port.journal.SnapshotStore;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
@@ -41,7 +40,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
@@ -295,7 +293,6 @@ class CertifierTest extends ThreeMembers {
                     return method.invoke(node, arguments);
                 });
         Certifier machine = byHand(new NetworkClient(counting), disk, member);
-        // The first turn only begins to follow the committee's log.
         machine.turn();
         Patience.await("it has the committee's log", 15, network::allCaughtUp);
         machine.turn();
@@ -306,12 +303,12 @@ class CertifierTest extends ThreeMembers {
     @Test
     void cert10AMachineThatStartsDoesNotReadALogAgainForEachCertificate() {
         certifiedByTwo(LongStream.generate(() -> 10_000).limit(12).toArray());
-        var committee = Ids.toProto(ProcessId.committee(genesis.networkId()));
+        var payer = Ids.toProto(account(members.get(0)));
         assertThat(requestsAfterAStart(
                         members.get(2),
                         request -> request instanceof ReadEntriesRequest read
-                                && read.getProcess().equals(committee)))
-                .as("for those that it had at first, for the rest, and for proposals")
+                                && read.getProcess().equals(payer)))
+                .as("for all certificates, for the omission scan, and for proposals")
                 .isBetween(1, 6);
 
         certifiedByAll(new MemorySnapshot());
@@ -339,7 +336,7 @@ class CertifierTest extends ThreeMembers {
 
     @Test
     void cert19AMachineThatStartsAgainReadsOnFromItsSnapshot(@TempDir Path folder) {
-        var disk = new SnapshotFile(folder.resolve("snapshot"));
+        var disk = new SnapshotDatabase(folder.resolve("snapshot"));
         certifiedByTwo(10_000, 10_000);
         assertThat(wholeReadings(disk)).isOne();
 
@@ -351,38 +348,11 @@ class CertifierTest extends ThreeMembers {
                 .isZero();
     }
 
-    private static byte[] encoded(LogsSnapshot snapshot) {
-        return snapshot.encode(Long.MAX_VALUE).orElseThrow();
-    }
-
-    @Test
-    void cert19ASnapshotThatIsDamagedOrOfAnotherHistoryIsMadeAnew() {
-        var disk = new MemorySnapshot();
-        certifiedByTwo(10_000, 10_000);
-        assertThat(wholeReadings(disk)).isOne();
-        LogsSnapshot right = LogsSnapshot.decode(disk.load().orElseThrow());
-        byte[] flipped = encoded(right);
-        flipped[0] ^= 1;
-        Map<String, byte[]> useless = Map.of(
-                "empty", new byte[0],
-                "with a flipped bit", flipped,
-                "of the other certificate",
-                        encoded(new LogsSnapshot(3 - right.number(), right.states(), right.underWay())),
-                "newer than the network", encoded(new LogsSnapshot(3, right.states(), right.underWay())),
-                "without all states",
-                        encoded(new LogsSnapshot(right.number(), right.states().subList(0, 1), right.underWay())));
-        useless.forEach((what, snapshot) -> {
-            disk.replace(snapshot);
-            assertThat(wholeReadings(disk)).as(what).isOne();
-            assertThat(wholeReadings(disk)).as("after one %s", what).isZero();
-        });
-    }
-
     @Test
     void cert19AMachineThatCanNeitherReadNorWriteItsSnapshotCertifies(@TempDir Path folder) throws IOException {
-        Path inTheWay = Files.createDirectory(folder.resolve("snapshot"));
+        Path inTheWay = Files.createFile(folder.resolve("snapshot"));
         certifiedByTwo(10_000);
-        certifiedByAll(new SnapshotFile(inTheWay));
+        certifiedByAll(new SnapshotDatabase(inTheWay));
     }
 
     /** Its member may not propose, so it reads for no other reason. */
@@ -392,10 +362,9 @@ class CertifierTest extends ThreeMembers {
         certifiedByTwo(10_000);
         client.forgetClock();
         dropped(members.get(0), entries);
-        assertThat(requestsAfterAStart(
-                        members.get(0),
-                        request -> request instanceof ListProcessesRequest list && list.getWithRevisions()))
-                .isEqualTo(readings);
+        int ofOmissionScan = 2;
+        assertThat(requestsAfterAStart(members.get(0), ListProcessesRequest.class::isInstance))
+                .isEqualTo(ofOmissionScan + readings);
     }
 
     /** Attack: the proposer takes the batch back when it is agreed to, so that no member can be started again. */
