@@ -111,6 +111,10 @@ public final class KernelNetwork implements LogSource {
         return type.cast(host(process).state.domain());
     }
 
+    public ProcessState<?> process(ProcessId process) {
+        return host(process).state;
+    }
+
     /** What a key's next message to a process has to count. */
     public long nextNonce(SigningKey key, ProcessId target) {
         return Kernel.lastNonce(host(target).state, key.identity()) + 1;

@@ -27,6 +27,7 @@ import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.committee.SignedCertificate;
 import computer.autonet.protocol.crypto.DerivedKeys;
 import computer.autonet.protocol.crypto.Secp256k1Key;
+import computer.autonet.protocol.crypto.SignatureScheme;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
@@ -234,6 +235,7 @@ public final class Certifier implements AutoCloseable {
 
     private CheckpointValidator restore(Genesis genesis) {
         examiner = null;
+        SignatureScheme.hasten();
         var marks = new TimeMarks();
         var logs = new CertifiedLogs(genesis, new NetworkLogs(network), marks, readers);
         Optional<CommitteeStart> start = snapshots.restore(genesis, logs);

@@ -143,8 +143,7 @@ final class SnapshotUpdate {
                 store,
                 process,
                 stored(store, process)
-                        .filter(index ->
-                                index.head().stateRoot().equals(Tables.at(heads.states(), process)))
+                        .filter(index -> index.head().stateRoot().equals(Tables.at(heads.states(), process)))
                         .orElseThrow(() -> new UnusableSnapshotException("it lacks the state of " + process))));
     }
 
