@@ -211,7 +211,7 @@ public final class Certifier implements AutoCloseable {
                             .number()
                     - 1;
             read = restore(genesis);
-            while (snapshots.downloadIfBehind(genesis, newest - snapshots.savedNumber())) {
+            if (snapshots.downloadIfBehind(genesis, newest - snapshots.savedNumber())) {
                 read = restore(genesis);
             }
         }

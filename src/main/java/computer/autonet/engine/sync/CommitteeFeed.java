@@ -23,7 +23,7 @@ public final class CommitteeFeed {
 
     private final Deque<SealedEntry> recent = new ArrayDeque<>();
     private @Nullable Replica replica;
-    private boolean live;
+    private @Nullable Replica live;
     private volatile CompletableFuture<Void> caughtUp = CompletableFuture.completedFuture(null);
 
     /** The replica to continue: the previous one or a certified one, whichever is further. */
@@ -51,14 +51,14 @@ public final class CommitteeFeed {
         }
     }
 
-    /** Says whether a watch currently delivers new entries. */
-    public synchronized void setLive(boolean watched) {
+    /** Names the replica to which a watch currently delivers new entries, if any. */
+    public synchronized void setLive(@Nullable Replica watched) {
         live = watched;
     }
 
     /** The entries from a slot on; empty if the caller has to ask the gateway. */
     public synchronized Optional<List<SealedEntry>> from(long slot) {
-        return !live || replica == null || slot < replica.nextSlot() - recent.size()
+        return live != replica || replica == null || slot < replica.nextSlot() - recent.size()
                 ? Optional.empty()
                 : Optional.of(recent.stream()
                         .filter(entry -> entry.draft().slot() >= slot)

@@ -156,7 +156,7 @@ final class SharedLogs {
     private void setBlind(Shared shared, boolean blind) {
         shared.blind = blind;
         if (shared.id.kind() == Kind.COMMITTEE && open.get(shared.id) == shared) {
-            committee.setLive(!blind);
+            committee.setLive(blind ? null : shared.replica);
         }
     }
 

@@ -280,7 +280,7 @@ class StateSyncTest {
     @Test
     void sync05LostBatchesStopNoNewValidatorWithOrWithoutASource() {
         Map<Hash, ByteString> all = Map.copyOf(network.blobs);
-        IntStream.of(0, 7, 8, 10, network.checkpoints.size() - 1)
+        IntStream.of(0, 7, 8, 10, network.checkpoints.size() - 2)
                 .forEach(i ->
                         network.blobs.remove(network.checkpoints.get(i).batch().hash()));
         network.bytesToSign(network.gateway(), new MemorySnapshot());
