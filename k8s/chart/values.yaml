@@ -103,6 +103,8 @@ backup:
   schedule: ""
   # A PersistentVolumeClaim that takes the backups, each in a folder of its own. Nothing removes old ones.
   claim: ""
+  # A folder on that volume to which each run adds only what has changed; empty for a whole backup each time.
+  series: ""
   # The zone of that volume. Backups include the files that are confined to it; empty for no confined file.
   zone: ""
   # A backup that has not ended after so long fails, so that the next one can begin.
@@ -110,6 +112,13 @@ backup:
   resources:
     requests: {cpu: 500m, memory: 1Gi}
     limits: {memory: 1Gi}
+
+# While restore.claim is set, no node runs, and a Job restores a backup to the database and the first node's disk (docs/operate/backup.md).
+restore:
+  # The PersistentVolumeClaim that has the backup.
+  claim: ""
+  # The backup's folder on it.
+  folder: ""
 
 cassandra:
   # HOST:PORT of one or more nodes of the database; it must sync its commit log before it answers (commitlog_sync: batch).

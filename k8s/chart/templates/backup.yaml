@@ -1,5 +1,5 @@
 {{- with .Values.backup }}
-{{- if .schedule }}
+{{- if and .schedule (not ($.Values.restore).claim) }}
 {{- $name := include "autonet.name" $ }}
 {{- if not .claim }}
 {{- fail "backup.schedule is set and backup.claim is not: name a PersistentVolumeClaim that takes the backups" }}
@@ -39,8 +39,8 @@ spec:
             - name: backup
               image: {{ include "autonet.image" $ | quote }}
               imagePullPolicy: {{ $.Values.image.pullPolicy }}
-              # A folder for each, called like its pod.
-              args: {{ concat (list "backup" "--out" "/backups/$(POD_NAME)") (ternary (list) (list "--zone" .zone) (empty .zone)) (fromJsonArray (include "autonet.gatewayArguments" $)) | toJson }}
+              {{- $out := ternary (list "/backups/$(POD_NAME)") (list (print "/backups/" .series) "--incremental") (empty .series) }}
+              args: {{ concat (list "backup" "--out") $out (ternary (list) (list "--zone" .zone) (empty .zone)) (fromJsonArray (include "autonet.gatewayArguments" $)) | toJson }}
               env:
                 - {name: POD_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
               securityContext: {allowPrivilegeEscalation: false, readOnlyRootFilesystem: true, capabilities: {drop: [ALL]}}

@@ -1,4 +1,4 @@
-{{- if or .Values.gateways.replicas .Values.gateways.autoscaling.enabled }}
+{{- if and (or .Values.gateways.replicas .Values.gateways.autoscaling.enabled) (not (.Values.restore).claim) }}
 {{- $name := include "autonet.name" . }}
 {{- $own := .Values.gateways.image }}
 {{- $image := include "autonet.imageReference" (dict "repository" ($own.repository | default .Values.image.repository) "tag" ($own.tag | default .Values.image.tag | default .Chart.AppVersion)) }}

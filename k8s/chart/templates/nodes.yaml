@@ -1,3 +1,4 @@
+{{- if not (.Values.restore).claim }}
 {{- $name := include "autonet.name" . }}
 apiVersion: apps/v1
 kind: StatefulSet
@@ -127,5 +128,6 @@ spec:
         metric: {name: autonet_submissions_in_flight}
         target: {type: AverageValue, averageValue: {{ .submissionsPerNode | int64 | quote }}}
     {{- end }}
+{{- end }}
 {{- end }}
 {{- end }}

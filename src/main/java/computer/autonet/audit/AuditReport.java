@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param issued of each asset, at genesis or by an organisation
  * @param held of each asset: balances, locks, and what is in flight; nothing if a problem stood in the way of adding up
  * @param problem the first thing that does not hold, if any
+ * @param notCovered what could not be checked, each as a phrase
  */
 public record AuditReport(
         String networkId,
@@ -34,10 +35,12 @@ public record AuditReport(
         SortedMap<Asset, Amount> issued,
         Optional<SortedMap<Asset, Amount>> held,
         Optional<Finding> problem,
-        List<Withdrawn> withdrawn) {
+        List<Withdrawn> withdrawn,
+        List<String> notCovered) {
     public AuditReport {
         issued = Tables.copyOf(issued);
         withdrawn = List.copyOf(withdrawn);
+        notCovered = List.copyOf(notCovered);
         held = held.map(Tables::copyOf);
     }
 
@@ -68,7 +71,18 @@ public record AuditReport(
     /** A verdict on an export of which nothing could be checked. */
     static AuditReport unread(Finding problem) {
         return new AuditReport(
-                "", 0, 0, 0, 0, 0, Optional.empty(), Tables.empty(), Optional.empty(), Optional.of(problem), List.of());
+                "",
+                0,
+                0,
+                0,
+                0,
+                0,
+                Optional.empty(),
+                Tables.empty(),
+                Optional.empty(),
+                Optional.of(problem),
+                List.of(),
+                List.of());
     }
 
     public boolean holds() {

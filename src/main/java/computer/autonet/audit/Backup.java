@@ -8,6 +8,7 @@ import computer.autonet.base.Tables;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.GenesisCodec;
 import computer.autonet.codec.SealedEntry;
+import computer.autonet.port.Evaluator;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.LawSchedule;
 import computer.autonet.protocol.process.Input;
@@ -30,13 +31,17 @@ public final class Backup {
     private final List<ProcessId> processes;
     private final List<StoredBlobs.Claimed> claimedFiles;
     private final Map<ProcessId, SortedMap<ProcessId, Long>> delivered = new TreeMap<>();
+    private final StoredBlobs stored;
+    private final List<String> notCovered;
     private long entries;
     private long epoch;
 
-    private Backup(ExportFolder folder, List<ProcessId> processes) {
+    private Backup(ExportFolder folder, List<ProcessId> processes, List<String> notCovered) {
         this.folder = folder;
+        this.notCovered = notCovered;
+        this.stored = new StoredBlobs(folder, Baseline.NONE);
         this.processes = processes;
-        this.claimedFiles = List.copyOf(new StoredBlobs(folder.root()).claimed());
+        this.claimedFiles = verified(stored);
     }
 
     /**
@@ -46,13 +51,13 @@ public final class Backup {
      */
     public static Backup open(Path root) {
         var folder = new ExportFolder(root);
-        requireVerified(folder);
+        List<String> notCovered = requireVerified(folder, Baseline.NONE);
         if (!folder.manifest().getComplete()) {
             throw new ExportException(
                     root + " has only some of the network's processes, so messages exchanged with the others"
                             + " would be lost or counted twice; take a backup of the whole network");
         }
-        return read(folder);
+        return read(folder, notCovered);
     }
 
     /**
@@ -62,15 +67,20 @@ public final class Backup {
      */
     public static Backup openPart(Path root) {
         var folder = new ExportFolder(root);
-        requireVerified(folder);
-        Backup backup = read(folder);
+        Backup backup = read(folder, requireVerified(folder, Baseline.NONE));
+        if (folder.manifest().getProjectsCount() > 0) {
+            throw new ExportException(root + " has only a project's own logs; take a backup of the whole network");
+        }
         Map<ProcessId, Long> entries = new TreeMap<>();
         folder.manifest()
                 .getProcessesList()
                 .forEach(log -> entries.put(ProcessId.parse(log.getProcess()), log.getEntries()));
         Genesis genesis = backup.genesis();
         Optional<Finding> missing = ExportedCertificates.of(
-                        folder, genesis, entries.containsKey(ProcessId.committee(genesis.networkId())))
+                        folder,
+                        folder.manifest(),
+                        genesis,
+                        entries.containsKey(ProcessId.committee(genesis.networkId())))
                 .missing(entries);
         if (missing.isPresent()) {
             throw new ExportException(root + " is not enough to restore a network: " + missing.get()
@@ -79,18 +89,37 @@ public final class Backup {
         return backup;
     }
 
-    private static void requireVerified(ExportFolder folder) {
-        Optional<Finding> problem = new Verifier(folder).verify().problem();
+    /** See {@link Baseline#verifyNext}. */
+    static List<String> verifyPart(Path root, Baseline baseline) {
+        var folder = new ExportFolder(root);
+        List<String> notCovered = requireVerified(folder, baseline);
+        var unused = verified(new StoredBlobs(folder, baseline));
+        return notCovered;
+    }
+
+    /** A damaged blob is found before a restore has written anything. */
+    private static List<StoredBlobs.Claimed> verified(StoredBlobs stored) {
+        stored.verify();
+        return List.copyOf(stored.claimed());
+    }
+
+    /** What lost blobs left unchecked (AUDIT-19). */
+    public List<String> notCovered() {
+        return notCovered;
+    }
+
+    private static List<String> requireVerified(ExportFolder folder, Baseline baseline) {
+        AuditReport report = Verifier.ofBackup(folder, baseline).verify();
+        Optional<Finding> problem = report.problem();
         if (problem.isPresent()) {
             throw new ExportException(folder.root() + " fails verification: " + problem.get() + "; "
                     + problem.get().remedy("take another backup"));
         }
+        return report.notCovered();
     }
 
-    private static Backup read(ExportFolder folder) {
-        // A damaged blob is found before a restore has written anything.
-        new StoredBlobs(folder.root()).verify();
-        var backup = new Backup(folder, folder.processes());
+    private static Backup read(ExportFolder folder, List<String> notCovered) {
+        var backup = new Backup(folder, folder.processes(), notCovered);
         backup.processes.forEach(process -> backup.forEachPart(
                 process, part -> part.forEach(entry -> backup.note(process, EntryCodec.read(process, entry)))));
         return backup;
@@ -172,7 +201,12 @@ public final class Backup {
                     .toList();
             if (!gone.isEmpty()) {
                 var computing = new Recomputation(folder::blob);
-                state(program, computing::repeat);
+                try {
+                    state(program, computing::repeat);
+                } catch (Evaluator.AbsentException lost) {
+                    // AUDIT-19: the rest of the network is restored, and notCovered names this program.
+                    return;
+                }
                 gone.forEach(
                         blob -> action.accept(computing.made(blob).orElseThrow().toArray()));
             }
@@ -186,11 +220,10 @@ public final class Backup {
 
     /** The further blobs of a whole spore that has no claims for them. */
     public List<Path> storedFiles() {
-        var stored = new StoredBlobs(folder.root());
         return stored.unclaimed().stream().map(stored::file).toList();
     }
 
     public int blobs() {
-        return folder.blobs().size() + new StoredBlobs(folder.root()).ids().size();
+        return folder.blobs().size() + stored.ids().size();
     }
 }

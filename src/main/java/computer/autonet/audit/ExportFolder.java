@@ -8,16 +8,18 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.CodecException;
 import computer.autonet.codec.EarlierReleaseException;
+import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.GenesisCodec;
+import computer.autonet.codec.SealedEntry;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.file.FileFormat;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.v1.ExportManifest;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
-import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -27,14 +29,18 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.DigestInputStream;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A folder that holds an export (AUDIT-01): {@code genesis.json}, {@code manifest.json}, per process a file
  * {@code log/KIND-HEX} of entries, each after its length in four big-endian bytes, and {@code blobs/HEX}.
+ * The folder of an incremental backup is read as one export, too.
  */
 public final class ExportFolder {
     static final int FORMAT = 1;
@@ -46,9 +52,37 @@ public final class ExportFolder {
     static final long MAX_TEXT = Runtime.getRuntime().maxMemory() / 12;
 
     private final Path root;
+    private final boolean hasParts;
+    private @Nullable ExportParts parts;
 
     public ExportFolder(Path root) {
         this.root = root;
+        this.hasParts = Files.isDirectory(ExportParts.part(root, 1)) && !Files.exists(root.resolve("manifest.json"));
+    }
+
+    /** Present for an incremental backup. */
+    synchronized Optional<ExportParts> parts() {
+        if (hasParts && parts == null) {
+            parts = new ExportParts(root);
+        }
+        return Optional.ofNullable(parts);
+    }
+
+    /** The folders that hold the files, oldest first. */
+    List<Path> folders() {
+        return parts().map(ExportParts::folders).orElse(List.of(root));
+    }
+
+    /** The sorted names in a folder; none if it does not exist. */
+    static List<String> list(Path folder) {
+        if (!Files.isDirectory(folder)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.map(file -> file.getFileName().toString()).sorted().toList();
+        } catch (IOException e) {
+            throw new ExportException(IoFailure.of(e, folder).toString(), e);
+        }
     }
 
     public Path root() {
@@ -96,11 +130,16 @@ public final class ExportFolder {
 
     /** Tells exports apart: the heads of all logs are in what is hashed. */
     Hash id() {
-        return Hash.digest(readText("manifest.json"));
+        return hasParts
+                ? new ExportFolder(folders().get(folders().size() - 1)).id()
+                : Hash.digest(readText("manifest.json"));
     }
 
     /** @throws CodecException if the file is damaged */
     ExportManifest manifest() {
+        if (hasParts) {
+            return parts().orElseThrow().manifest();
+        }
         var manifest = ExportManifest.newBuilder();
         try {
             JsonFormat.parser().merge(readText("manifest.json"), manifest);
@@ -129,16 +168,24 @@ public final class ExportFolder {
         private static final int MAX_PART_BYTES = 1024 * 1024;
 
         private final ProcessId process;
-        private final DataInputStream in;
+        private final Iterator<Path> files;
+        private InputStream in = InputStream.nullInputStream();
         private Optional<String> damage = Optional.empty();
 
         private LogReader(ProcessId process) {
             this.process = process;
-            try {
-                this.in = new DataInputStream(new BufferedInputStream(Files.newInputStream(log(process))));
-            } catch (IOException e) {
-                throw unreadable(e);
+            this.files = logFiles(process).iterator();
+        }
+
+        /** The next entry's length, from the next file if this one has ended. */
+        private byte[] prefix() throws IOException {
+            byte[] prefix = in.readNBytes(Integer.BYTES);
+            while (prefix.length == 0 && files.hasNext()) {
+                in.close();
+                in = new BufferedInputStream(Files.newInputStream(files.next()));
+                prefix = in.readNBytes(Integer.BYTES);
             }
+            return prefix;
         }
 
         private ExportException unreadable(IOException e) {
@@ -154,7 +201,7 @@ public final class ExportFolder {
             int bytes = 0;
             try {
                 while (damage.isEmpty() && part.size() < MAX_PART_ENTRIES && bytes < MAX_PART_BYTES) {
-                    byte[] prefix = in.readNBytes(Integer.BYTES);
+                    byte[] prefix = prefix();
                     if (prefix.length == 0) {
                         return part;
                     }
@@ -226,8 +273,23 @@ public final class ExportFolder {
         return new LogReader(process);
     }
 
+    void forEachEntry(ProcessId process, Consumer<SealedEntry> action) {
+        try (LogReader reader = read(process)) {
+            for (List<Bytes> part = reader.next(); !part.isEmpty(); part = reader.next()) {
+                part.forEach(entry -> action.accept(EntryCodec.read(process, entry)));
+            }
+        }
+    }
+
     /** The processes whose logs are there, in order. */
     List<ProcessId> processes() {
+        if (hasParts) {
+            return manifest().getProcessesList().stream()
+                    .map(log -> ProcessId.parse(log.getProcess()))
+                    .filter(process -> logFiles(process).stream().allMatch(Files::exists))
+                    .sorted()
+                    .toList();
+        }
         if (Files.exists(root.resolve("genesis.json"))) {
             // The logs of the earlier release have the same names, but would be misread.
             var unused = genesis();
@@ -238,7 +300,7 @@ public final class ExportFolder {
                 .toList();
     }
 
-    private static Optional<ProcessId> process(String name) {
+    static Optional<ProcessId> process(String name) {
         try {
             return Optional.of(ProcessId.parse(name.replaceFirst("-", ":")))
                     .filter(process -> fileName(process).equals(name));
@@ -250,7 +312,7 @@ public final class ExportFolder {
     /** The files among logs and blobs that are neither, such as those that a file manager leaves. */
     List<String> strays(Set<String> listedBlobs) {
         return Stream.concat(
-                        names("log").stream()
+                        list(root.resolve("log")).stream()
                                 .filter(name -> process(name).isEmpty())
                                 .map(name -> "log/" + name),
                         blobs().stream()
@@ -259,12 +321,15 @@ public final class ExportFolder {
                 .toList();
     }
 
-    private static String fileName(ProcessId process) {
+    static String fileName(ProcessId process) {
         return process.toString().replace(':', '-');
     }
 
     /** The names of the files in {@code blobs}, in order; copies of an export may lack the folder if it was empty. */
     List<String> blobs() {
+        if (hasParts) {
+            return manifest().getBlobsList();
+        }
         return Files.isDirectory(root.resolve("blobs")) ? names("blobs") : List.of();
     }
 
@@ -314,12 +379,22 @@ public final class ExportFolder {
         }
     }
 
+    /** The file in which the log begins. */
     Path log(ProcessId process) {
-        return root.resolve("log").resolve(fileName(process));
+        return logFiles(process).get(0);
+    }
+
+    private List<Path> logFiles(ProcessId process) {
+        return parts().map(all -> all.withLog(process)).filter(found -> !found.isEmpty()).orElse(List.of(root)).stream()
+                .map(folder -> folder.resolve("log").resolve(fileName(process)))
+                .toList();
     }
 
     Path blobFile(BlobId id) {
-        return root.resolve("blobs").resolve(id.toString());
+        return parts().flatMap(all -> all.withBlob(id))
+                .orElse(root)
+                .resolve("blobs")
+                .resolve(id.toString());
     }
 
     private void writeText(String name, String text) {

@@ -12,14 +12,18 @@ import computer.autonet.protocol.committee.Certificate;
 import computer.autonet.protocol.committee.CertifiedHeads;
 import computer.autonet.protocol.committee.CommitteeEvent;
 import computer.autonet.protocol.committee.CommitteeState;
+import computer.autonet.protocol.committee.LogHead;
 import computer.autonet.protocol.committee.SignedCertificate;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.LawSchedule;
 import computer.autonet.protocol.process.ProcessState;
+import computer.autonet.v1.ExportManifest;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The network's certificates as an export has them (AUDIT-10). Whether the committee's log holds is found when that is checked
@@ -28,19 +32,39 @@ import java.util.Set;
 final class ExportedCertificates {
     private final ExportFolder folder;
     private final ProcessId committee;
-    private final Set<Hash> ids = new HashSet<>();
+    private final Set<String> absent;
+    private final Map<Hash, Long> numbers = new HashMap<>();
     private final TimeMarks marks = new TimeMarks();
     private CertifiedHeads heads = CertifiedHeads.NONE;
+
+    /** The newest checkpoint whose roots are those of the heads. */
+    private Optional<AuditReport.Certified> compared = Optional.empty();
+
+    /** The newest checkpoint whose batch is present. */
     private Optional<SignedCertificate> last = Optional.empty();
+
+    private int lostBatches;
+    private long lostUntilMillis;
+
+    /** The time of the newest lost batch before {@link #last}. */
+    private long gapMillis = Long.MIN_VALUE;
+
+    /** The logs that the batches after that gap name. */
+    private final Set<ProcessId> namedAfterGap = new HashSet<>();
+
+    /** The heads that lost batches presumably gave to the other logs. */
+    private final Map<ProcessId, LogHead> inferred = new ConcurrentHashMap<>();
+
     private Optional<String> problem = Optional.empty();
 
-    private ExportedCertificates(ExportFolder folder, Genesis genesis) {
+    private ExportedCertificates(ExportFolder folder, ExportManifest manifest, Genesis genesis) {
+        this.absent = new HashSet<>(manifest.getAbsentBlobsList());
         this.folder = folder;
         this.committee = ProcessId.committee(genesis.networkId());
     }
 
-    static ExportedCertificates of(ExportFolder folder, Genesis genesis, boolean there) {
-        var certificates = new ExportedCertificates(folder, genesis);
+    static ExportedCertificates of(ExportFolder folder, ExportManifest manifest, Genesis genesis, boolean there) {
+        var certificates = new ExportedCertificates(folder, manifest, genesis);
         if (there) {
             certificates.read(Replay.of(genesis, LawSchedule.unchanged(genesis.law()), certificates.committee));
         }
@@ -69,16 +93,31 @@ final class ExportedCertificates {
 
     private void take(SignedCertificate signed) {
         Certificate certificate = signed.certificate();
-        ids.add(certificate.id());
-        last = Optional.of(signed);
+        numbers.put(certificate.id(), certificate.number());
         if (problem.isPresent()) {
             return;
         }
+        if (absent.contains(certificate.batch().toString())) {
+            if (lostBatches == 0) {
+                compared = last.map(this::extent);
+            }
+            lostBatches++;
+            lostUntilMillis = signed.atMillis();
+            return;
+        }
+        if (certificate.number()
+                > last.map(before -> before.certificate().number()).orElse(0L) + 1) {
+            gapMillis = lostUntilMillis;
+            namedAfterGap.clear();
+        }
+        last = Optional.of(signed);
         try {
             Batch batch = folder.blob(certificate.batch())
                     .map(bytes -> BatchCodec.decode(bytes.toArray()))
                     .orElseThrow(() -> new CodecException("its batch is missing"));
-            if (!CertifiedHeads.next(heads, batch, certificate.parent(), certificate.batch())
+            if (lostBatches > 0) {
+                namedAfterGap.addAll(batch.logs().keySet());
+            } else if (!CertifiedHeads.next(heads, batch, certificate.parent(), certificate.batch())
                     .equals(certificate)) {
                 throw new CodecException("its roots are not those of its batch");
             }
@@ -89,17 +128,52 @@ final class ExportedCertificates {
         }
     }
 
-    /** How far each log is certified. */
-    CertifiedHeads heads() {
-        return heads;
+    private AuditReport.Certified extent(SignedCertificate signed) {
+        return new AuditReport.Certified(
+                signed.certificate().number(),
+                signed.certificate().id(),
+                signed.atMillis(),
+                heads.entries().values().stream().mapToLong(Long::longValue).sum());
+    }
+
+    /** AUDIT-19: whether only a lost batch can have covered the entry that led to this state. */
+    boolean isInGap(ProcessState<?> state) {
+        return state.timestampMillis() <= gapMillis
+                && !namedAfterGap.contains(state.id())
+                && state.nextSlot() > heads.entries(state.id());
+    }
+
+    /** Takes a log's last state that {@link #isInGap}. Thread-safe. */
+    void infer(ProcessState<?> state) {
+        inferred.put(state.id(), AuditedLog.headOf(state));
+    }
+
+    /** After all logs were read: the inferred heads count only if they give the roots that the validators signed. */
+    void conclude() {
+        CertifiedHeads all = heads.with(inferred);
+        if (last.isPresent() && all.match(last.get().certificate())) {
+            heads = all;
+            compared = last.map(this::extent);
+        }
+    }
+
+    /** What lost batches leave unchecked. */
+    Optional<String> notCovered() {
+        if (lostBatches == 0) {
+            return Optional.empty();
+        }
+        return Optional.of("lost checkpoint batches: " + lostBatches + " ("
+                + compared.map(newest -> "the logs match checkpoint " + newest.number() + " of " + numbers.size())
+                        .orElse("the logs could be compared with no checkpoint")
+                + ")");
     }
 
     TimeMarks marks() {
         return marks;
     }
 
-    Optional<SignedCertificate> last() {
-        return last;
+    Optional<AuditReport.Certified> compared() {
+        return compared;
     }
 
     /** Why the heads cannot be relied on. */
@@ -109,7 +183,15 @@ final class ExportedCertificates {
 
     /** AUDIT-10: an export that lacks a certificate which somebody else has is too old, or of another history. */
     Optional<Finding> lacking(Hash certificate) {
-        return ids.contains(certificate)
+        Long number = numbers.get(certificate);
+        if (number != null
+                && number > compared.map(AuditReport.Certified::number).orElse(0L)) {
+            return Optional.of(new Finding(
+                    committee.toString(),
+                    -1,
+                    "checkpoint " + number + " cannot be compared with the logs: a batch is lost"));
+        }
+        return number != null
                 ? Optional.empty()
                 : Optional.of(new Finding(
                         committee.toString(),

@@ -2,18 +2,17 @@ package computer.autonet.audit;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
+import computer.autonet.base.Changes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.BatchCodec;
 import computer.autonet.codec.CodecException;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.GenesisCodec;
 import computer.autonet.codec.SealedEntry;
-import computer.autonet.codec.StateCodec;
 import computer.autonet.protocol.committee.Batch;
 import computer.autonet.protocol.committee.CommitteeEvent;
 import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.genesis.Genesis;
-import computer.autonet.protocol.law.LawSchedule;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.ProcessState;
@@ -21,18 +20,21 @@ import computer.autonet.protocol.process.TimeMark;
 import computer.autonet.v1.ExportManifest;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes an export: every log, and the blobs that they name. Logs go on growing meanwhile; the exporter reads on until it
  * holds the source entry of everything received, and no further, so that the cut is one that could have been (AUDIT-02).
- * Entries go to the folder part by part; what stays in memory is one state for each process.
+ * Entries go to the folder part by part; what stays in memory is the head of each log.
  */
 public final class Exporter {
     /** Entries that are decoded and hashed at a time, on all cores; they are followed in their order. */
@@ -41,7 +43,13 @@ public final class Exporter {
     private final LogSource source;
     private final Consumer<String> progress;
     private final Optional<BlobCopy> blobCopy;
-    private final Map<ProcessId, Replay<?, ?, ?>> logs = new TreeMap<>();
+    private @Nullable WrittenLogs written;
+    private Baseline baseline = Baseline.NONE;
+    private Bytes cursor = Bytes.EMPTY;
+
+    /** Empty unless the export is limited to these. */
+    private List<ProcessId> projects = List.of();
+
     /** The last slot that somebody received from, of logs that are not read so far. */
     private Map<ProcessId, Long> needed = new TreeMap<>();
 
@@ -89,6 +97,37 @@ public final class Exporter {
     }
 
     /**
+     * Writes the whole network, without what the baseline has (AUDIT-20).
+     *
+     * @throws HistoryDiffersException if the network does not continue the baseline
+     */
+    public Exported writeAfter(Path folder, Baseline earlier) {
+        baseline = earlier;
+        complete = true;
+        certified = true;
+        Changes changes = source.changes(baseline.cursor());
+        cursor = changes.cursor();
+        Set<ProcessId> changed = new LinkedHashSet<>(changes.revisions().keySet());
+        if (changes.everything()) {
+            // A log that has vanished is in no listing.
+            changed.addAll(baseline.processes());
+        }
+        blobs.addAll(baseline.retries());
+        return write(folder, List.copyOf(changed), empty -> {});
+    }
+
+    /** After {@link #writeAfter}: the cursor from which the next part lists changes. */
+    public Bytes cursor() {
+        return cursor;
+    }
+
+    /** Writes these projects and the constitution, and none of the other logs that sent them messages (AUDIT-18). */
+    public Exported writeProjects(Path folder, List<ProcessId> selected) {
+        projects = List.copyOf(selected);
+        return write(folder, selected);
+    }
+
+    /**
      * As {@link #write(Path, List)}, with all that certificates cover if one of these logs has any: so a network can go on from it
      * (AUDIT-12).
      */
@@ -112,12 +151,15 @@ public final class Exporter {
         String genesisJson = source.genesisJson();
         Genesis genesis = GenesisCodec.fromJson(genesisJson);
         out.writeGenesis(genesisJson);
+        var logs = new WrittenLogs(out, genesis, baseline);
+        written = logs;
         for (ProcessId process : selected) {
             readAll(out, genesis, process);
             if (read(process) == 0) {
                 withoutLog.accept(process);
             }
         }
+        projects.forEach(project -> members(genesis, project).forEach(member -> readAll(out, genesis, member)));
         progress.accept("read " + logs.size() + (logs.size() == 1 ? " process" : " processes"));
         readUntilClosed(out, genesis);
         // AUDIT-09: after all others, as a law may come into force while they are read.
@@ -125,24 +167,30 @@ public final class Exporter {
         do {
             readAll(out, genesis, constitution);
             readUntilClosed(out, genesis);
-        } while (readMarks(out, genesis));
+        } while (projects.isEmpty() && readMarks(out, genesis));
         long entries = 0;
         var manifest = ExportManifest.newBuilder()
                 .setFormat(ExportFolder.FORMAT)
                 .setNetworkId(genesis.networkId().toHex())
                 .setComplete(complete);
-        for (Map.Entry<ProcessId, Replay<?, ?, ?>> log : logs.entrySet()) {
-            ProcessState<?> state = log.getValue().state();
-            entries += state.nextSlot();
-            blobs.addAll(NamedBlobs.inUse(log.getKey(), state));
+        projects.forEach(project -> manifest.addProjects(project.toString()));
+        baseline.id().ifPresent(previous -> manifest.setPrevious(previous.toHex()));
+        for (Map.Entry<ProcessId, WrittenLogs.End> log : logs.ends().entrySet()) {
+            WrittenLogs.End end = log.getValue();
+            entries += end.head().entries() - end.firstSlot();
+            blobs.addAll(end.inUse());
             manifest.addProcesses(ExportManifest.ExportedProcess.newBuilder()
                     .setProcess(log.getKey().toString())
-                    .setEntries(state.nextSlot())
-                    .setHead(state.head().toHex())
-                    .setStateRoot(StateCodec.root(state).toHex()));
+                    .setFirstSlot(end.firstSlot())
+                    .setEntries(end.head().entries())
+                    .setHead(end.head().head().toHex())
+                    .setStateRoot(end.head().stateRoot().toHex()));
         }
+        blobs.removeIf(baseline::hasBlob);
         // What is absent may be with nodes that are just starting again, so it is asked for once more at the end.
         Set<BlobId> absent = copy(out, copy(out, blobs));
+        // The part that first missed a blob lists it as absent, and that listing schedules its retries.
+        baseline.retries().stream().filter(absent::contains).forEach(blobs::remove);
         for (BlobId id : blobs) {
             if (absent.contains(id)) {
                 manifest.addAbsentBlobs(id.toString());
@@ -153,6 +201,15 @@ public final class Exporter {
         out.writeManifest(manifest.build());
         return new Exported(
                 logs.size(), messages, entries, manifest.getBlobsCount(), manifest.getAbsentBlobsCount(), folder);
+    }
+
+    private WrittenLogs logs() {
+        return Objects.requireNonNull(written);
+    }
+
+    private List<ProcessId> members(Genesis genesis, ProcessId project) {
+        return ProjectScope.members(
+                genesis, project, logs().open(project).state().sent().keySet());
     }
 
     /** @return those that the network does not have */
@@ -173,6 +230,12 @@ public final class Exporter {
         do {
             Map<ProcessId, Long> now = needed;
             needed = new TreeMap<>();
+            if (!projects.isEmpty()) {
+                Set<ProcessId> own = new HashSet<>(projects);
+                own.add(ExportedLaws.constitution(genesis));
+                projects.forEach(project -> own.addAll(members(genesis, project)));
+                now.keySet().retainAll(own);
+            }
             now.forEach((process, slot) -> readOn(out, genesis, process, slot));
             if (certified && needed.isEmpty()) {
                 readProposed(out, genesis);
@@ -198,11 +261,11 @@ public final class Exporter {
      * may have checked it yet: what it names in vain is no error.
      */
     private void readProposed(ExportFolder out, Genesis genesis) {
-        Replay<?, ?, ?> committee = logs.get(ProcessId.committee(genesis.networkId()));
-        if (committee == null) {
+        ProcessId committee = ProcessId.committee(genesis.networkId());
+        if (!logs().has(committee)) {
             return;
         }
-        ((CommitteeState) committee.state().domain())
+        ((CommitteeState) logs().open(committee).state().domain())
                 .certification()
                 .open()
                 .map(proposal -> proposal.certificate().batch())
@@ -215,7 +278,7 @@ public final class Exporter {
     private Optional<Batch> unchecked(BlobId batch) {
         try {
             return source.blob(batch)
-                    .filter(bytes -> bytes.length <= BatchCodec.mostBytes(logs.size()))
+                    .filter(bytes -> bytes.length <= BatchCodec.mostBytes(logs().size()))
                     .map(BatchCodec::decode);
         } catch (CodecException noBatch) {
             return Optional.empty();
@@ -223,13 +286,25 @@ public final class Exporter {
     }
 
     private long read(ProcessId process) {
-        Replay<?, ?, ?> log = logs.get(process);
-        return log == null ? 0 : log.state().nextSlot();
+        return logs().entries(process);
+    }
+
+    /** AUDIT-20: reads the baseline's last entry again, and keeps what follows it. Returns whether the log may have more. */
+    private boolean readOverlap(ExportFolder out, Genesis genesis, ProcessState<?> saved) {
+        List<Bytes> part = source.entries(saved.id(), saved.nextSlot() - 1);
+        if (part.isEmpty() || !EntryCodec.read(saved.id(), part.get(0)).hash().equals(saved.head())) {
+            throw new HistoryDiffersException(saved.id());
+        }
+        keep(out, genesis, saved.id(), part.subList(1, part.size()));
+        return LogSource.isFull(part);
     }
 
     /** Reads a log on to its end, which is where a part is not full. */
     private void readAll(ExportFolder out, Genesis genesis, ProcessId process) {
-        readUpTo(out, genesis, process, Long.MAX_VALUE);
+        Optional<ProcessState<?>> saved = logs().has(process) ? Optional.empty() : baseline.state(process);
+        if (saved.isEmpty() || readOverlap(out, genesis, saved.get())) {
+            readUpTo(out, genesis, process, Long.MAX_VALUE);
+        }
     }
 
     /** Reads a log on until it has so many entries, or to its end. */
@@ -272,8 +347,7 @@ public final class Exporter {
         if (stored.isEmpty()) {
             return;
         }
-        Replay<?, ?, ?> log =
-                logs.computeIfAbsent(process, p -> Replay.of(genesis, LawSchedule.unchanged(genesis.law()), p));
+        Replay<?, ?, ?> log = logs().open(process);
         ProcessId committee = ProcessId.committee(genesis.networkId());
         for (int from = 0; from < stored.size(); from += DECODED) {
             stored.subList(from, Math.min(stored.size(), from + DECODED)).parallelStream()
@@ -291,6 +365,9 @@ public final class Exporter {
         }
         entry.draft().mark().ifPresent(namedMarks::add);
         NamedBlobs.of(entry).forEach(blobs::add);
+        if (!projects.isEmpty()) {
+            ProjectScope.initialModel(entry).forEach(blobs::add);
+        }
         if (certified) {
             requireCertified(entry);
         }

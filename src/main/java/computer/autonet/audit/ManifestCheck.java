@@ -2,9 +2,9 @@ package computer.autonet.audit;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.ProcessId;
-import computer.autonet.codec.StateCodec;
+import computer.autonet.base.Tables;
+import computer.autonet.protocol.committee.LogHead;
 import computer.autonet.protocol.genesis.Genesis;
-import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.v1.ExportManifest;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -36,6 +36,9 @@ final class ManifestCheck {
                     "manifest.json",
                     -1,
                     "format " + manifest.getFormat() + " is unknown, this program reads " + ExportFolder.FORMAT));
+        }
+        if (manifest.getComplete() && manifest.getProjectsCount() > 0) {
+            return manifestProblem("it describes both the whole network and single projects");
         }
         return manifest.getNetworkId().equals(genesis.networkId().toHex())
                 ? Optional.empty()
@@ -71,15 +74,14 @@ final class ManifestCheck {
             }
         }
         for (ExportManifest.ExportedProcess process : manifest.getProcessesList()) {
-            ProcessState<?> state = Optional.ofNullable(logs.get(ProcessId.parse(process.getProcess())))
-                    .orElseThrow()
-                    .state();
-            if (state.nextSlot() != process.getEntries()
-                    || !state.head().toHex().equals(process.getHead())
-                    || !StateCodec.root(state).toHex().equals(process.getStateRoot())) {
+            ProcessId id = ProcessId.parse(process.getProcess());
+            LogHead head = Tables.at(logs, id).head();
+            if (head.entries() != process.getEntries()
+                    || !head.head().toHex().equals(process.getHead())
+                    || !head.stateRoot().toHex().equals(process.getStateRoot())) {
                 return problem(
-                        state.id(),
-                        Math.max(0, state.nextSlot() - 1),
+                        id,
+                        Math.max(0, head.entries() - 1),
                         "the manifest's count, head or state root is not what the log gives");
             }
         }
@@ -87,13 +89,21 @@ final class ManifestCheck {
     }
 
     /** AUDIT-06: what the logs name is there and is what its name says, or is said to be absent. */
-    Optional<Finding> blobs(SortedMap<ProcessId, AuditedLog> logs) {
+    Optional<Finding> blobs(SortedMap<ProcessId, AuditedLog> logs, Baseline baseline) {
         SortedMap<String, Place> named = new TreeMap<>();
         logs.forEach((process, log) ->
                 log.blobs().forEach((id, slot) -> named.putIfAbsent(id, new Place(process, slot))));
         List<String> listed = new ArrayList<>(manifest.getBlobsList());
         listed.addAll(manifest.getAbsentBlobsList());
-        if (listed.size() != named.size() || !named.keySet().equals(new TreeSet<>(listed))) {
+        Set<String> distinct = new HashSet<>(listed);
+        Set<BlobId> retries = baseline.retries();
+        // AUDIT-20: parts also have blobs that were in use, or absent, at the end of an earlier part.
+        boolean mayHaveMore = folder.parts().isPresent() || baseline.id().isPresent();
+        if ((!mayHaveMore && listed.size() != named.size())
+                || !named.keySet().stream()
+                        .filter(id -> !distinct.contains(id))
+                        .map(BlobId::ofHex)
+                        .allMatch(id -> baseline.hasBlob(id) || retries.contains(id))) {
             return manifestProblem("its blobs are not those that the logs name");
         }
         Set<String> there = new TreeSet<>(manifest.getBlobsList());
@@ -106,7 +116,10 @@ final class ManifestCheck {
                         "it names blob " + id + ", which is missing or does not match its hash");
             }
         }
-        return Optional.empty();
+        return there.stream()
+                .filter(id -> !named.containsKey(id) && !folder.hasBlob(BlobId.ofHex(id)))
+                .findFirst()
+                .map(id -> new Finding("blob " + id, -1, "it is missing or does not match its hash"));
     }
 
     /** AUDIT-06: nothing else is there. Checked last, so that the finding can say that the rest is valid. */

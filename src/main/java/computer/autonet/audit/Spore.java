@@ -56,7 +56,7 @@ public final class Spore {
     private final ExportManifest manifest;
     private final SporeNote note;
 
-    private Spore(ExportFolder folder, SporeNote note) {
+    Spore(ExportFolder folder, SporeNote note) {
         this.folder = folder;
         this.manifest = folder.manifest();
         this.note = note;
@@ -259,6 +259,11 @@ public final class Spore {
         return note.getSeedsList().stream().map(HostPort::parse).toList();
     }
 
+    /** Whether a whole spore with a manifest of this size can be written and verified in a running node's heap. */
+    public static boolean fitsInHeap(long manifestBytes) {
+        return manifestBytes <= ExportFolder.MAX_TEXT / 4;
+    }
+
     /** The SHA-256 of the program that made it, in hex. */
     public Optional<String> program() {
         return Optional.of(note.getProgram()).filter(hash -> !hash.isEmpty());
@@ -266,6 +271,9 @@ public final class Spore {
 
     /** Whether nothing has to be fetched. */
     public boolean isWhole() {
+        if (folder.parts().isPresent() || !manifest.getPrevious().isEmpty()) {
+            return true;
+        }
         return manifest.getProcessesList().stream()
                         .allMatch(log -> folder.entries(ProcessId.parse(log.getProcess())) >= log.getEntries())
                 && manifest.getBlobsList().stream().allMatch(id -> folder.hasBlob(BlobId.ofHex(id)));

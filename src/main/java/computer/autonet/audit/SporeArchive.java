@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.protocol.program.Image;
@@ -68,6 +69,25 @@ public final class SporeArchive implements AutoCloseable {
         }
     }
 
+    /** As {@link Baseline#id}. */
+    public Hash id() throws IOException {
+        return Hash.digest(text("manifest.json"));
+    }
+
+    public long unpackedBytes() {
+        return zip.stream().mapToLong(ZipEntry::getSize).sum();
+    }
+
+    public long manifestBytes() {
+        ZipEntry manifest = zip.getEntry("manifest.json");
+        return manifest == null ? 0 : manifest.getSize();
+    }
+
+    /** The blobs that the logs of an export name and that it lacks. */
+    public static Set<String> absentFrom(Path export) {
+        return new HashSet<>(new ExportFolder(export).manifest().getAbsentBlobsList());
+    }
+
     /** Its users' files that this export lacks. They may have been deleted, or lost. */
     public Set<BlobId> filesMissingFrom(Path export) {
         var later = new StoredBlobs(export);
@@ -80,14 +100,14 @@ public final class SporeArchive implements AutoCloseable {
     }
 
     /**
-     * Its other blobs, such as models, that the logs of this export name and the export lacks. Snapshots of programs do not count,
+     * Its other blobs, such as models, that are {@link #absentFrom} a later export. Snapshots of programs do not count,
      * because nodes delete them (PROG-18).
      */
-    public Set<BlobId> wholeBlobsMissingFrom(Path export) throws IOException {
+    public Set<BlobId> wholeBlobsAmong(Set<String> absent) throws IOException {
         Set<BlobId> missing = new HashSet<>();
-        for (String id : new ExportFolder(export).manifest().getAbsentBlobsList()) {
-            ZipEntry entry = zip.getEntry("blobs/" + id);
-            if (entry != null && zip.getEntry("claims/" + id) == null && !isSnapshot(entry)) {
+        for (ZipEntry entry : Collections.list(zip.entries())) {
+            String id = entry.getName().replace("blobs/", "");
+            if (absent.contains(id) && zip.getEntry("claims/" + id) == null && !isSnapshot(entry)) {
                 missing.add(BlobId.ofHex(id));
             }
         }
@@ -100,8 +120,12 @@ public final class SporeArchive implements AutoCloseable {
         }
     }
 
-    /** Whether each of its logs is the beginning of a log of this verified export. */
-    public boolean isContinuedBy(Path export) throws IOException {
+    /**
+     * Whether each of its logs is the beginning of a log of this verified export.
+     *
+     * @param compared the logs that later increments have shown to be continued; it adds its own
+     */
+    public boolean isContinuedBy(Path export, Set<String> compared) throws IOException {
         var manifest = ExportManifest.newBuilder();
         try {
             JsonFormat.parser().merge(text("manifest.json"), manifest);
@@ -109,7 +133,8 @@ public final class SporeArchive implements AutoCloseable {
             throw Spore.notOne(file, String.valueOf(e.getMessage()));
         }
         var later = new ExportFolder(export);
-        return manifest.getProcessesList().stream().allMatch(log -> hasHead(later, log));
+        return manifest.getProcessesList().stream()
+                .allMatch(log -> !compared.add(log.getProcess()) || hasHead(later, log));
     }
 
     private static boolean hasHead(ExportFolder export, ExportManifest.ExportedProcess log) {

@@ -24,11 +24,13 @@ import computer.autonet.v1.SpreadBlob;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,21 +38,89 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * The erasure-coded blobs of a backup or whole spore (AUDIT-14): {@code claims/HEX} has the owners' signed claims, and
- * {@code stored/HEX} the bytes of a blob that no log names.
+ * {@code stored/HEX} the bytes of a blob that no log names. An increment has only the claims that changed, and a marker for
+ * each blob that has lost its owners (AUDIT-20).
  */
 public final class StoredBlobs {
+    private static final String RELEASED = "released\n";
+
     private final ExportFolder export;
     private final Path folder;
     private final Path claims;
+    private final Baseline baseline;
+
+    /** The files whose claims were given to {@link #writeClaims}. */
+    private final Set<BlobId> current = new HashSet<>();
+
+    /** Of an incremental backup: the newest copy of each file, and of its claims. */
+    private final Map<BlobId, Path> storedInParts = new TreeMap<>();
+
+    private final Map<BlobId, Path> claimsInParts = new TreeMap<>();
 
     public StoredBlobs(Path export) {
-        this.export = new ExportFolder(export);
-        this.folder = export.resolve("stored");
-        this.claims = export.resolve("claims");
+        this(new ExportFolder(export), Baseline.NONE);
+    }
+
+    public StoredBlobs(ExportFolder export, Baseline baseline) {
+        this.export = export;
+        this.baseline = baseline;
+        this.folder = export.root().resolve("stored");
+        this.claims = export.root().resolve("claims");
+        export.parts().ifPresent(parts -> parts.folders().forEach(this::addPart));
+    }
+
+    private void addPart(Path root) {
+        var part = new StoredBlobs(root);
+        part.ids().forEach(id -> storedInParts.put(id, part.file(id)));
+        for (BlobId id : part.withClaims()) {
+            if (!root.equals(export.folders().get(0)) && part.isReleased(id)) {
+                claimsInParts.remove(id);
+                storedInParts.remove(id);
+            } else {
+                claimsInParts.put(id, part.claimsFile(id));
+            }
+        }
+    }
+
+    List<BlobId> withClaims() {
+        return export.parts().isPresent() ? List.copyOf(claimsInParts.keySet()) : names(claims);
+    }
+
+    Path claimsFile(BlobId id) {
+        return claimsInParts.getOrDefault(id, claims.resolve(id.toString()));
+    }
+
+    boolean isReleased(BlobId id) {
+        try {
+            return Files.size(claimsFile(id)) == RELEASED.length()
+                    && Files.readString(claimsFile(id), StandardCharsets.ISO_8859_1)
+                            .equals(RELEASED);
+        } catch (IOException e) {
+            throw unreadable(e);
+        }
+    }
+
+    /**
+     * After all claims were written: marks the baseline's other files as released.
+     *
+     * @param wanted whether a file has an owner although the network did not list it
+     */
+    public void releaseOthers(Predicate<BlobId> wanted) throws IOException {
+        for (BlobId id : baseline.files()) {
+            if (!current.contains(id) && !wanted.test(id)) {
+                Files.writeString(Files.createDirectories(claims).resolve(id.toString()), RELEASED);
+            }
+        }
+    }
+
+    private long size(BlobId id) throws IOException {
+        Optional<ListBlobsResponse> saved = baseline.claims(id);
+        return saved.isPresent() ? saved.get().getBlobs(0).getSize() : Files.size(content(id));
     }
 
     /**
@@ -98,30 +168,30 @@ public final class StoredBlobs {
 
     /** Whether the export has this blob's bytes. */
     public boolean has(BlobId id) {
-        return Files.isRegularFile(content(id));
+        return Files.isRegularFile(content(id)) || baseline.claims(id).isPresent();
     }
 
     private Path content(BlobId id) {
-        return Files.isRegularFile(file(id))
-                ? file(id)
-                : export.root().resolve("blobs").resolve(id.toString());
+        return Files.isRegularFile(file(id)) ? file(id) : export.blobFile(id);
     }
 
     /** Saves a blob's claims. Returns false, and saves nothing, if an older node has listed them without signatures. */
     public boolean writeClaims(BlobId id, List<SpreadBlob> forms) throws IOException {
+        current.add(id);
         if (forms.stream()
                 .flatMap(form -> form.getClaimsList().stream())
                 .anyMatch(claim -> claim.getKeep().isEmpty())) {
             return false;
         }
         // An owner can sign a wrong size for any blob, and a restore would reject the whole backup for it.
-        long size = Files.size(content(id));
+        long size = size(id);
         List<SpreadBlob> matching =
                 forms.stream().filter(form -> form.getSize() == size).toList();
-        if (!matching.isEmpty()) {
-            Files.write(
-                    Files.createDirectories(claims).resolve(id.toString()),
-                    ListBlobsResponse.newBuilder().addAllBlobs(matching).build().toByteArray());
+        var listing = ListBlobsResponse.newBuilder().addAllBlobs(matching).build();
+        if (matching.isEmpty()) {
+            current.remove(id);
+        } else if (!baseline.claims(id).equals(Optional.of(listing))) {
+            Files.write(Files.createDirectories(claims).resolve(id.toString()), listing.toByteArray());
         }
         return true;
     }
@@ -132,7 +202,9 @@ public final class StoredBlobs {
      * @throws ExportException if a claim is not its owner's, or its blob is missing
      */
     List<Claimed> claimed() {
-        List<BlobId> ids = names(claims);
+        List<BlobId> ids = withClaims().stream()
+                .filter(id -> baseline.id().isEmpty() || !isReleased(id))
+                .toList();
         if (ids.isEmpty()) {
             return List.of();
         }
@@ -140,7 +212,7 @@ public final class StoredBlobs {
         List<Claimed> all = new ArrayList<>();
         for (BlobId id : ids) {
             try {
-                List<SpreadBlob> forms = ListBlobsResponse.parseFrom(Files.readAllBytes(claims.resolve(id.toString())))
+                List<SpreadBlob> forms = ListBlobsResponse.parseFrom(Files.readAllBytes(claimsFile(id)))
                         .getBlobsList();
                 if (forms.isEmpty() || !has(id)) {
                     throw new ExportException(damagedClaims(id));
@@ -158,7 +230,7 @@ public final class StoredBlobs {
     }
 
     private Claimed claimed(BlobId id, SpreadBlob form, Hash network) throws IOException {
-        long size = Files.size(content(id));
+        long size = size(id);
         var policy = Optional.of(new Policy(form.getData(), form.getParity()));
         List<Claim> valid = new ArrayList<>();
         for (SpreadBlob.Claim listed : form.getClaimsList()) {
@@ -177,35 +249,42 @@ public final class StoredBlobs {
     }
 
     private String damagedClaims(BlobId id) {
-        return "the claims of blob " + id + " in " + claims + " are damaged, or the blob is missing; use another copy";
+        return "the claims of blob " + id + " in " + claimsFile(id).getParent()
+                + " are damaged, or the blob is missing; use another copy";
     }
 
     /** The blobs that an earlier release saved without claims. */
     List<BlobId> unclaimed() {
-        return ids().stream()
-                .filter(id -> !Files.exists(claims.resolve(id.toString())))
-                .toList();
+        return ids().stream().filter(id -> !Files.exists(claimsFile(id))).toList();
     }
 
     /** Where a blob is kept. It can be larger than the heap. */
     public Path file(BlobId id) {
-        return folder.resolve(id.toString());
+        return storedInParts.getOrDefault(id, folder.resolve(id.toString()));
     }
 
-    /** Storing needs ATN, which comes from the genesis or from a credit in the account's log. */
+    /** Storing needs ATN, which comes from the genesis or from a credit in the account's log. A project can neither sign nor give a mandate. */
     private Set<Hash> owners() {
-        Set<Hash> owners = new TreeSet<>();
+        Set<Hash> owners = new TreeSet<>(baseline.owners());
         Genesis genesis = GenesisCodec.fromJson(export.genesis());
         genesis.allocations().keySet().forEach(who -> owners.add(who.address()));
         export.processes().stream()
                 .filter(process -> process.kind().equals(Kind.ACCOUNT))
-                .forEach(account -> owner(genesis, account).ifPresent(owners::add));
+                .forEach(account -> owner(genesis, account)
+                        .filter(owner -> !isProject(owner))
+                        .ifPresent(owners::add));
         return owners;
+    }
+
+    private boolean isProject(Hash owner) {
+        var project = new ProcessId(Kind.PROJECT, owner);
+        return Files.exists(export.log(project)) || baseline.state(project).isPresent();
     }
 
     private Optional<Hash> owner(Genesis genesis, ProcessId account) {
 
         Replay<?, ?, ?> log = Replay.of(genesis, LawSchedule.unchanged(genesis.law()), account);
+        baseline.state(account).ifPresent(log::from);
         try (ExportFolder.LogReader reader = export.read(account)) {
             for (List<Bytes> part = reader.next(); !part.isEmpty(); part = reader.next()) {
                 for (Bytes entry : part) {
@@ -221,7 +300,7 @@ public final class StoredBlobs {
     }
 
     public List<BlobId> ids() {
-        return names(folder);
+        return export.parts().isPresent() ? List.copyOf(storedInParts.keySet()) : names(folder);
     }
 
     private List<BlobId> names(Path folder) {
@@ -246,8 +325,8 @@ public final class StoredBlobs {
             try (InputStream in = new DigestInputStream(Files.newInputStream(file(id)), digest)) {
                 in.transferTo(OutputStream.nullOutputStream());
                 if (!Hash.of(digest.digest()).equals(id.hash())) {
-                    throw new ExportException(
-                            "blob " + id + " in " + folder + " is damaged; use another copy of the spore or backup");
+                    throw new ExportException("blob " + id + " in " + file(id).getParent()
+                            + " is damaged; use another copy of the spore or backup");
                 }
 
             } catch (IOException e) {

@@ -2,6 +2,7 @@ package computer.autonet.audit;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
@@ -22,6 +23,7 @@ import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.v1.ExportManifest;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -30,10 +32,12 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -50,6 +54,11 @@ public final class Verifier {
     private final ExportFolder folder;
     private final Optional<Hash> known;
     private final boolean trustsResults;
+    private final Baseline baseline;
+    private final boolean toleratesLoss;
+
+    /** The number of each sender's entries in the baseline. */
+    private final Map<ProcessId, Long> saved = new ConcurrentHashMap<>();
 
     public Verifier(ExportFolder folder) {
         this(folder, Optional.empty(), false);
@@ -60,9 +69,37 @@ public final class Verifier {
      * @param trustsResults whether what others computed is taken as the logs have it (AUDIT-08)
      */
     public Verifier(ExportFolder folder, Optional<Hash> known, boolean trustsResults) {
+        this(folder, known, trustsResults, Baseline.NONE, false);
+    }
+
+    /**
+     * For an operator's own copy, in which a result that needs a lost blob is no finding (AUDIT-19).
+     *
+     * @param baseline the parts before this folder, if it is an increment (AUDIT-21)
+     */
+    public static Verifier ofBackup(ExportFolder folder, Baseline baseline) {
+        return new Verifier(folder, Optional.empty(), baseline.id().isPresent(), baseline, true);
+    }
+
+    private Verifier(
+            ExportFolder folder,
+            Optional<Hash> known,
+            boolean trustsResults,
+            Baseline baseline,
+            boolean toleratesLoss) {
+        this.baseline = baseline;
+        this.toleratesLoss = toleratesLoss;
         this.folder = folder;
         this.known = known;
         this.trustsResults = trustsResults;
+    }
+
+    /** What the folder holds, as its manifest says. */
+    private record Scope(boolean projects, boolean increment, Set<ProcessId> logs, Set<String> absent) {
+        /** Whether it has all causes of its entries, which checkpoints, time marks and the ledger need. */
+        boolean isClosed() {
+            return !projects && !increment;
+        }
     }
 
     /** An entry's bytes as they were read, and what is wrong with the message that it records. */
@@ -95,48 +132,97 @@ public final class Verifier {
         } catch (CodecException e) {
             return AuditReport.unread(new Finding("manifest.json", -1, String.valueOf(e.getMessage())));
         }
+        if (!manifest.getPrevious().equals(baseline.id().map(Hash::toHex).orElse(""))) {
+            throw new ExportException(
+                    folder.root() + " is one increment of a backup; name the folder that has all its parts");
+        }
         List<ProcessId> processes = folder.processes();
+        var scope = new Scope(
+                manifest.getProjectsCount() > 0,
+                baseline.id().isPresent(),
+                new HashSet<>(processes),
+                new HashSet<>(manifest.getAbsentBlobsList()));
+        if (scope.projects() && known.isPresent()) {
+            throw new ExportException(folder.root() + " has no checkpoints, because it holds only a project's own logs;"
+                    + " write an export with them: autonet export --out DIR --process " + manifest.getProjects(0));
+        }
         if (manifest.getProcessesList().stream()
-                        .mapToLong(ExportManifest.ExportedProcess::getEntries)
+                        .mapToLong(log -> log.getEntries() - log.getFirstSlot())
                         .sum()
                 >= MANY_ENTRIES) {
             SignatureScheme.hasten();
         }
         var stated = new ManifestCheck(folder, manifest);
         Optional<Finding> problem = stated.network(genesis);
-        var certificates =
-                ExportedCertificates.of(folder, genesis, processes.contains(ProcessId.committee(genesis.networkId())));
+        var certificates = ExportedCertificates.of(
+                folder,
+                manifest,
+                genesis,
+                scope.isClosed() && processes.contains(ProcessId.committee(genesis.networkId())));
         SortedMap<ProcessId, AuditedLog> logs =
-                problem.isPresent() ? new TreeMap<>() : check(genesis, certificates, processes);
+                problem.isPresent() ? new TreeMap<>() : check(genesis, certificates, scope);
+        certificates.conclude();
         SortedMap<Asset, Amount> underWay = new TreeMap<>();
         problem = problem.or(() -> first(logs.values(), AuditedLog::problem))
                 .or(() -> stated.missing(logs))
                 .or(() -> manifest.getComplete() ? certificates.missing(entries(logs)) : Optional.empty())
-                .or(() -> justify(logs, underWay))
+                .or(() -> scope.projects()
+                        ? ProjectScope.check(genesis, manifest.getProjectsList(), logs, outsiders(logs))
+                        : Optional.empty())
+                .or(() -> justify(scope, logs, underWay))
                 .or(() -> stated.logs(logs))
-                .or(() -> stated.blobs(logs))
+                .or(() -> stated.blobs(logs, baseline))
                 .or(certificates::problem)
                 .or(() -> known.flatMap(certificates::lacking));
         Optional<SortedMap<Asset, Amount>> held = Optional.empty();
-        if (problem.isEmpty()) {
-            SortedMap<ProcessId, ProcessState<?>> states = new TreeMap<>();
-            logs.forEach((process, log) -> states.put(process, log.state()));
-            SortedMap<Asset, Amount> sums = Ledger.held(genesis, states, underWay);
+        if (problem.isEmpty() && scope.isClosed()) {
+            SortedMap<Asset, Amount> sums = Ledger.held(genesis, states(logs), underWay);
             held = Optional.of(sums);
-            problem = balance(issued(genesis, logs), sums).or(stated::strays);
+            problem = balance(issued(genesis, logs), sums);
         }
-        return verdict(genesis, logs, manifest, certificates, held, problem);
+        return verdict(genesis, logs, manifest, certificates, held, problem.or(stated::strays));
+    }
+
+    private static SortedMap<ProcessId, ProcessState<?>> states(SortedMap<ProcessId, AuditedLog> logs) {
+        SortedMap<ProcessId, ProcessState<?>> states = new TreeMap<>();
+        logs.forEach((process, log) -> log.state().ifPresent(state -> states.put(process, state)));
+        return states;
     }
 
     private static SortedMap<Asset, Amount> issued(Genesis genesis, SortedMap<ProcessId, AuditedLog> logs) {
-        List<ProcessState<?>> states = new ArrayList<>();
-        logs.values().forEach(log -> states.add(log.state()));
-        return Ledger.issued(genesis, states);
+        return Ledger.issued(genesis, states(logs).values());
+    }
+
+    private static Set<ProcessId> outsiders(SortedMap<ProcessId, AuditedLog> logs) {
+        Set<ProcessId> all = new TreeSet<>();
+        logs.values().forEach(log -> all.addAll(log.outsiders()));
+        return all;
+    }
+
+    private static List<String> notCovered(
+            SortedMap<ProcessId, AuditedLog> logs, ExportManifest manifest, ExportedCertificates certificates) {
+        List<String> gaps = new ArrayList<>();
+        if (manifest.getProjectsCount() > 0) {
+            Map<String, Integer> kinds = new TreeMap<>();
+            outsiders(logs).forEach(sender -> kinds.merge(sender.kind().label(), 1, Integer::sum));
+            gaps.add(kinds.entrySet().stream()
+                    .map(kind -> kind.getValue() + " " + kind.getKey())
+                    .collect(Collectors.joining(
+                            ", ", "messages from logs outside the project (", "), such as funds, stakes and beacons")));
+            gaps.add("checkpoints, time marks and the sum of all money (export --process includes them all)");
+        }
+        certificates.notCovered().ifPresent(gaps::add);
+        logs.forEach((process, log) -> {
+            if (!log.recomputed()) {
+                gaps.add("results of " + process + " that need a lost blob");
+            }
+        });
+        return gaps;
     }
 
     private static Map<ProcessId, Long> entries(SortedMap<ProcessId, AuditedLog> logs) {
         Map<ProcessId, Long> entries = new HashMap<>();
-        logs.forEach((process, log) -> entries.put(process, log.state().nextSlot()));
+        logs.forEach((process, log) -> entries.put(process, log.head().entries()));
         return entries;
     }
 
@@ -165,7 +251,7 @@ public final class Verifier {
         long entries = 0;
         long messages = 0;
         for (AuditedLog log : logs.values()) {
-            entries += log.state().nextSlot();
+            entries += log.head().entries();
             messages += log.messages();
         }
         return new AuditReport(
@@ -175,21 +261,12 @@ public final class Verifier {
                 entries,
                 manifest.getBlobsCount(),
                 manifest.getAbsentBlobsCount(),
-                certificates
-                        .last()
-                        .map(last -> new AuditReport.Certified(
-                                last.certificate().number(),
-                                last.certificate().id(),
-                                last.atMillis(),
-                                certificates.heads().entries().values().stream()
-                                        .mapToLong(Long::longValue)
-                                        .sum())),
+                certificates.compared(),
                 issued(genesis, logs),
                 held,
                 problem,
-                logs.values().stream()
-                        .flatMap(log -> AuditReport.Withdrawn.in(log.state()))
-                        .toList());
+                logs.values().stream().flatMap(log -> log.withdrawn().stream()).toList(),
+                notCovered(logs, manifest, certificates));
     }
 
     /** The common pool may have been given fewer threads than there are cores. A caller in a pool of its own stays in it. */
@@ -220,16 +297,58 @@ public final class Verifier {
         return Optional.empty();
     }
 
-    private SortedMap<ProcessId, AuditedLog> check(
-            Genesis genesis, ExportedCertificates certificates, List<ProcessId> processes) {
-        ExportedLaws laws = laws(genesis, certificates, processes);
-        return onAllCores(processes, process -> check(genesis, laws, certificates, process));
+    private SortedMap<ProcessId, AuditedLog> check(Genesis genesis, ExportedCertificates certificates, Scope scope) {
+        ExportedLaws laws = laws(genesis, certificates, scope);
+        return onAllCores(List.copyOf(scope.logs()), process -> check(genesis, laws, certificates, scope, process));
     }
 
-    private AuditedLog check(Genesis genesis, ExportedLaws laws, ExportedCertificates certificates, ProcessId process) {
+    /** Checks the computed results of one log. */
+    private final class Results {
+        private final Recomputation computing = new Recomputation(this::blob);
+        private final Set<String> absent;
+        private boolean missedBlob;
+        private boolean gaveUp;
+
+        Results(Set<String> absent) {
+            this.absent = absent;
+        }
+
+        private Optional<Bytes> blob(BlobId id) {
+            missedBlob |= absent.contains(id.toString());
+            return folder.blob(id);
+        }
+
+        Optional<String> doubt(Computation claimed) {
+            if (trustsResults || gaveUp) {
+                return Optional.empty();
+            }
+            missedBlob = false;
+            Optional<String> doubt = computing.doubt(claimed);
+            gaveUp = toleratesLoss && missedBlob && doubt.isPresent();
+            return gaveUp ? Optional.empty() : doubt;
+        }
+    }
+
+    /** Whether the source entry of a message is rightly not in the folder. */
+    private boolean isOutside(Scope scope, Input.FromProcess message) {
+        if (scope.increment()) {
+            return message.slot()
+                    < saved.computeIfAbsent(
+                            message.source(),
+                            source -> baseline.state(source)
+                                    .map(ProcessState::nextSlot)
+                                    .orElse(0L));
+        }
+        return scope.projects() && !scope.logs().contains(message.source());
+    }
+
+    private AuditedLog check(
+            Genesis genesis, ExportedLaws laws, ExportedCertificates certificates, Scope scope, ProcessId process) {
         Replay<?, ?, ?> replay = Replay.of(genesis, laws.schedule(), process);
-        Function<Computation, Optional<String>> results =
-                trustsResults ? claimed -> Optional.empty() : new Recomputation(folder::blob)::doubt;
+        baseline.state(process).ifPresent(replay::from);
+        var results = new Results(scope.absent());
+        Set<ProcessId> outsiders = new HashSet<>();
+        Optional<ProcessState<?>> inGap = Optional.empty();
         var traffic = new Traffic();
         var blobs = new TreeMap<String, Long>();
         long messages = 0;
@@ -246,13 +365,26 @@ public final class Verifier {
                     }
                     SealedEntry entry = read.entry().get();
                     laws.requireFor(entry);
-                    replay.judge(entry, read.wrongMessage(), results);
-                    certificates.marks().check(entry.draft(), replay.state());
+                    replay.judge(entry, read.wrongMessage(), results::doubt);
+                    if (scope.isClosed()) {
+                        certificates.marks().check(entry.draft(), replay.state());
+                    }
+                    if (certificates.isInGap(replay.state())) {
+                        inGap = Optional.of(replay.state());
+                    }
                     if (certificates.endsAt(replay.state())) {
                         certificates.compare(replay.state(), StateCodec.root(replay.state()));
                     }
                     traffic.note(entry);
-                    NamedBlobs.of(entry).forEach(id -> blobs.putIfAbsent(id.toString(), slot));
+                    if (entry.draft().input() instanceof Input.FromProcess from && isOutside(scope, from)) {
+                        // Such messages precede all others of their sender, so the comparison starts after them.
+                        traffic.received.remove(from.source());
+                        outsiders.add(from.source());
+                    }
+                    Stream.concat(
+                                    NamedBlobs.of(entry),
+                                    scope.projects() ? ProjectScope.initialModel(entry) : Stream.<BlobId>empty())
+                            .forEach(id -> blobs.putIfAbsent(id.toString(), slot));
                     messages += entry.draft().input() instanceof Input.Signed ? 1 : 0;
                 }
             }
@@ -264,22 +396,33 @@ public final class Verifier {
         } catch (Replay.Broken e) {
             problem = Optional.of(e.problem());
         }
-        return new AuditedLog(replay.state(), messages, traffic, blobs, problem);
+        inGap.ifPresent(certificates::infer);
+        return new AuditedLog(
+                AuditedLog.headOf(replay.state()),
+                AuditedLog.ifNeeded(replay.state()),
+                AuditReport.Withdrawn.in(replay.state()).toList(),
+                messages,
+                traffic,
+                blobs,
+                Set.copyOf(outsiders),
+                !results.gaveUp,
+                problem);
     }
 
     /**
      * LAW-04: the constitution's log says by which law each entry of the others was to be decided. Where it does not hold,
      * that is found when it is checked itself.
      */
-    private ExportedLaws laws(Genesis genesis, ExportedCertificates certificates, List<ProcessId> processes) {
+    private ExportedLaws laws(Genesis genesis, ExportedCertificates certificates, Scope scope) {
         ProcessId constitution = ExportedLaws.constitution(genesis);
-        boolean there = processes.contains(constitution);
+        boolean there = scope.logs().contains(constitution);
         var first = new ExportedLaws(genesis, LawSchedule.unchanged(genesis.law()), there);
-        if (!there) {
-            return first;
-        }
-        AuditedLog log = check(genesis, first, certificates, constitution);
-        return log.problem().isEmpty() && log.state().domain() instanceof ConstitutionState state
+        Optional<ProcessState<?>> end = there
+                ? Optional.of(check(genesis, first, certificates, scope, constitution))
+                        .filter(log -> log.problem().isEmpty())
+                        .flatMap(AuditedLog::state)
+                : baseline.state(constitution);
+        return end.isPresent() && end.get().domain() instanceof ConstitutionState state
                 ? new ExportedLaws(genesis, state.laws(), true)
                 : first;
     }
@@ -299,7 +442,8 @@ public final class Verifier {
      *
      * @param underWay is given the credits among them
      */
-    private Optional<Finding> justify(SortedMap<ProcessId, AuditedLog> logs, SortedMap<Asset, Amount> underWay) {
+    private Optional<Finding> justify(
+            Scope scope, SortedMap<ProcessId, AuditedLog> logs, SortedMap<Asset, Amount> underWay) {
         for (Map.Entry<ProcessId, AuditedLog> log : logs.entrySet()) {
             ProcessId source = log.getKey();
             SortedMap<ProcessId, Traffic.Chain> sent = log.getValue().traffic().sent;
@@ -315,7 +459,10 @@ public final class Verifier {
                 try (Stream<SealedEntry> entries = entries(source)) {
                     entries.forEach(entry -> Traffic.forEachSent(entry, (parcel, message) -> {
                         Long count = arrived.get(parcel.receiver());
-                        if (count != null && parcel.sequence() <= count) {
+                        if (count != null
+                                && sent.getOrDefault(parcel.receiver(), Traffic.Chain.NONE)
+                                                .count()
+                                        < count) {
                             sent.merge(
                                     parcel.receiver(),
                                     Traffic.Chain.NONE.plus(message),
@@ -333,7 +480,7 @@ public final class Verifier {
                 AuditedLog source = logs.get(from.getKey());
                 if (source == null
                         || !from.getValue().equals(source.traffic().sent.get(log.getKey()))) {
-                    return Optional.of(unjustified(log.getKey(), from.getKey(), source != null));
+                    return Optional.of(unjustified(scope, log.getKey(), from.getKey(), source != null));
                 }
             }
         }
@@ -347,7 +494,7 @@ public final class Verifier {
     }
 
     /** The first entry of a log that received what the source did not send. Messages arrive in order, so both logs are read once. */
-    private Finding unjustified(ProcessId receiver, ProcessId source, boolean sourceIsThere) {
+    private Finding unjustified(Scope scope, ProcessId receiver, ProcessId source, boolean sourceIsThere) {
         try (Stream<SealedEntry> received = entries(receiver);
                 Stream<SealedEntry> sent = sourceIsThere ? entries(source) : Stream.empty()) {
             Iterator<SealedEntry> senders = sent.iterator();
@@ -355,7 +502,8 @@ public final class Verifier {
             for (Iterator<SealedEntry> each = received.iterator(); each.hasNext(); ) {
                 Draft entry = each.next().draft();
                 if (!(entry.input() instanceof Input.FromProcess from)
-                        || !from.source().equals(source)) {
+                        || !from.source().equals(source)
+                        || isOutside(scope, from)) {
                     continue;
                 }
                 if (!sourceIsThere) {
@@ -375,6 +523,9 @@ public final class Verifier {
                             "entry " + from.slot() + " of " + source + " did not send what was received");
                 }
             }
+        }
+        if (scope.increment()) {
+            return new Finding(source.toString(), -1, "its messages do not continue those of the earlier parts");
         }
         throw new IllegalStateException("the traffic of " + receiver + " differs, and no entry does");
     }

@@ -120,6 +120,25 @@ class ChartTest {
     }
 
     @Test
+    void aBackupSeriesIsIncrementalAndIsRestoredToTheFirstNodesDiskWhileNoMemberRuns() throws Exception {
+        String running =
+                "gateways.replicas=2,operator.enabled=true,backup.schedule=@daily,backup.claim=backups,backup.series=daily";
+        assertThat(named(rendered(running), "CronJob", "autonet-backup").toString())
+                .contains("\"/backups/daily\",\"--incremental\"");
+
+        List<JsonNode> objects = rendered(running, "restore.claim=backups,restore.folder=daily");
+        assertThat(objects)
+                .extracting(object -> object.path("kind").asText())
+                .doesNotContain("StatefulSet", "Deployment", "CronJob");
+        JsonNode job = named(objects, "Job", "autonet-restore");
+        assertThat(job.findValuesAsText("claimName")).containsExactly("data-autonet-0", "backups");
+        assertThat(job.findValue("args").toString()).contains("\"restore\",\"/backups/daily\"");
+        assertThat(named(objects, "PersistentVolumeClaim", "data-autonet-0")
+                        .findValuesAsText("helm.sh/resource-policy"))
+                .containsExactly("keep");
+    }
+
+    @Test
     void backupsIncludeConfinedFilesOnlyWithAZone() throws Exception {
         String scheduled = "backup.schedule=@daily,backup.claim=backups";
         assertThat(named(rendered(scheduled), "CronJob", "autonet-backup").toString())

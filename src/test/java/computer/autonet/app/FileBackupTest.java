@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.StorageCodec;
 import computer.autonet.codec.StorageCodec.Wish;
 import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.port.file.Folders;
+import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
@@ -97,6 +100,48 @@ class FileBackupTest {
         try (Node third = node("third")) {
             assertThat(listed(third, ALICE)).isEmpty();
             requireReadable(third, files);
+        }
+    }
+
+    @Test
+    void audit20AnIncrementalBackupRestoresTheLatestBalancesFilesAndClaims() throws Exception {
+        byte[] early = "early".getBytes(StandardCharsets.UTF_8);
+        byte[] late = "late".getBytes(StandardCharsets.UTF_8);
+        Path backup = folder.resolve("backup");
+        var payment = new AccountCommand.Transfer(BOB.identity().address(), Amount.ofTokens(1));
+        var account = ProcessId.owned(
+                Kind.ACCOUNT, GENESIS.networkId(), ALICE.identity().address());
+        List<SpreadBlob> before;
+        try (Node first = node("first")) {
+            String[] command = {
+                "backup",
+                "--incremental",
+                "--json",
+                "--out=" + backup,
+                "--gateway=127.0.0.1:" + first.gateway().orElseThrow().getPort()
+            };
+            for (byte[] file : List.of(early, late)) {
+                put(first, wish(file, Policy.TWO_COPIES, 7), file);
+                Local.await(first.client().submit(ALICE, account, payment), SECONDS);
+                assertThat(Main.run(command)).isZero();
+            }
+            pin(first, BOB, wish(early, Policy.TWO_COPIES, 30));
+            assertThat(Printed.by(command)).contains("\"part\":3", "\"files\":2", "\"messages\":0");
+            before = listed(first, ALICE);
+        }
+        assertThat(backup.resolve("000003/claims").toFile().list())
+                .containsExactly(BlobId.of(early).toString());
+        assertThat(backup.resolve("000003/stored")).doesNotExist();
+
+        assertThat(Main.run("verify", backup + "")).isZero();
+        assertThat(Main.run(restore(backup, "second"))).isZero();
+        try (Node second = node("second")) {
+            assertThat(listed(second, ALICE)).isEqualTo(before);
+            requireReadable(second, List.of(early, late));
+            assertThat(Local.await(second.client().account(ALICE.identity().address()), SECONDS)
+                            .state()
+                            .balance())
+                    .isEqualTo(Amount.ofTokens(8));
         }
     }
 

@@ -1,6 +1,7 @@
 package computer.autonet.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
@@ -58,6 +59,7 @@ class ComputedResultsTest {
                 .contains("the computed result is wrong")
                 .contains("0023")
                 .contains("0024");
+        assertThatThrownBy(() -> Backup.open(temp.resolve("export"))).hasMessageContaining("result is wrong");
         var trusting = new Verifier(new ExportFolder(temp.resolve("export")), Optional.empty(), true);
         assertThat(trusting.verify().problem()).isEmpty();
     }
@@ -67,6 +69,13 @@ class ComputedResultsTest {
         byte[] data = new byte[1_000];
         network.blobs.put(BlobId.of(data), data);
         assertThat(auditOf("#" + BlobId.of(data) + stack(1_000))).isEmpty();
+    }
+
+    @Test
+    void audit19AResultThatNeedsALostBlobFailsAnAuditAndNotABackup() {
+        assertThat(auditOf("#" + BlobId.of(new byte[1]) + stack(1))).isPresent();
+        assertThat(Backup.open(temp.resolve("export")).notCovered())
+                .containsExactly("results of " + calculator + " that need a lost blob");
     }
 
     @Test

@@ -1,8 +1,13 @@
 package computer.autonet.cli.audit;
 
+import computer.autonet.audit.AuditReport;
+import computer.autonet.audit.BackupSeries;
+import computer.autonet.audit.Baseline;
 import computer.autonet.audit.ExportFolder;
 import computer.autonet.audit.Exporter;
 import computer.autonet.audit.Finding;
+import computer.autonet.audit.HistoryDiffersException;
+import computer.autonet.audit.StoredBlobs;
 import computer.autonet.audit.Verifier;
 import computer.autonet.port.file.Folders;
 import computer.autonet.terminal.CliContext;
@@ -10,6 +15,7 @@ import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Reports;
 import computer.autonet.terminal.Session;
 import java.io.IOException;
@@ -18,9 +24,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -40,6 +48,7 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "Example: autonet backup --out backups/monday",
+            "         autonet backup --out backups/daily --incremental",
             "         autonet backup --out backups/monday --keystore network/a.p12"
         })
 public final class BackupCommand implements Callable<Integer> {
@@ -65,6 +74,12 @@ public final class BackupCommand implements Callable<Integer> {
                     + "password elsewhere.")
     List<Path> keystores = List.of();
 
+    @Option(
+            names = "--incremental",
+            description =
+                    "Add only what has changed since the last such backup in DIR. The first run copies everything.")
+    boolean incremental;
+
     @Mixin
     LocalZone zone = new LocalZone();
 
@@ -74,6 +89,9 @@ public final class BackupCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (incremental) {
+            return addPart();
+        }
         if (Files.exists(out)) {
             throw CliException.users("FOLDER_EXISTS", out + " already exists", "name a new folder");
         }
@@ -87,18 +105,51 @@ public final class BackupCommand implements Callable<Integer> {
             requireHolds(output, unfinished);
             UserFiles files = addFiles(unfinished);
             keepKeys(unfinished.resolve("keys"));
-            Files.move(unfinished, whole);
-            output.print(Reports.exported(out, exported)
-                    .with("files", files.included())
-                    .with("absent files", files.absent())
-                    .with("files of other zones", files.confined()));
+            Folders.publish(unfinished, whole);
+            output.print(report(exported, files));
         }
         return 0;
     }
 
+    private int addPart() throws IOException {
+        requireKeystores();
+        try (Session session = gateway.open(equipment.connector());
+                BackupSeries series = BackupSeries.open(out)) {
+            var files = new AtomicReference<UserFiles>();
+            BackupSeries.Added added = series.add(new GatewayLogSource(session), output::progress, (part, stored) -> {
+                files.set(UserFiles.addTo(stored, zone, gateway, equipment, output));
+                keepKeys(part.resolve("keys"));
+            });
+            warn(output, added.notCovered());
+            output.print(report(added.exported(), Objects.requireNonNull(files.get()))
+                    .with("part", added.number()));
+            return 0;
+        } catch (HistoryDiffersException e) {
+            throw CliException.ours(
+                    "HISTORY_DIFFERS",
+                    String.valueOf(e.getMessage()),
+                    "restore " + out + " if data was lost, or else back up to a new folder");
+        }
+    }
+
+    private Report report(Exporter.Exported exported, UserFiles files) {
+        if (exported.absent() > 0) {
+            output.progress("warning: the backup lacks " + Report.count(exported.absent(), "blob")
+                    + " that the network has deleted or lost; manifest.json lists them");
+        }
+        return Reports.exported(out, exported)
+                .with("files", files.included())
+                .with("absent files", files.absent())
+                .with("files of other zones", files.confined());
+    }
+
+    private static void warn(OutputOptions output, List<String> notCovered) {
+        notCovered.forEach(gap -> output.progress("warning: not verified: " + gap));
+    }
+
     private UserFiles addFiles(Path unfinished) throws IOException {
         try {
-            return UserFiles.addTo(unfinished, zone, gateway, equipment, output);
+            return UserFiles.addTo(new StoredBlobs(unfinished), zone, gateway, equipment, output);
         } catch (IOException | RuntimeException e) {
             Folders.delete(unfinished);
             throw e;
@@ -118,8 +169,10 @@ public final class BackupCommand implements Callable<Integer> {
     /** An export that nobody could use is none. */
     static void requireHolds(OutputOptions output, Path export) {
         output.progress("replaying it");
-        Optional<Finding> problem =
-                new Verifier(new ExportFolder(export)).verify().problem();
+        AuditReport report =
+                Verifier.ofBackup(new ExportFolder(export), Baseline.NONE).verify();
+        warn(output, report.notCovered());
+        Optional<Finding> problem = report.problem();
         if (problem.isPresent()) {
             throw CliException.ours(
                     "DOES_NOT_HOLD", problem.get() + " (left in " + export + ")", "ask another node with --gateway");

@@ -110,7 +110,7 @@ public final class SporeCommands implements Runnable {
             var note = SporeNote.newBuilder().setProgram(Program.hash());
             known.forEach(seed -> note.addSeeds(seed.toString()));
             if (whole && program == null) {
-                UserFiles files = UserFiles.addTo(export, zone, gateway, equipment, output);
+                UserFiles files = UserFiles.addTo(stored, zone, gateway, equipment, output);
                 absent += files.absent();
                 note.setConfinedFiles(files.confined());
             }

@@ -28,9 +28,8 @@ import java.util.Map;
  */
 record UserFiles(int included, int absent, int confined) {
     static UserFiles addTo(
-            Path export, LocalZone zone, GatewayOptions gateway, CliContext equipment, OutputOptions output)
+            StoredBlobs stored, LocalZone zone, GatewayOptions gateway, CliContext equipment, OutputOptions output)
             throws IOException {
-        var stored = new StoredBlobs(export);
         return FileTransfer.run(gateway, equipment.connector(), output, (session, transfer) -> {
             Map<BlobId, List<SpreadBlob>> listed = stored.listed(owner -> storedBy(session, owner));
             int absent = 0;

@@ -35,7 +35,8 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         description = {
             "Check an export without a node.",
-            "Checks every signature, hash, decision, state root and blob, and that no money appeared or vanished."
+            "Checks every signature, hash, decision, state root and blob, and that no money appeared or vanished.",
+            "The export of train has only its project; the line 'not covered' says what that leaves unchecked."
         },
         footer = {"Example: autonet verify audit", "Exit 0: valid. 1: invalid. 2: the folder is not an export."})
 public final class VerifyCommand implements Callable<Integer> {
@@ -126,6 +127,9 @@ public final class VerifyCommand implements Callable<Integer> {
                 .with("found", verdict.held(Asset.ATN))
                 .with("programs", skipsPrograms ? "not computed again" : "computed again")
                 .with("problem", problem);
+        if (!verdict.notCovered().isEmpty()) {
+            report.with("not covered", String.join("; ", verdict.notCovered()));
+        }
         if (!verdict.withdrawn().isEmpty()) {
             report.with(
                     "withdrawn models",

@@ -39,6 +39,7 @@ final class EmptyJournal {
                     "the backup is of network " + network + ", and " + genesis + " of another",
                     "name " + folder.resolve("genesis.json") + " with autonet.genesis");
         }
+        backup.notCovered().forEach(gap -> output.progress("warning: not verified: " + gap));
         long epoch = Restore.run(config, backup, output::progress);
         return new Report()
                 .with("network", network)

@@ -6,6 +6,7 @@ import computer.autonet.audit.Backup;
 import computer.autonet.audit.ExportException;
 import computer.autonet.audit.Spore;
 import computer.autonet.audit.SporeArchive;
+import computer.autonet.audit.SporeChain;
 import computer.autonet.base.HostPort;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.RemoteGateway;
@@ -102,12 +103,16 @@ public final class GrowCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        SporeNote note = SporeArchive.describe(file).note();
+        List<Path> files = SporeChain.of(file);
+        SporeNote note = SporeArchive.describe(files.get(files.size() - 1)).note();
         if (!fork) {
             guardAgainstFork(note);
         }
         Path folder = out.toAbsolutePath().resolve("spore");
-        Spore spore = Spore.open(file, folder);
+        if (files.size() > 1) {
+            output.progress("unpacking the spore and its increments up to " + files.get(files.size() - 1));
+        }
+        Spore spore = SporeChain.open(files, folder);
         String own = Program.hash();
         if (spore.program().filter(made -> !own.isEmpty() && !made.equals(own)).isPresent()) {
             output.progress("this spore was made by another build; entries that replay differently will be rejected");

@@ -1,11 +1,14 @@
 package computer.autonet.engine.survival;
 
+import computer.autonet.audit.Baseline;
 import computer.autonet.audit.ExportException;
+import computer.autonet.audit.ExportFolder;
 import computer.autonet.audit.Exporter;
 import computer.autonet.audit.LogSource;
 import computer.autonet.audit.StoredBlobs;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
+import computer.autonet.base.Changes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.v1.SpreadBlob;
@@ -36,25 +39,28 @@ final class SporeExport {
     private final Path folder;
     private final DiskReserve disk;
     private final StoredBlobs stored;
+    private final Baseline baseline;
     private @Nullable Map<BlobId, List<SpreadBlob>> files;
 
     /**
-     * The files that an export lacks.
+     * The files that an export lacks, and the cursor for the next one.
      *
      * @param confined to other zones
      * @param absent listed by the network, but not delivered
      */
-    record LeftOut(int confined, Set<BlobId> absent) {}
+    record LeftOut(int confined, Set<BlobId> absent, Bytes cursor) {}
 
-    SporeExport(SporeSource source, Path folder, DiskReserve disk) {
+    SporeExport(SporeSource source, Path folder, DiskReserve disk, Baseline baseline) {
+        this.baseline = baseline;
         this.source = source;
         this.folder = folder;
         this.disk = disk;
-        this.stored = new StoredBlobs(folder);
+        this.stored = new StoredBlobs(new ExportFolder(folder), baseline);
     }
 
     LeftOut write() throws IOException {
-        new Exporter(new MeteredLogs(source.logs(), disk), line -> {}, this::copyNamed).write(folder);
+        var exporter = new Exporter(new MeteredLogs(source.logs(), disk), line -> {}, this::copyNamed);
+        exporter.writeAfter(folder, baseline);
         int confined = 0;
         Set<BlobId> absent = new TreeSet<>();
         for (Map.Entry<BlobId, List<SpreadBlob>> file : files().entrySet()) {
@@ -63,13 +69,14 @@ final class SporeExport {
             if (forms.isEmpty()) {
                 confined += stored.has(id) ? 0 : 1;
             } else if (stored.has(id) || copy(id, true, stored.file(id))) {
-                disk.take(DiskReserve.BLOCK);
+                disk.take(baseline.claims(id).isPresent() ? 0 : DiskReserve.BLOCK);
                 var unused = stored.writeClaims(id, forms);
             } else {
                 absent.add(id);
             }
         }
-        return new LeftOut(confined, absent);
+        stored.releaseOthers(source::isClaimed);
+        return new LeftOut(confined, absent, exporter.cursor());
     }
 
     /** Listed once the logs are written, which name the owners. */
@@ -148,6 +155,11 @@ final class SporeExport {
         @Override
         public List<ProcessId> processes() {
             return logs.processes();
+        }
+
+        @Override
+        public Changes changes(Bytes cursor) {
+            return logs.changes(cursor);
         }
 
         @Override

@@ -1,8 +1,12 @@
 package computer.autonet.engine.survival;
 
+import computer.autonet.audit.BackupIndex;
+import computer.autonet.audit.Baseline;
 import computer.autonet.audit.ExportException;
+import computer.autonet.audit.HistoryDiffersException;
 import computer.autonet.audit.Spore;
 import computer.autonet.audit.SporeArchive;
+import computer.autonet.audit.SporeChain;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -16,7 +20,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -30,21 +33,33 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One node's spores in a folder that other nodes and people may share. It touches only its own files (AUDIT-16). */
 public final class SporeFolder {
+    private static final Logger LOG = LoggerFactory.getLogger(SporeFolder.class);
     private static final int DIGITS = 12;
 
     private final Path folder;
     private final SporeName.Series series;
     private final int keep;
     private final long reserve;
+    private final long incrementsFrom;
+    private final BackupIndex index;
+
+    /** Empty if the next spore must be whole. */
+    private OpenChain chain = new OpenChain();
+
+    /** From the last comparison with older spores. */
+    private List<String> lastWarnings = List.of();
 
     /**
      * @param keep how many good spores stay, at least 1
      * @param reserve bytes of the disk that are never used
+     * @param incrementsFrom the size of a whole spore from which increments follow it
      */
-    public SporeFolder(Path folder, Hash network, Identity node, int keep, long reserve) {
+    public SporeFolder(Path folder, Hash network, Identity node, int keep, long reserve, long incrementsFrom) {
         if (keep < 1) {
             throw new IllegalArgumentException("at least one spore must be kept");
         }
@@ -53,6 +68,8 @@ public final class SporeFolder {
                 network.toHex().substring(0, DIGITS), node.address().toHex().substring(0, DIGITS));
         this.keep = keep;
         this.reserve = reserve;
+        this.incrementsFrom = incrementsFrom;
+        this.index = new BackupIndex(this.folder.resolve("." + series.network() + "-" + series.node() + ".index"));
     }
 
     /**
@@ -62,17 +79,41 @@ public final class SporeFolder {
      */
     record Kept(Path file, Instant taken, SporeNote note, List<String> warnings) {}
 
-    /** The newest spore that is not damaged. */
+    /** The newest spore or increment that can be restored. */
     Optional<Kept> newest() throws IOException {
+        chain = new OpenChain();
+        boolean intact = true;
         for (SporeName name : own()) {
-            try (var archive = new SporeArchive(path(name))) {
-                archive.checkAll();
-                return Optional.of(new Kept(path(name), name.taken(), archive.note(), List.of()));
+            Optional<Kept> newest = Optional.empty();
+            var found = new OpenChain();
+            int parts = SporeChain.existing(path(name)).size();
+            try {
+                for (int number = 1; number <= parts; number++) {
+                    Path file = SporeChain.part(path(name), number);
+                    SporeNote note = checkedNote(file);
+                    found.add(file);
+                    Instant taken = number == 1 ? name.taken() : Instant.ofEpochMilli(note.getTakenMillis());
+                    newest = Optional.of(new Kept(file, taken, note, List.of()));
+                }
             } catch (IOException | ExportException unusable) {
                 // An older one may be good.
+                intact = false;
+            }
+            if (intact) {
+                chain = found;
+            }
+            if (newest.isPresent()) {
+                return newest;
             }
         }
         return Optional.empty();
+    }
+
+    private static SporeNote checkedNote(Path file) throws IOException {
+        try (var archive = new SporeArchive(file)) {
+            archive.checkAll();
+            return archive.note();
+        }
     }
 
     /** Removes what a killed node left behind. */
@@ -84,47 +125,93 @@ public final class SporeFolder {
         }
     }
 
-    /** Writes a spore, syncs it, verifies it as {@code spore grow} would, names it, and only then deletes older ones. */
+    /** Writes a spore or an increment, syncs it, unpacks and verifies it, names it, and only then deletes older ones. */
     Kept write(SporeSource source, Instant taken) throws IOException {
-        create();
+        Folders.createPrivate(folder);
         removeUnfinished();
         Path work = Files.createTempDirectory(folder, unfinished());
         try {
-            var disk = new DiskReserve(folder, reserve);
-            Path export = work.resolve("export");
-            SporeExport.LeftOut leftOut = new SporeExport(source, export, disk).write();
-            long exportBytes = disk.taken();
-            SporeNote note = source.note().toBuilder()
-                    .setConfinedFiles(leftOut.confined())
-                    .setAbsentFiles(leftOut.absent().size())
-                    .build();
-            Path draft = work.resolve("draft");
-            Spore.write(export, draft, note, true, disk::take);
-            Folders.delete(export);
-            disk.take(exportBytes);
-            var unused = Spore.open(draft, export).backup();
-
-            List<SporeName> older = own();
-            var name = new SporeName(
-                    series, taken, older.isEmpty() ? 1 : older.get(0).number() + 1);
-            Files.move(draft, path(name));
-            WholeFile.sync(folder);
-            Map<BlobId, Boolean> claimed = new HashMap<>();
-            leftOut.absent().forEach(id -> claimed.put(id, true));
-            Predicate<BlobId> wanted = id -> claimed.computeIfAbsent(id, source::isClaimed);
-            return new Kept(path(name), taken, note, prune(name, older, export, wanted));
+            if (chain.wantsIncrement(incrementsFrom)) {
+                try {
+                    return writeIncrement(source, taken, work.resolve("increment"));
+                } catch (HistoryDiffersException e) {
+                    // The comparison after the whole spore keeps the old one, and warns.
+                    chain = new OpenChain();
+                }
+            }
+            chain.postponeWhole();
+            return writeWhole(source, taken, work.resolve("export"));
         } finally {
             Folders.delete(work);
         }
     }
 
-    private void create() throws IOException {
-        if (Files.isDirectory(folder)) {
-            return;
+    /** A verified file without its final name. */
+    private record Packed(Path file, SporeNote note, SporeExport.LeftOut leftOut) {}
+
+    /** Leaves the unpacked file in {@code export}. */
+    private Packed pack(SporeSource source, Baseline baseline, long takenMillis, Path export) throws IOException {
+        var disk = new DiskReserve(folder, reserve);
+        SporeExport.LeftOut leftOut = new SporeExport(source, export, disk, baseline).write();
+        long exportBytes = disk.taken();
+        SporeNote note = source.note().toBuilder()
+                .setConfinedFiles(leftOut.confined())
+                .setAbsentFiles(leftOut.absent().size())
+                .setTakenMillis(takenMillis)
+                .build();
+        Path draft = export.resolveSibling("draft");
+        Spore.write(export, draft, note, true, disk::take);
+        Folders.delete(export);
+        disk.take(exportBytes);
+        var unused = Spore.open(draft, export);
+        baseline.verifyNext(export).forEach(gap -> LOG.warn("not verified in the new spore: {}", gap));
+        return new Packed(draft, note, leftOut);
+    }
+
+    private Kept writeIncrement(SporeSource source, Instant taken, Path export) throws IOException {
+        try {
+            chain.catchUp(index, export, new DiskReserve(folder, reserve));
+        } catch (ExportException e) {
+            // If a part is damaged, the next attempt writes a whole spore.
+            var unused = newest();
+            throw e;
         }
-        Files.createDirectories(folder);
-        if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+        Packed packed = pack(source, index, taken.toEpochMilli(), export);
+        Path file = chain.next();
+        publish(packed, file);
+        addToIndex(packed, export);
+        return new Kept(file, taken, packed.note(), lastWarnings);
+    }
+
+    private Kept writeWhole(SporeSource source, Instant taken, Path export) throws IOException {
+        Packed packed = pack(source, Baseline.NONE, 0, export);
+        List<SporeName> older = own();
+        var name =
+                new SporeName(series, taken, older.isEmpty() ? 1 : older.get(0).number() + 1);
+        chain = new OpenChain();
+        publish(packed, path(name));
+        Map<BlobId, Boolean> claimed = new HashMap<>();
+        packed.leftOut().absent().forEach(id -> claimed.put(id, true));
+        lastWarnings = prune(name, older, export, id -> claimed.computeIfAbsent(id, source::isClaimed));
+        index.delete();
+        if (chain.isLarge(incrementsFrom)) {
+            addToIndex(packed, export);
+        }
+        return new Kept(path(name), taken, packed.note(), lastWarnings);
+    }
+
+    private void publish(Packed packed, Path file) throws IOException {
+        Files.move(packed.file(), file);
+        WholeFile.sync(folder);
+        chain.add(file);
+    }
+
+    /** The spore counts even if this fails. */
+    private void addToIndex(Packed packed, Path export) {
+        try {
+            index.add(export, packed.leftOut().cursor(), new DiskReserve(folder, reserve)::take);
+        } catch (IOException | ExportException e) {
+            LOG.warn("the new spore is indexed before the next one: {}", IoFailure.reason(e));
         }
     }
 
@@ -137,8 +224,9 @@ public final class SporeFolder {
         List<String> warnings = new ArrayList<>();
         Map<SporeName, Condition> conditions = new HashMap<>(Map.of(written, Condition.GOOD));
         Map<SporeName, Set<BlobId>> lost = new HashMap<>();
+        Set<String> absent = SporeArchive.absentFrom(export);
         for (SporeName name : older) {
-            Comparison found = compare(path(name), export, wanted);
+            Comparison found = compare(path(name), export, absent, wanted);
             conditions.put(name, found.condition());
             lost.put(name, found.lost());
             found.problem().ifPresent(problem -> warnings.add(path(name) + " " + problem));
@@ -163,7 +251,9 @@ public final class SporeFolder {
     /** Returns a warning if it fails. */
     private Optional<String> delete(SporeName name) {
         try {
-            Files.deleteIfExists(path(name));
+            for (Path file : newestFirst(path(name))) {
+                Files.deleteIfExists(file);
+            }
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of("an old spore cannot be deleted: " + IoFailure.of(e, path(name)));
@@ -177,15 +267,38 @@ public final class SporeFolder {
         }
     }
 
-    private static Comparison compare(Path file, Path export, Predicate<BlobId> wanted) {
+    private static List<Path> newestFirst(Path whole) {
+        List<Path> files = new ArrayList<>(SporeChain.existing(whole));
+        Collections.reverse(files);
+        return files;
+    }
+
+    /** A spore with its increments has the worst condition of any of them. */
+    private static Comparison compare(Path whole, Path export, Set<String> absent, Predicate<BlobId> wanted) {
+        Set<BlobId> lost = new HashSet<>();
+        Set<String> compared = new HashSet<>();
+        var worst = new Comparison(Condition.GOOD, lost, Optional.empty());
+        for (Path file : newestFirst(whole)) {
+            Comparison found = comparePart(file, export, absent, wanted, compared);
+            if (found.condition() == Condition.IRREPLACEABLE) {
+                return found;
+            }
+            lost.addAll(found.lost());
+            worst = found.condition() == Condition.DAMAGED ? found : worst;
+        }
+        return new Comparison(worst.condition(), lost, worst.problem());
+    }
+
+    private static Comparison comparePart(
+            Path file, Path export, Set<String> absent, Predicate<BlobId> wanted, Set<String> compared) {
         Set<BlobId> lost = new HashSet<>();
         try (var archive = new SporeArchive(file)) {
-            if (!archive.isContinuedBy(export)) {
+            if (!archive.isContinuedBy(export, compared)) {
                 return Comparison.irreplaceable(
                         "it has history that this network lacks; restore it if data was lost, or else delete it");
             }
             archive.filesMissingFrom(export).stream().filter(wanted).forEach(lost::add);
-            lost.addAll(archive.wholeBlobsMissingFrom(export));
+            lost.addAll(archive.wholeBlobsAmong(absent));
             archive.checkAll();
             return new Comparison(Condition.GOOD, lost, Optional.empty());
         } catch (ZipException | EOFException damage) {

@@ -22,6 +22,7 @@ final class NodeSpores implements AutoCloseable {
     private static final String EVERY = "autonet.spores.every";
     private static final String KEEP = "autonet.spores.keep";
     private static final String RESERVE = "autonet.spores.reserve";
+    private static final String INCREMENTS_FROM = "autonet.spores.increments-from";
 
     private final Duration every;
 
@@ -32,8 +33,13 @@ final class NodeSpores implements AutoCloseable {
         this.every = config.getDuration(EVERY);
         this.keeper = Optional.of(config.getString(FOLDER))
                 .filter(path -> !path.isEmpty())
-                .map(path ->
-                        new SporeFolder(Path.of(path), network, node, config.getInt(KEEP), config.getBytes(RESERVE)))
+                .map(path -> new SporeFolder(
+                        Path.of(path),
+                        network,
+                        node,
+                        config.getInt(KEEP),
+                        config.getBytes(RESERVE),
+                        config.getBytes(INCREMENTS_FROM)))
                 .map(folder -> new SporeKeeper(folder, source, every));
     }
 
@@ -49,6 +55,7 @@ final class NodeSpores implements AutoCloseable {
                     "write a time such as 6h; an empty " + FOLDER + " turns spores off");
         }
         var unused = config.getBytes(RESERVE);
+        unused = config.getBytes(INCREMENTS_FROM);
     }
 
     void start(Metrics metrics) {

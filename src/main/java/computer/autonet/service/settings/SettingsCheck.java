@@ -128,7 +128,7 @@ public final class SettingsCheck {
                         .filter(port -> config.getInt(port) < 0 && isDefault(config.getValue(port)));
             case "chain.wallet", "chain.password-file" ->
                 Optional.of("autonet.bridge").filter(empty);
-            case "spores.every", "spores.keep", "spores.reserve", "spores.zone" ->
+            case "spores.every", "spores.keep", "spores.increments-from", "spores.reserve", "spores.zone" ->
                 Optional.of("autonet.spores.folder").filter(empty);
             case "chain.id" -> Optional.of("autonet.chain.rpc").filter(empty);
             case "cassandra.password-file" ->

@@ -3,15 +3,12 @@ package computer.autonet.service.train;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Identity;
 import computer.autonet.client.RefusedException;
-import computer.autonet.codec.SealedEntry;
 import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ProjectName;
-import computer.autonet.protocol.account.AccountCommand;
-import computer.autonet.protocol.process.Input;
-import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.task.ScalingTerms;
 import computer.autonet.terminal.Session;
 import java.io.IOException;
@@ -20,10 +17,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -54,19 +49,19 @@ final class LegacyRuns {
 
     /** Looks at the projects that {@code train} has created for the owner. */
     static List<byte[]> onNetwork(Session session, Identity owner) {
-        Set<BlobRef> found = new LinkedHashSet<>();
-        for (SealedEntry entry : session.entries(session.account(owner.address()), 0)) {
-            if (entry.draft().input() instanceof Input.Signed signed
-                    && signed.command() instanceof AccountCommand.Create create
-                    && create.founding() instanceof ProjectCommand.Found project
-                    && ProjectName.parse(project.terms().name()).key().startsWith("train ")
-                    && project.terms().scalingOrNone().equals(ScalingTerms.NONE)
-                    && ModelDefinition.of(project.terms().recipe()) instanceof ModelManifest manifest) {
-                Optional.ofNullable(manifest.preprocessing().get(Preprocessing.FILE))
-                        .ifPresent(found::add);
-            }
-        }
-        return found.stream().flatMap(blob -> download(session, blob).stream()).toList();
+        return new OwnerPayments(session, owner)
+                .legacyPreprocessing().stream()
+                        .flatMap(blob -> download(session, blob).stream())
+                        .toList();
+    }
+
+    /** Empty unless {@code train} has made these terms. */
+    static Optional<BlobRef> preprocessingOf(ProjectTerms terms) {
+        return ProjectName.parse(terms.name()).key().startsWith("train ")
+                        && terms.scalingOrNone().equals(ScalingTerms.NONE)
+                        && ModelDefinition.of(terms.recipe()) instanceof ModelManifest manifest
+                ? Optional.ofNullable(manifest.preprocessing().get(Preprocessing.FILE))
+                : Optional.empty();
     }
 
     /** A lost blob of an old project must not block new ones. Any other failure ends the command, which could otherwise pay twice. */

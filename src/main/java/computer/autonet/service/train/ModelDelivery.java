@@ -145,7 +145,7 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
         if (Files.exists(export)) {
             Folders.delete(export);
         }
-        var unused = new Exporter(new GatewayLogSource(session), note -> {}).write(export, exported);
+        var unused = new Exporter(new GatewayLogSource(session), note -> {}).writeProjects(export, exported);
         listener.endStatus();
         return result;
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import computer.autonet.app.Main;
 import computer.autonet.testkit.Printed;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -45,7 +44,8 @@ class TrainCommandTest {
         assertThat(Path.of(result.get("report").asText())).content().contains("Confusion matrix", "bill_length_mm");
         assertThat(result.get("rounds").findValuesAsText("accepted")).containsExactly("3", "3");
         assertThat(earned(result.get("rounds"))).isEqualByComparingTo(earned(result.get("participants")));
-        assertThat(Main.run("verify", result.get("export").asText())).isZero();
+        assertThat(Printed.by("verify", result.get("export").asText(), "--json"))
+                .contains("\"holds\":true", "\"notCovered\":\"messages from logs outside the project");
         assertThat(Printed.by(TrainRuns.words(
                         "predict", folder.resolve("model"), runs.penguins("new.csv", row -> row == 200))))
                 .contains("Gentoo")

@@ -1,14 +1,16 @@
 package computer.autonet.engine.survival;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.audit.Backup;
 import computer.autonet.audit.KernelNetwork;
-import computer.autonet.audit.Spore;
 import computer.autonet.audit.SporeArchive;
+import computer.autonet.audit.SporeChain;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.engine.survival.SporeSchedule.Moment;
+import computer.autonet.port.file.Folders;
 import computer.autonet.protocol.program.Image;
 import computer.autonet.protocol.storage.Claim;
 import computer.autonet.protocol.storage.Zones;
@@ -17,6 +19,7 @@ import computer.autonet.testkit.StoppableDisk;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -41,6 +44,7 @@ class SporeKeeperTest {
 
     private Path folder;
     private PlayedSporeSource source = new PlayedSporeSource();
+    private long incrementsFrom = Long.MAX_VALUE;
     private long elapsed;
     private long wall = KernelNetwork.START_MILLIS;
 
@@ -56,7 +60,8 @@ class SporeKeeperTest {
                 source.network.genesis.networkId(),
                 KernelNetwork.key(node).identity(),
                 keep,
-                reserve);
+                reserve,
+                incrementsFrom);
     }
 
     private SporeKeeper keeper(String node, int keep, long reserve) {
@@ -75,7 +80,9 @@ class SporeKeeperTest {
 
     private List<Path> files() throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.sorted().toList();
+            return files.filter(file -> !file.toString().endsWith(".index"))
+                    .sorted()
+                    .toList();
         }
     }
 
@@ -88,13 +95,115 @@ class SporeKeeperTest {
     }
 
     private Backup grown(Path spore) throws IOException {
-        return Spore.open(spore, Files.createTempDirectory(temp, "grown")).backup();
+        return SporeChain.open(SporeChain.of(spore), Files.createTempDirectory(temp, "grown"))
+                .backup();
     }
 
     private static void damage(Path spore) throws IOException {
         byte[] bytes = Files.readAllBytes(spore);
         bytes[bytes.length / 2] ^= 1;
         Files.write(spore, bytes);
+    }
+
+    private List<String> endings() throws IOException {
+        return files().stream()
+                .map(file -> file.toString().replaceFirst(".*-", ""))
+                .toList();
+    }
+
+    /** A keeper that has written a whole spore, which increments follow. */
+    private SporeKeeper large() {
+        incrementsFrom = 50_000;
+        source.put(100_000);
+        SporeKeeper keeper = keeper("own", 1, 0);
+        pass(keeper, 1);
+        return keeper;
+    }
+
+    private List<Long> fileSizes(Path spore) throws IOException {
+        Backup backup = grown(spore);
+        assertThat(backup.storedFiles()).isEmpty();
+        return backup.claimedFiles().stream()
+                .map(file -> file.file().toFile().length())
+                .sorted()
+                .toList();
+    }
+
+    @Test
+    void audit22IncrementsHaveOnlyChangesAndKeepLostFilesButNotDeletedOnes() throws IOException {
+        BlobId deleted = source.put(1_000);
+        BlobId lost = source.put(2_000);
+        SporeKeeper keeper = large();
+        source.requested.clear();
+        BlobId added = source.put(3_000);
+        pass(keeper, 1);
+        source.delete(deleted);
+        source.loseHolders(lost);
+        source.pay(2);
+        pass(keeper, 1);
+
+        assertThat(keeper.warnings()).isEmpty();
+        assertThat(endings()).containsExactly("1.spore", "1.spore.000002", "1.spore.000003");
+        assertThat(source.requested).containsExactly(added);
+        assertThat(fileSizes(files().get(0))).containsExactly(2_000L, 3_000L, 100_000L);
+        assertThat(fileSizes(files().get(1))).containsExactly(1_000L, 2_000L, 3_000L, 100_000L);
+        assertThat(grown(files().get(0)).entries()).isEqualTo(4);
+        Files.delete(files().get(1));
+        assertThatThrownBy(() -> grown(files().get(0))).hasMessageContaining("000002 is missing");
+        pass(keeper, 1);
+        assertThat(endings()).contains("2.spore");
+    }
+
+    @Test
+    void audit22AWholeSporeReplacesLargeIncrementsAndItsFailureDoesNotEndThem() throws IOException {
+        SporeKeeper keeper = large();
+        source.put(110_000);
+        pass(keeper, 1);
+        source.beforeOpen = () -> {
+            throw new IllegalStateException("no room");
+        };
+        pass(keeper, 2);
+        assertThat(endings()).containsExactly("1.spore", "1.spore.000002", "1.spore.000003");
+
+        source.beforeOpen = () -> {};
+        pass(keeper, 2);
+        assertThat(endings()).containsExactly("2.spore", "2.spore.000002");
+        assertThat(fileSizes(files().get(0))).containsExactly(100_000L, 110_000L);
+    }
+
+    @Test
+    void audit22ARestartContinuesWithoutTheIndexButNotAfterADamagedIncrement() throws IOException {
+        SporeKeeper keeper = large();
+        source.put(20_000);
+        pass(keeper, 1);
+        try (DirectoryStream<Path> index = Files.newDirectoryStream(folder, ".*.index")) {
+            Folders.delete(index.iterator().next());
+        }
+        SporeKeeper restarted = keeper("own", 1, 0);
+        assertThat(restarted.age()).contains(Duration.ZERO);
+        source.pay(2);
+        pass(restarted, 1);
+        assertThat(grown(files().get(2)).entries()).isEqualTo(4);
+
+        damage(files().get(1));
+        restarted = keeper("own", 1, 0);
+        assertThat(restarted.age()).contains(EVERY.multipliedBy(2));
+        pass(restarted, 1);
+        assertThat(endings()).containsExactly("2.spore");
+    }
+
+    @Test
+    void audit22HistoryThatOnlyAnIncrementHasIsKept() throws IOException {
+        SporeKeeper keeper = large();
+        source.pay(2);
+        pass(keeper, 1);
+        source = new PlayedSporeSource();
+        source.pay(1);
+        SporeKeeper restored = large();
+        pass(restored, 1);
+
+        assertThat(endings()).containsExactly("1.spore", "1.spore.000002", "2.spore", "2.spore.000002");
+        assertThat(restored.warnings()).singleElement().asString().contains("-1.spore is kept", "history");
     }
 
     @Test
