@@ -142,7 +142,7 @@ class WithoutProgram(InFolder):
             "more": ["None", 'é\n"', ""],
             "code": [3, 1, None],
             "time": ["2024-03-05T14:30:00+01:00", "2024-07-05T00:00:00+02:00", None],
-            "wait": [90.0, 0.001, None],
+            "wait": [{"$seconds": 90.0}, {"$seconds": 0.001}, None],
             "mixed": ["2024-03-05", {"a": [1, None]}, None],
         }
         self.assertEqual(repr({name: [row[name] for row in rows] for name in rows[0]}), repr(expected))

@@ -11,7 +11,7 @@ import json
 import re
 import sys
 import unicodedata
-from datetime import UTC, datetime, timedelta
+from datetime import UTC, datetime, timedelta, timezone
 from decimal import Decimal
 from pathlib import Path
 from zoneinfo import ZoneInfo
@@ -117,6 +117,13 @@ def parse_seconds(cell: str, dates: dict) -> float | None:
         raise InvalidDateError(cell)
     if region and day and not re.search(r"[-+Z]|UTC", clock):
         time = time.replace(tzinfo=ZoneInfo(region))
+    offsets = dates.get("offsets")
+    if offsets == []:
+        time = time.replace(tzinfo=UTC)
+    elif offsets and not region and not re.search(r"[-+Z]|UTC", clock or ""):
+        time = time.replace(tzinfo=timezone(timedelta(seconds=offsets[(date.month - 1) % len(offsets)])))
+    if offsets and dates["timeOnly"]:
+        return (datetime.combine(date, time.timetz()).timestamp() + offsets[0]) % DAY_SECONDS - offsets[0]
     return None if date.year in (1, 9999) else datetime.combine(date, time.timetz()).timestamp()
 
 
@@ -173,7 +180,7 @@ def encode_number(cell: str, column: dict, form: dict) -> list[float]:
     adjustment = column.get("adjustment", {})
     if "-" in cell and sorted(map(unicodedata.category, "".join(cell.split()))) == ["Pd", "Sc"]:
         cell = "0"  # The accounting format shows zero as a currency sign and a dash.
-    if is_missing(cell, form):
+    if is_missing(cell, form) or re.fullmatch(r"(?i)[-+]?inf(inity)?", cell):
         value = None
     elif "cycles" in column:
         value = parse_seconds(cell, form["dates"])

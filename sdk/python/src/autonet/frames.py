@@ -78,7 +78,8 @@ def _cell(value: Any) -> str:
         case bool() | np.bool_():
             return "true" if value else "false"
         case datetime.timedelta() | np.timedelta64():
-            return _float(pd.Timedelta(value) / pd.Timedelta(seconds=1))
+            seconds = _float(pd.Timedelta(value) / pd.Timedelta(seconds=1))
+            return seconds if seconds == "null" else '{"$seconds":' + seconds + "}"
         case int() | np.integer():
             return str(int(value))
         case float() | np.floating() | Decimal():

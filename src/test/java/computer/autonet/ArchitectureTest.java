@@ -954,6 +954,9 @@ class ArchitectureTest {
             .because("a state or command has a name of its own");
 
     @ArchTest
+    static final ArchRule onlyTheInterpreterParsesCells = CellRules.ONE_INTERPRETER;
+
+    @ArchTest
     static final ArchRule noCycles =
             slices().matching(ROOT + "(*)..").should().beFreeOfCycles().allowEmptyShould(true);
 

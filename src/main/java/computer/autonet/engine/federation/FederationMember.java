@@ -80,6 +80,11 @@ public final class FederationMember implements SecureSums, AutoCloseable {
         return new FederationMember(network, link, key, study, store, listener);
     }
 
+    /** Whether a member has begun to join with this store. */
+    public static boolean hasBegun(WorkStore store) {
+        return new MemberRecords(store).hasSecret();
+    }
+
     /** Fails unless the study lists this identity. */
     public static void requireMember(Study study, Identity identity) {
         if (!study.members().contains(identity)) {

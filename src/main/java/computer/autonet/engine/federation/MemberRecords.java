@@ -21,6 +21,10 @@ final class MemberRecords {
         this.readsOnly = store.load(READER).isPresent();
     }
 
+    boolean hasSecret() {
+        return store.load("secret").isPresent();
+    }
+
     /** The random secret of this folder, from which the member's nonce and pairwise keys follow. */
     Salt secret(Supplier<Salt> fresh) {
         store.save("secret", fresh.get().toArray());

@@ -72,16 +72,21 @@ public final class DataFile {
 
     /** The format of the decompressed content; empty for plain text. */
     public Optional<FileFormat> format() {
-        return FileFormat.of(head());
+        return isFolder() ? Optional.empty() : FileFormat.of(head());
+    }
+
+    /** A table can be a folder of parts. */
+    public boolean isFolder() {
+        return Files.isDirectory(path);
     }
 
     public boolean is(FileFormat format) {
         return format().equals(Optional.of(format));
     }
 
-    /** False for workbooks and Parquet files, which only a table reader can open. */
+    /** False for workbooks, Parquet files and folders, which only a table reader can open. */
     public boolean isText() {
-        return !is(FileFormat.ZIP) && !is(FileFormat.PARQUET);
+        return !isFolder() && !is(FileFormat.ZIP) && !is(FileFormat.PARQUET);
     }
 
     /** The encoding of a text file. The first call reads the whole file. */
@@ -106,7 +111,7 @@ public final class DataFile {
     }
 
     /** A new count of bytes whose limit does not depend on the file's size. */
-    SizeBudget absoluteBudget() {
+    public SizeBudget absoluteBudget() {
         return SizeBudget.of(name, options.maxBytes(), "bytes of data", "use a sample of it");
     }
 

@@ -117,7 +117,7 @@ public final class FederatedLearner implements AutoCloseable {
                         + " for one added or removed row, covering the schema, the model and its metric",
                 "this holds if at most " + quorum.colluders()
                         + " of the members collude or leave out their noise; a person with several rows is protected less",
-                "it does not cover timing, column names, or a decimal mark or date order that is inferred from the rows");
+                "it does not cover timing, column names, or a decimal mark, date order, form of durations or row of totals that is inferred from the rows");
     }
 
     private Optional<String> noiseWarning(double trainingRows, SecureSums.Quorum quorum) {

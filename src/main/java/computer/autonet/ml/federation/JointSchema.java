@@ -11,12 +11,14 @@ import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
 import computer.autonet.ml.data.dataset.Preprocessing.NumericColumn;
 import computer.autonet.ml.data.dataset.Preprocessing.TableInput;
 import computer.autonet.ml.data.dataset.Preprocessing.TargetEncoding;
+import computer.autonet.ml.data.table.Cells;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Decides from two sums how the members' tables become a model's inputs (FEDL-02, FEDL-03). */
@@ -31,6 +33,8 @@ final class JointSchema {
     private final SortedMap<String, String> uses = new TreeMap<>();
     private final List<String> dropped = new ArrayList<>();
     private final JointHistograms histograms;
+    private final MemberTable table;
+    private final List<String> warnings = new ArrayList<>();
     private final double rows;
     private final Preprocessing preprocessing;
 
@@ -44,6 +48,7 @@ final class JointSchema {
 
     /** Takes a regression's target with any mean and scale. */
     JointSchema(BudgetedSums sums, MemberTable table, TargetEncoding target, int[] own) throws InterruptedException {
+        this.table = table;
         histograms = JointHistograms.sum(sums, counted(table, target), own);
         List<BoundedColumn> bounded = new ArrayList<>();
         for (int i = 0; i < table.inputs().size(); i++) {
@@ -61,16 +66,31 @@ final class JointSchema {
             throw histograms.tooFewRows("no column is left to learn from");
         }
         rows = moments.rows();
+        if (target instanceof NumberTarget && table.revision().isCurrent()) {
+            formats.put(target.column(), table.jointFormat(CellKind.NUMBER, false));
+        }
         preprocessing = new Preprocessing(
-                new TableInput(numeric, categorical),
-                target instanceof NumberTarget ? moments.columns().get(inputs).asTarget(target.column()) : target,
-                formats,
-                null);
+                        new TableInput(numeric, categorical),
+                        target instanceof NumberTarget
+                                ? moments.columns().get(inputs).asTarget(target.column())
+                                : target,
+                        formats,
+                        null)
+                .readBy(table.revision());
     }
 
     /** Returns a numeric column, and settles any other. */
     private Optional<BoundedColumn> classify(ParsedColumn column, ColumnHistogram histogram) {
         CellKind kind = histogram.kind();
+        long others = IntStream.range(0, column.size())
+                .mapToObj(column::kind)
+                .filter(own -> own != kind && own != CellKind.MISSING)
+                .count();
+        if (kind != CellKind.MISSING && others * 2 > column.size()) {
+            warnings.add("warning: most rows of the study have a " + kind.name().toLowerCase(Locale.ROOT)
+                    + " in the column " + Cells.quote(column.key()) + ", but " + others
+                    + " of yours do not, and count as missing; write it as the other members do");
+        }
         if (kind == CellKind.WORD) {
             useWords(column.key(), histogram);
             return Optional.empty();
@@ -109,7 +129,7 @@ final class JointSchema {
         boolean optional = column.absent() >= histograms.threshold();
         var range = new ValueAdjustment(List.of(), null, column.low(), column.high());
         numeric.add(new NumericColumn(key, spread.mean(), spread.scale(), optional, range, null));
-        formats.put(key, MemberTable.format(column.kind(), optional));
+        formats.put(key, table.jointFormat(column.kind(), optional));
         uses.put(
                 key,
                 column.kind() == CellKind.NUMBER
@@ -125,6 +145,11 @@ final class JointSchema {
 
     Preprocessing preprocessing() {
         return preprocessing;
+    }
+
+    /** About this member's own rows, so they are not for the shared report. */
+    List<String> warnings() {
+        return warnings;
     }
 
     double rows() {

@@ -48,7 +48,7 @@ record StudyRowsOpener(StudySettings study, Path data, DataImporter importer, in
         StudyChecks.checkTable(study);
         MemberTable table = MemberTable.read(data, options, study.columns(), target, lines);
         lines.accept("data       " + table.summary());
-        return new TableRows(study, table, target);
+        return new TableRows(study, table, target, lines);
     }
 
     private TargetEncoding target(String column) {

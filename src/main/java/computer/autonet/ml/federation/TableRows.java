@@ -23,9 +23,11 @@ import computer.autonet.protocol.learning.Parameters;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** A table, from which the members train an MLP: by averaging, or by adding gradients if they have a budget or different classes. */
-record TableRows(StudySettings study, MemberTable table, TargetEncoding target) implements StudyRows {
+record TableRows(StudySettings study, MemberTable table, TargetEncoding target, Consumer<String> lines)
+        implements StudyRows {
     /** Clipping harder biases a classifier toward the majority class. */
     private static final double CLIP_NORM = 6;
 
@@ -68,6 +70,7 @@ record TableRows(StudySettings study, MemberTable table, TargetEncoding target) 
     @Override
     public Fitted fit(BudgetedSums sums, int[] rows) throws InterruptedException {
         var schema = new JointSchema(sums, table, target, rows);
+        schema.warnings().forEach(lines);
         Preprocessing preprocessing = schema.preprocessing();
         Map<String, byte[]> files = Map.of(Preprocessing.FILE, preprocessing.toBytes());
         var family = new MlpFamily();

@@ -21,7 +21,7 @@ public enum FileFormat {
     LZ4("an LZ4 archive", "\\x04\\x22\\x4d\\x18"),
     SEVEN_ZIP("a 7z archive", "7z\\xbc\\xaf"),
     RAR("a RAR archive", "Rar!\\x1a"),
-    PARQUET("a Parquet file", "PAR1[\\x00-\\x08\\x0e-\\x1f\\x26]"),
+    PARQUET("a Parquet file", "PAR1[\\x00-\\x08\\x0e-\\x1f\\x26]|PARE\\x15|PAR[1E]...\\x00"),
     ARROW("an Arrow or Feather file", "ARROW1\\x00"),
     OLE("an xls workbook or a password-protected Office file", "\\xd0\\xcf\\x11\\xe0"),
     NUMPY("a NumPy array", "\\x93NUMPY"),
@@ -45,7 +45,14 @@ public enum FileFormat {
     ENCRYPTED_BLOB("an encrypted blob", "autonet/sealed/"),
     UTF_32("text in UTF-32", "\\xff\\xfe\\x00\\x00|\\x00\\x00\\xfe\\xff"),
     UTF_16("text in UTF-16", "\\xff\\xfe|\\xfe\\xff|([\\s -~]\\x00){4}|(\\x00[\\s -~]){4}"),
-    JSON("a JSON document", "\\s*(\\[\\s*)?\\{\\s*\"");
+    JSON("a JSON document", "\\s*(\\[\\s*)?\\{\\s*\""),
+    ORC("an ORC file", "ORC.{0,2}[\\x00-\\x08]"),
+    AVRO("an Avro file", "Obj\\x01"),
+    ARROW_STREAM("an Arrow stream", "\\xff{4}...\\x00"),
+    PICKLE("a Python pickle", "\\x80[\\x02-\\x05]"),
+    R_DATA("an R data file", "(RDX[23]\\n)?X\\n\\x00{3}[\\x02\\x03]"),
+    SPSS("an SPSS file", "\\$FL[23]@"),
+    STATA("a Stata file", "<stata_dta>");
 
     /** The number of leading bytes that decide the format. */
     public static final int HEAD_BYTES = 265;

@@ -3,12 +3,14 @@ package computer.autonet.service.train;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.engine.federation.FederationMember;
 import computer.autonet.engine.federation.Study;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.federation.FederatedLearner;
 import computer.autonet.ml.federation.StudyResult;
 import computer.autonet.port.federation.SecureSums;
 import computer.autonet.port.file.OwnedFile;
 import computer.autonet.port.training.Metric;
+import computer.autonet.port.training.WorkStore;
 import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.RulesFeature;
@@ -17,6 +19,7 @@ import computer.autonet.support.UserError;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -25,6 +28,7 @@ import java.util.Optional;
 /** One member's {@code train --federation}: checks its data, says what it will share, takes part, and saves the joint model. */
 public final class FederatedTraining {
     private static final String LOCK = "owner.lock";
+    private static final String REVISION = "reader-revision";
 
     /**
      * Where a member's files are.
@@ -60,7 +64,12 @@ public final class FederatedTraining {
                         + key.identity().brief());
         try (OwnedFile lock = OwnedFile.take(folder, LOCK).orElseThrow(() -> inUse(folder));
                 var learner = FederatedLearner.open(
-                        study.settings(), files.data(), reading, files.ledger(), threads, listener::relay);
+                        study.settings(),
+                        files.data(),
+                        reading.atMost(revision(new WorkFolder(folder))),
+                        files.ledger(),
+                        threads,
+                        listener::relay);
                 var member = FederationMember.open(
                         session.client(),
                         key,
@@ -74,6 +83,14 @@ public final class FederatedTraining {
             result.save(files.out());
             return report(result, member);
         }
+    }
+
+    /** A study keeps the reading that it began with. Release d98cdfe3 did not record its own. */
+    static ReaderRevision revision(WorkStore store) {
+        if (!FederationMember.hasBegun(store)) {
+            store.save(REVISION, ReaderRevision.THIRD.name().getBytes(StandardCharsets.UTF_8));
+        }
+        return store.load(REVISION).isPresent() ? ReaderRevision.THIRD : ReaderRevision.SECOND;
     }
 
     private void requireQuota(Session session) {

@@ -29,9 +29,19 @@ final class LegacyRuns {
                     + " another --seed starts a new run";
 
     private static final Pattern MARKER = Pattern.compile("job-\\p{XDigit}+");
+    private static final Pattern SECOND_MARKER = Pattern.compile("job-\\p{XDigit}+-rules-3");
     private static final byte[] PREPROCESSING_START = "{\"input\":{\"type\":".getBytes(StandardCharsets.US_ASCII);
 
     private LegacyRuns() {}
+
+    /** Whether a run folder is from release d98cdfe3, whose local trainings had rules version 3. */
+    static boolean hasSecondRevisionRun(Optional<Path> dataDir) {
+        return dataDir.map(List::of).orElseGet(() -> entries(Path.of(".autonet"))).stream()
+                .flatMap(run -> entries(run).stream())
+                .anyMatch(file -> SECOND_MARKER
+                        .matcher(String.valueOf(file.getFileName()))
+                        .matches());
+    }
 
     /** Looks in {@code --data-dir}, or else in the default run folders. It reads their blobs, because a journal needs a node. */
     static List<byte[]> inFolders(Optional<Path> dataDir) {

@@ -40,7 +40,10 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
                         new JobPlanner(settings),
                         LegacyRuns.onNetwork(session, owner.identity()),
                         order -> launcher.isLaunched(order, offer))
-                .orElseGet(() -> prepare(launcher, offer));
+                .orElseGet(() -> workflow.currentOrPrevious(
+                        reading -> prepare(reading, launcher, offer),
+                        new OwnerPayments(session, owner.identity()).hasProjects(),
+                        order -> launcher.isLaunched(order, offer)));
         List<ProcessId> projects =
                 launcher.launch(plain.order(), offer, settings.title(), settings.has(TrainOption.WAIT_FOR_WORKERS));
         ProcessId project = projects.get(0);
@@ -72,9 +75,9 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
     }
 
     /** A project that was launched before the network enacted rules version 3 keeps its terms. */
-    private TrainWorkflow.Prepared prepare(ProjectLauncher launcher, TrainingOffer offer) {
+    private TrainWorkflow.Prepared prepare(TrainWorkflow reading, ProjectLauncher launcher, TrainingOffer offer) {
         Session session = launcher.session();
-        TrainWorkflow.Prepared prepared = workflow.prepare(
+        TrainWorkflow.Prepared prepared = reading.prepare(
                 data,
                 new JobPlanner(settings),
                 scaling(session.await(session.client().law())));

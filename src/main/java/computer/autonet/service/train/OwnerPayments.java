@@ -126,4 +126,8 @@ final class OwnerPayments {
     Amount paid(ProcessId project) {
         return paid.getOrDefault(project.hash(), Amount.ZERO);
     }
+
+    boolean hasProjects() {
+        return !projects.isEmpty();
+    }
 }

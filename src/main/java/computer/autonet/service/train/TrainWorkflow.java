@@ -14,6 +14,7 @@ import computer.autonet.ml.selection.ClassWeighting;
 import computer.autonet.ml.selection.FamilyOption;
 import computer.autonet.ml.selection.LocalModelName;
 import computer.autonet.ml.selection.ModelSelection;
+import computer.autonet.port.environment.EnvironmentException;
 import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelManifest;
@@ -36,6 +37,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ForkJoinPool;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -95,7 +97,7 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
         var coverage = new DataCoverage(job);
         coverage.reportShare(listener, planner.settings().has(TrainOption.EPOCHS));
         // Earlier runs are searched with this scaling off, and must not each be timed.
-        if (scaling == JobPlanner.Scaling.ON) {
+        if (scaling == JobPlanner.Scaling.ON && importer.options().revision().isCurrent()) {
             coverage.reportEpochTime(listener, trainer);
         }
         TrainingOrder order = !planner.settings().isSearch()
@@ -138,6 +140,45 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
                 .findFirst();
         found.ifPresent(prepared -> listener.relay(LegacyRuns.NOTE));
         return found;
+    }
+
+    /**
+     * Prepares the command with today's readers, unless release d98cdfe3 started it and encoded its data differently.
+     *
+     * @param mayBeStarted false spares a second pass over the data
+     */
+    Prepared currentOrPrevious(
+            Function<TrainWorkflow, Prepared> preparation, boolean mayBeStarted, Predicate<TrainingOrder> isStarted) {
+        if (!mayBeStarted) {
+            return preparation.apply(this);
+        }
+        Prepared current;
+        try {
+            current = preparation.apply(this);
+        } catch (DataException | TrainingException | EnvironmentException | UserError refused) {
+            return previousRun(preparation, isStarted).orElseThrow(() -> refused);
+        }
+        return isStarted.test(current.order())
+                ? current
+                : previousRun(preparation, isStarted).orElse(current);
+    }
+
+    private Optional<Prepared> previousRun(
+            Function<TrainWorkflow, Prepared> preparation, Predicate<TrainingOrder> isStarted) {
+        listener.status("looking for an earlier run");
+        Prepared previous;
+        try {
+            previous = preparation.apply(
+                    new TrainWorkflow(TrainingListener.NONE, importer.previous(), trainer, locations));
+        } catch (DataException | TrainingException | EnvironmentException | UserError otherData) {
+            return Optional.empty();
+        }
+        if (!isStarted.test(previous.order())) {
+            return Optional.empty();
+        }
+        listener.relay(LegacyRuns.NOTE);
+        previous.inputs().data().forEach(listener::relay);
+        return Optional.of(previous);
     }
 
     private Optional<Prepared> prepareAsBefore(Path path, JobPlanner planner, byte[] preprocessing) {
@@ -184,7 +225,10 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
 
     Report embedded(Path path, JobPlanner planner) throws IOException, InterruptedException {
         Prepared prepared = earlierRun(path, planner, LegacyRuns.inFolders(locations.dataDir()), this::hasJournal)
-                .orElseGet(() -> prepare(path, planner, JobPlanner.Scaling.ON));
+                .orElseGet(() -> currentOrPrevious(
+                        workflow -> workflow.prepare(path, planner, JobPlanner.Scaling.ON),
+                        LegacyRuns.hasSecondRevisionRun(locations.dataDir()),
+                        this::hasJournal));
         Path folder = locations.runFolder(prepared.order().fingerprint());
         listener.info("network    embedded, paid in test tokens; journal in " + folder);
         listener.status("starting the embedded network");

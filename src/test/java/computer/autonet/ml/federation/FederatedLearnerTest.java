@@ -23,6 +23,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -341,5 +343,27 @@ class FederatedLearnerTest {
             assertThatThrownBy(() -> learner.requireFits(10_000))
                     .hasMessageContaining("the limit for its number of members is 10,000");
         }
+    }
+
+    @Test
+    void membersWithDifferentUnitsOfTimeTrainOneModel() throws Exception {
+        List<LongFunction<Object>> spellings = List.of(
+                Duration::ofMinutes, minutes -> minutes / 60 + "h " + minutes % 60 + "m", minutes -> 60 * minutes);
+        List<Path> files = new ArrayList<>();
+        for (LongFunction<Object> spelling : spellings) {
+            files.add(Files.write(
+                    folder.resolve(files.size() + ".csv"),
+                    Stream.concat(
+                                    Stream.of("took,late"),
+                                    IntStream.range(10, 130)
+                                            .mapToObj(i -> spelling.apply(i) + (i > 70 ? ",yes" : ",no")))
+                            .toList()));
+        }
+        StudyResult result = new InMemorySums(3, 1)
+                .train(Studies.of("label=late", "classes=no,yes"), files, folder)
+                .get(0);
+        assertThat(files)
+                .allSatisfy(file ->
+                        assertThat(StudyResult.score(result.model(), file)).isGreaterThan(0.9));
     }
 }

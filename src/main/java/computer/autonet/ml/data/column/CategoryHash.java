@@ -17,4 +17,9 @@ public final class CategoryHash {
                 .toArray();
         return ByteBuffer.wrap(hash).getChar() % BUCKETS;
     }
+
+    /** A model lists its buckets as categories. */
+    public static int bucketNamed(String category) {
+        return Integer.parseInt(category);
+    }
 }

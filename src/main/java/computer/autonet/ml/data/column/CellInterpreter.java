@@ -10,8 +10,10 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -38,6 +40,9 @@ public final class CellInterpreter {
     private final ColumnNotes notes;
     private final OptionalDouble usualSize;
     private final List<String> wordsOfName;
+    private final boolean current;
+    private final DurationReader durations;
+    private final DurationReader unreported;
 
     /** Takes the magnitude of the column's values in a model's training data; empty if this is the training data. */
     public CellInterpreter(
@@ -46,6 +51,10 @@ public final class CellInterpreter {
         this.format = format;
         this.notes = notes;
         this.usualSize = usualSize;
+        this.unreported =
+                new DurationReader(table.columns().get(index), index, format, new ColumnNotes(table, index), usualSize);
+        this.current = table.revision().isCurrent();
+        this.durations = new DurationReader(table.columns().get(index), index, format, notes, usualSize);
         this.wordsOfName =
                 List.of(Cells.columnKey(Cells.plain(table.columns().get(index))).split("[_()\\[\\]]", -1));
     }
@@ -76,9 +85,18 @@ public final class CellInterpreter {
         return mark.parse(cell);
     }
 
+    /** A pixel is below a thousand, so any comma is its decimal mark. */
+    public static float pixel(String cell) {
+        return plainFloat(cell, cell.contains(",") ? DecimalMark.COMMA : DecimalMark.POINT);
+    }
+
     /** Whether the cell has the form of a number, with or without a unit. */
     public static boolean isQuantity(String cell, CellType type) {
         return Quantity.of(cell, type).isPresent();
+    }
+
+    public static boolean isTimeOfDay(String cell) {
+        return DateText.of(cell).filter(DateText::timeOnly).isPresent();
     }
 
     /** The value of a number in whatever unit it has; NaN for any other cell. */
@@ -93,13 +111,29 @@ public final class CellInterpreter {
             return Double.NaN;
         }
         ColumnFormat.Dates dates = format.dates();
+        Optional<BigDecimal> duration = duration(row, durations);
+        if (duration.isPresent()) {
+            return duration.get().doubleValue();
+        }
         return dates == null ? readNumber(row, cell) : readDate(row, cell, dates);
     }
 
     /** All digits of a number that {@link #read} accepted. */
     public BigDecimal exact(TableRow row) {
-        return rescaled(Quantity.of(row.cell(index), row.type(index)).orElseThrow())
-                .exact(format.mark());
+        return duration(row, unreported)
+                .orElseGet(() -> rescaled(
+                                Quantity.of(row.cell(index), row.type(index)).orElseThrow())
+                        .exact(format.mark()));
+    }
+
+    /** Short durations look like times of day, so a column of those takes them too, unless it has an offset. */
+    private Optional<BigDecimal> duration(TableRow row, DurationReader reader) {
+        ColumnFormat.Dates dates = format.dates();
+        boolean applies = dates == null
+                || (dates.timeOnly()
+                        && Objects.requireNonNullElse(dates.offsets(), List.<Integer>of()).stream()
+                                .allMatch(offset -> offset == 0));
+        return current && applies ? reader.read(row) : Optional.empty();
     }
 
     private double readDate(TableRow row, String cell, ColumnFormat.Dates dates) {
@@ -132,7 +166,35 @@ public final class CellInterpreter {
         if (year >= DOUBTFUL_YEAR && !cell.contains(Integer.toString(year))) {
             notes.add("a two-digit year, read as 20xx; write four digits if it means 19xx", row);
         }
-        return seconds;
+        List<Integer> offsets = dates.offsets();
+        return offsets == null ? seconds : inTrainingZone(row, date.get(), seconds, offsets);
+    }
+
+    /** Training times with zones are in UTC, and those without are as written. */
+    private double inTrainingZone(TableRow row, DateText date, double seconds, List<Integer> offsets) {
+        OptionalInt own = date.offset(format.order());
+        if (offsets.isEmpty()) {
+            own.ifPresent(offset -> notes.add(
+                    "the training data has no time zones, so the time is read as written, without its zone", row));
+            return seconds + own.orElse(0);
+        }
+        int usual = offsets.get(date.month(format.order()) % offsets.size());
+        if (own.isPresent()) {
+            return date.timeOnly()
+                    ? seconds - Math.floor((seconds + usual) / DateText.DAY_SECONDS) * DateText.DAY_SECONDS
+                    : seconds;
+        }
+        if (usual != 0 || date.time() != 0) {
+            notes.add("without a time zone, read in " + zoneName(usual) + ", as usual in the training data", row);
+        }
+        return seconds - usual;
+    }
+
+    private static String zoneName(int offset) {
+        int minutes = Math.abs(offset / 60);
+        return offset == 0
+                ? "UTC"
+                : String.format(Locale.ROOT, "UTC%s%02d:%02d", offset < 0 ? "-" : "+", minutes / 60, minutes % 60);
     }
 
     private double readNumber(TableRow row, String cell) {
@@ -140,6 +202,13 @@ public final class CellInterpreter {
         double value = number.isEmpty() ? Double.NaN : rescaled(number.get()).value(format.mark());
         if (!Double.isNaN(value)) {
             checkUnit(row, number.orElseThrow(), value);
+            if (row.type(index).unitNanos() > 0) {
+                notes.add(
+                        "a duration, read as its number of "
+                                + row.type(index).name().toLowerCase(Locale.ROOT)
+                                + ", because the model records no unit for it",
+                        row);
+            }
             if (number.orElseThrow().bound()) {
                 notes.add("a limit or estimate, read as its number", row);
             }
@@ -196,6 +265,16 @@ public final class CellInterpreter {
     }
 
     private void checkBare(TableRow row, boolean typed, double value) {
+        if (format.clock() != null) {
+            if (usualSize.isEmpty()) {
+                throw refusal(row, "has no unit of time, unlike other rows", "write it like 1:05:30");
+            }
+            notes.add("without a unit of time, read as seconds", row);
+        } else if (current
+                && usualSize.isPresent()
+                && DurationText.unit(format.unit()).isPresent()) {
+            notes.add("without a unit, read in " + Cells.quote(format.unit()), row);
+        }
         boolean percent = format.unit().equals("%");
         boolean points = percent
                 && usualSize.isPresent()
@@ -209,7 +288,9 @@ public final class CellInterpreter {
     }
 
     private boolean isMissingWord(String cell) {
-        return MissingWords.contains(cell) || format.missingWords().contains(cell.toLowerCase(Locale.ROOT));
+        return MissingWords.contains(cell)
+                || (current && MissingWords.isInfinity(cell))
+                || format.missingWords().contains(cell.toLowerCase(Locale.ROOT));
     }
 
     private double missing(TableRow row) {

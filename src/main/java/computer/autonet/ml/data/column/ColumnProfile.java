@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.column;
 
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.Cells;
 import java.util.Collection;
@@ -42,6 +43,8 @@ public final class ColumnProfile {
 
     private final int maxDistinctNumbers;
     private final LongConsumer memory;
+    private final ReaderRevision revision;
+    private final DurationProfile durations = new DurationProfile();
     private final NumberProfile numbers = new NumberProfile();
     private final DateProfile dates = new DateProfile();
     private final Map<String, Occurrence> distinct = new HashMap<>();
@@ -55,6 +58,7 @@ public final class ColumnProfile {
     private long missing;
     private long present;
     private long placeholders;
+    private long infinities;
     private long amounts;
     private long compactDates;
     private int width;
@@ -67,7 +71,8 @@ public final class ColumnProfile {
      * @param categorical whether to keep counting distinct values when they are numbers
      * @param memory is told each change in the heap that distinct values take
      */
-    public ColumnProfile(boolean categorical, LongConsumer memory) {
+    public ColumnProfile(boolean categorical, ReaderRevision revision, LongConsumer memory) {
+        this.revision = revision;
         this.maxDistinctNumbers = categorical ? MAX_DISTINCT : MAX_DISTINCT_NUMBERS;
         this.memory = memory;
     }
@@ -103,6 +108,7 @@ public final class ColumnProfile {
     }
 
     private void classify(long line, String cell, CellType type) {
+        boolean duration = revision.isCurrent() && durations.add(cell, type);
         Optional<Quantity> number = Quantity.of(cell, type);
         if (number.isPresent() && number.get().isPlain() && numbers.add(line, cell, number.get())) {
             // Numbers such as 20240131 are dates only if all are.
@@ -114,6 +120,11 @@ public final class ColumnProfile {
             }
             return;
         }
+        if (revision.isCurrent() && MissingWords.isInfinity(cell)) {
+            infinities++;
+            placeholders++;
+            return;
+        }
         amounts += number.isPresent() && AMOUNT.matcher(cell).matches() ? 1 : 0;
         Optional<DateText> date = DateText.of(cell);
         if (date.map(DateText::isPlaceholder).orElseGet(() -> number.isEmpty() && MissingWords.contains(cell))) {
@@ -122,7 +133,7 @@ public final class ColumnProfile {
             dates.add(line, cell, date.get());
         } else if (number.isEmpty() || !numbers.add(line, cell, number.get())) {
             texts.add(line, cell);
-            if (words.size() <= MAX_WORDS) {
+            if (words.size() <= MAX_WORDS && !duration) {
                 words.merge(
                         cell.substring(0, Math.min(cell.length(), MAX_CATEGORY_CHARS))
                                 .toLowerCase(Locale.ROOT),
@@ -204,9 +215,34 @@ public final class ColumnProfile {
         return fixedWidth && leadingZero && !overflowed && distinct.size() <= Math.min(MAX_CODES, present / 2);
     }
 
+    public DurationProfile durations() {
+        return durations;
+    }
+
+    /** Whether the cells are durations or clocks. Numbers that all have the same unit keep it. */
+    public boolean hasDurations() {
+        long count = durations.count();
+        return count > 0
+                && (durations.areVaried()
+                        ? isMost(
+                                        count,
+                                        present
+                                                - placeholders
+                                                - missingWords().stream()
+                                                        .mapToLong(word -> words.getOrDefault(word, 0L))
+                                                        .sum())
+                                && !(durations.haveOneUnitEach() && numbers.unitCount() == 1)
+                        : count == present - placeholders && !durations.haveOneUnitEach());
+    }
+
+    public boolean looksLikeDurations() {
+        return hasDurations() && !durations.mayBeTimesOfDay();
+    }
+
     public boolean looksLikeDates() {
         long count = dates.count() - (compactDates < numbers.plain() ? compactDates : 0);
         return count > 0
+                && !looksLikeDurations()
                 && !dates.areSeasons()
                 && !dates.areVersions()
                 && (isMost(count, present - placeholders)
@@ -226,6 +262,9 @@ public final class ColumnProfile {
 
     /** Whether the share of numbers and amounts is high enough to treat other cells as mistakes. */
     public boolean isClearlyNumeric() {
+        if (looksLikeDurations()) {
+            return overflowed || distinct.size() > MANY_VALUES;
+        }
         return isMost(numbers.plain() + (overflowed || distinct.size() > MANY_VALUES ? amounts : 0), present);
     }
 
@@ -238,11 +277,14 @@ public final class ColumnProfile {
 
     /** Whether the column is meant to hold numbers. The more distinct numbers it has, the more other cells it may have. */
     public boolean looksNumeric() {
+        if (looksLikeDurations()) {
+            return true;
+        }
         long exact = numbers.count() - numbers.bounds();
         if (exact == 0 || looksLikeCodes()) {
             return false;
         }
-        if (isMost(numbers.plain(), present)) {
+        if (isMost(numbers.plain(), present - infinities)) {
             return true;
         }
         if (numbers.distinct() > MANY_VALUES) {
@@ -254,7 +296,7 @@ public final class ColumnProfile {
         boolean names = numbers.distinct() <= SEVERAL_VALUES && numbers.unit().matches("[a-z]");
         return !names
                 && numbers.hasUniformUnit()
-                && (exact == present
+                && (exact == present - infinities
                         || (numbers.distinct() > SEVERAL_VALUES && numbers.count() == present - placeholders));
     }
 
@@ -264,7 +306,7 @@ public final class ColumnProfile {
     }
 
     public boolean hasNumbers() {
-        return numbers.count() > 0;
+        return numbers.count() > 0 || looksLikeDurations();
     }
 
     private static boolean isMost(long part, long whole) {

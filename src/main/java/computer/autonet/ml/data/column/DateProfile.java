@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.column;
 
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -11,22 +12,28 @@ public final class DateProfile {
     private static final Pattern SEASON = Pattern.compile("\\d{4}[-/]\\d\\d");
 
     private final Map<DateOrder, Extremes> byOrder = new EnumMap<>(DateOrder.class);
+    private final Map<DateOrder, OffsetProfile> offsets = new EnumMap<>(DateOrder.class);
     private final CellTally ordered = new CellTally();
     private final CellTally ambiguous = new CellTally();
     private final VersionNumbers versions = new VersionNumbers();
     private long count;
     private long times;
+    private long zoned;
     private long dotted;
     private long seasons;
 
     void add(long line, String cell, DateText date) {
         count++;
         versions.add(cell);
+        zoned += date.written().isPresent() || !date.region().isEmpty() ? 1 : 0;
         seasons += isSeason(cell) ? 1 : 0;
         times += date.timeOnly() ? 1 : 0;
         for (DateOrder order : DateOrder.values()) {
             if (!Double.isNaN(date.seconds(order))) {
                 extremes(order).add(date.seconds(order));
+                date.offset(order)
+                        .ifPresent(offset -> offsets.computeIfAbsent(order, key -> new OffsetProfile())
+                                .add(date.month(order), offset));
             }
         }
         boolean swappable = date.isSwappable();
@@ -111,5 +118,15 @@ public final class DateProfile {
                         .filter(this::allows)
                         .allMatch(order -> extremes(DateOrder.YMD).range()
                                 < extremes(order).range());
+    }
+
+    /** See {@link ColumnFormat.Dates#offsets}. */
+    public List<Integer> offsets(DateOrder order) {
+        return offsets.getOrDefault(order, new OffsetProfile()).prevailing();
+    }
+
+    /** Whether the column's usual offset changes the value of some cells. */
+    boolean dependsOnZone() {
+        return zoned > 0 && (zoned < count || timeOnly());
     }
 }

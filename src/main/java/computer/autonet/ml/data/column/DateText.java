@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,8 +23,9 @@ import java.util.regex.Pattern;
  * @param time seconds since midnight
  * @param dotted whether full stops separate the date's numbers
  * @param region a zone such as {@code europe/berlin} whose offset is still part of {@code time}; otherwise empty
+ * @param written the offset that the cell gives, in seconds east of UTC
  */
-record DateText(Map<DateOrder, LocalDate> days, double time, boolean dotted, String region) {
+record DateText(Map<DateOrder, LocalDate> days, double time, boolean dotted, String region, OptionalInt written) {
     static final int DAY_SECONDS = 86_400;
 
     private static final int MAX_CHARS = 80;
@@ -68,17 +70,20 @@ record DateText(Map<DateOrder, LocalDate> days, double time, boolean dotted, Str
         boolean named = region.find();
         Matcher clock = CLOCK.matcher(named ? text.substring(0, region.start()) : text);
         if (!clock.find()) {
-            return parseDate(text, 0, "");
+            return parseDate(text, 0, "", OptionalInt.empty());
         }
         String date = text.substring(0, clock.start()) + Objects.requireNonNullElse(clock.group("year"), "");
         double time = parseTime(clock, date.isEmpty());
         if (Double.isNaN(time)) {
             return Optional.empty();
         }
-        boolean local = named && clock.group("sign") == null && clock.group("zone") == null;
+        OptionalInt written = clock.group("sign") == null && clock.group("zone") == null
+                ? OptionalInt.empty()
+                : OptionalInt.of((int) (offsetMinutes(clock) * 60));
+        boolean local = named && written.isEmpty();
         return date.isEmpty()
-                ? Optional.of(new DateText(Map.of(), time, false, ""))
-                : parseDate(date, time, local ? region.group(1) : "");
+                ? Optional.of(new DateText(Map.of(), time, false, "", written))
+                : parseDate(date, time, local ? region.group(1) : "", written);
     }
 
     /** Spares most text the patterns. */
@@ -105,12 +110,15 @@ record DateText(Map<DateOrder, LocalDate> days, double time, boolean dotted, Str
         if (half != null) {
             hour = hour % 12 + (half.equals("p") ? 12 : 0);
         }
+        return (hour * 60 + number(clock, "minute") - offsetMinutes(clock)) * 60 + number(clock, "second");
+    }
+
+    /** NaN for an unknown zone. */
+    private static double offsetMinutes(Matcher clock) {
         double named =
                 CalendarNames.ZONES.getOrDefault(Objects.requireNonNullElse(clock.group("zone"), "z"), Double.NaN);
         double offset = number(clock, "zoneHours") * 60 + number(clock, "zoneMinutes");
-        double minutes =
-                (hour - named) * 60 + number(clock, "minute") + ("-".equals(clock.group("sign")) ? offset : -offset);
-        return minutes * 60 + number(clock, "second");
+        return named * 60 + ("-".equals(clock.group("sign")) ? -offset : offset);
     }
 
     private static double number(Matcher clock, String group) {
@@ -120,7 +128,7 @@ record DateText(Map<DateOrder, LocalDate> days, double time, boolean dotted, Str
     }
 
     /** Reduces the date to its numbers and a shape: Y for four digits, N for one or two, M for a month's name. */
-    private static Optional<DateText> parseDate(String text, double time, String region) {
+    private static Optional<DateText> parseDate(String text, double time, String region, OptionalInt written) {
         Matcher compact = COMPACT.matcher(text);
         Matcher token = TOKEN.matcher(compact.matches() ? compact.replaceFirst("$1-$2-$3") : text);
         var shape = new StringBuilder();
@@ -148,7 +156,7 @@ record DateText(Map<DateOrder, LocalDate> days, double time, boolean dotted, Str
                 }
                 return lookalike || days.isEmpty()
                         ? Optional.empty()
-                        : Optional.of(new DateText(days, time, dotted, region));
+                        : Optional.of(new DateText(days, time, dotted, region, written));
             } else if (Character.isDigit(word.charAt(0)) && word.length() != 3) {
                 shape.append(word.length() == 4 ? 'Y' : 'N');
                 numbers.add(Integer.valueOf(word));
@@ -240,5 +248,19 @@ record DateText(Map<DateOrder, LocalDate> days, double time, boolean dotted, Str
         }
         double seconds = (double) day.toEpochDay() * DAY_SECONDS + time;
         return region.isEmpty() ? seconds : seconds - RegionZones.offset(region, seconds);
+    }
+
+    /** Seconds east of UTC; empty without a zone. */
+    OptionalInt offset(DateOrder order) {
+        return region.isEmpty()
+                ? written
+                : OptionalInt.of(RegionZones.offset(
+                        region,
+                        (double) days.getOrDefault(order, LocalDate.EPOCH).toEpochDay() * DAY_SECONDS + time));
+    }
+
+    /** From 0 for January, which a time without a date has too. */
+    int month(DateOrder order) {
+        return days.getOrDefault(order, LocalDate.EPOCH).getMonthValue() - 1;
     }
 }

@@ -38,7 +38,14 @@ final class MissingWords {
     /** A spreadsheet's error in any language, or MySQL's zero date. */
     private static final Pattern ERROR = Pattern.compile("#[¡¿]?[\\p{Lu}/0]+[!?]|0000-00-00( 00:00:00)?");
 
+    private static final Pattern INFINITY = Pattern.compile("(?i)[-+−]?(inf|infinity|∞|1[.,]#inf0*) ?%?");
+
     private MissingWords() {}
+
+    /** The result of a division by zero, which no model can take as a number. */
+    static boolean isInfinity(String cell) {
+        return INFINITY.matcher(cell).matches();
+    }
 
     static boolean contains(String cell) {
         if (cell.length() > MAX_CHARS) {

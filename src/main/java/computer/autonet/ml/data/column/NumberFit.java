@@ -51,20 +51,47 @@ public final class NumberFit {
         notes = new ColumnNotes(table, index);
         reader = new CellInterpreter(table, index, format, notes, OptionalDouble.empty());
         boolean date = format.dates() != null;
-        Extremes values = date
-                ? column.dates().extremes(format.order())
-                : column.numbers().extremes(format.mark());
+        Extremes values = extremes(table, column, format, index);
         bulk = literal ? values.whole() : values.bulk(label);
         placeholders = bulk.outliers().stream()
                 .filter(value -> !date && Extremes.isPlaceholder(value))
                 .toList();
         shifted = !date && collapsesInFloats(bulk);
         needsRows = date
+                || format.clock() != null
                 || shifted
                 || !bulk.outliers().isEmpty()
                 || Math.min(values.count(), column.numbers().plain()) < column.present();
         floats = needsRows ? new ExactMoments() : column.numbers().moments(format.mark());
         missing = needsRows ? 0 : column.missing();
+    }
+
+    /** The profile took times without a zone as UTC, so a column that mixes both kinds is measured again. */
+    private static Extremes extremes(TableFile table, ColumnProfile column, ColumnFormat format, int index) {
+        ColumnFormat.Dates dates = format.dates();
+        ClockForm clock = format.clock();
+        if (dates == null) {
+            return clock == null
+                    ? column.numbers().extremes(format.mark())
+                    : column.durations().extremes(format.mark(), clock);
+        }
+        if (dates.offsets() == null || !column.dates().dependsOnZone()) {
+            return column.dates().extremes(format.order());
+        }
+        var times = new Extremes();
+        var lenient = new CellInterpreter(
+                table,
+                index,
+                format.withOrder(Optional.ofNullable(dates.order()), true),
+                new ColumnNotes(table, index),
+                OptionalDouble.empty());
+        table.forEach(row -> {
+            double seconds = lenient.read(row);
+            if (!Double.isNaN(seconds)) {
+                times.add(seconds);
+            }
+        });
+        return times;
     }
 
     /** Whether floats have too few steps within the range. Differences in a small number's last digits are rounding noise. */

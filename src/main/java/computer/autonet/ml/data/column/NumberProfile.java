@@ -95,6 +95,10 @@ public final class NumberProfile {
         return Math.max(pointExtremes.distinct(), commaExtremes.distinct());
     }
 
+    int unitCount() {
+        return units.size();
+    }
+
     boolean hasCodes() {
         return units.size() > MAX_UNITS;
     }

@@ -9,6 +9,7 @@ import computer.autonet.ml.data.NoteTally;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.image.ImageFolder;
 import computer.autonet.ml.data.table.Cells;
+import computer.autonet.ml.data.table.PartFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,6 +41,9 @@ final class ArchiveContent {
     private static Path choose(DataFile archive) throws IOException {
         Path root = archive.path();
         List<Path> files = ImageFolder.visibleFiles(root);
+        if (hasParts(root, files)) {
+            return tableFolder(root);
+        }
         List<Path> others =
                 files.stream().filter(file -> !ImageFolder.isImage(file)).toList();
         List<Path> tables = others.stream()
@@ -60,6 +64,28 @@ final class ArchiveContent {
                         Cells.quote(root.relativize(file).toString())));
         unread.forEach(archive::note);
         return chosen;
+    }
+
+    /** A single table beside documentation is read as a file. */
+    private static boolean hasParts(Path root, List<Path> files) {
+        return files.stream()
+                                .filter(file -> !DOCUMENTATION
+                                        .matcher(file.getFileName().toString())
+                                        .matches())
+                                .count()
+                        > 1
+                && PartFiles.holdsTables(root)
+                && PartFiles.areOneTable(root);
+    }
+
+    /** Enters folders that only wrap the parts, and are no partitions. */
+    private static Path tableFolder(Path folder) throws IOException {
+        List<Path> inner = foldersAndImages(folder);
+        return inner.size() == 1
+                        && !inner.get(0).getFileName().toString().matches("_.*|.*=.*")
+                        && PartFiles.holdsTables(inner.get(0))
+                ? tableFolder(inner.get(0))
+                : folder;
     }
 
     private static Path onlyTable(DataFile archive, List<Path> tables) {

@@ -3,6 +3,7 @@ package computer.autonet.ml.data.dataset;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.column.CategoryHash;
 import computer.autonet.ml.data.column.CellInterpreter;
+import computer.autonet.ml.data.column.ClockForm;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnNotes;
 import computer.autonet.ml.data.column.ColumnProfile;
@@ -30,6 +31,8 @@ final class CellParser {
     private final int index;
     private final boolean categorical;
     private final boolean looksNumeric;
+    private final boolean durations;
+    private final boolean zoned;
     private final DecimalMark mark;
     private final CellInterpreter numbers;
     private final CellInterpreter dates;
@@ -54,9 +57,14 @@ final class CellParser {
         this.mark = number.mark();
         Function<ColumnFormat, CellInterpreter> reader = format ->
                 new CellInterpreter(table, index, format, new ColumnNotes(table, index), OptionalDouble.of(0));
-        this.numbers = reader.apply(number);
+        this.durations = cells.looksLikeDurations();
+        this.numbers = durations
+                ? new CellInterpreter(
+                        table, index, number.withClock(conventions.clock(index)), strays, OptionalDouble.of(0))
+                : reader.apply(number);
+        this.zoned = !cells.dates().offsets(date.order()).isEmpty();
         this.dates = reader.apply(date);
-        this.times = reader.apply(MemberTable.format(CellKind.TIME, false));
+        this.times = reader.apply(MemberTable.format(CellKind.TIME, false).withClock(ClockForm.HOURS_MINUTES));
     }
 
     void add(TableRow row) {
@@ -64,7 +72,7 @@ final class CellParser {
         Parsed parsed = cache.get(spelling);
         if (parsed == null) {
             parsed = parse(row);
-            if (cache.size() < MAX_CACHED) {
+            if (!durations && cache.size() < MAX_CACHED) {
                 cache.put(spelling, parsed);
             }
         }
@@ -88,7 +96,7 @@ final class CellParser {
             if (!Double.isNaN(date)) {
                 return new Parsed(CellKind.DATE, date);
             }
-            double time = times.read(row);
+            double time = CellInterpreter.isTimeOfDay(cell) ? times.read(row) : Double.NaN;
             if (!Double.isNaN(time)) {
                 return new Parsed(CellKind.TIME, time);
             }
@@ -97,7 +105,7 @@ final class CellParser {
     }
 
     private double number(TableRow row) {
-        if (Double.isNaN(CellInterpreter.magnitude(row.cell(index), row.type(index), mark))) {
+        if (!durations && Double.isNaN(CellInterpreter.magnitude(row.cell(index), row.type(index), mark))) {
             return Double.NaN;
         }
         try {
@@ -111,6 +119,10 @@ final class CellParser {
     /** Also reports the words in what looks like a column of numbers. */
     ParsedColumn finish(Consumer<String> progress) {
         strays.report(progress);
+        if (zoned && looksNumeric) {
+            progress.accept("note: the column " + Cells.quote(column.key())
+                    + " has time zones, and is converted to UTC; any member's times without a zone are taken as UTC");
+        }
         return column;
     }
 }

@@ -108,6 +108,9 @@ final class CorpusProfile implements CorpusFile.Visitor {
                     chats == 1 ? "chat" : "chats",
                     maxTokens));
         }
+        if (empty.count() > 0) {
+            parts.add(empty.outOf(records, "records") + " without text or reply left out");
+        }
         List<DataSummary.ColumnUse> uses = new ArrayList<>();
         read.forEach((name, tally) -> uses.add(new DataSummary.ColumnUse(
                 name, "text", String.format(Locale.ROOT, "read in %,d of %,d records", tally.count(), records))));

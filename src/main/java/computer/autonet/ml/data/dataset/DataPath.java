@@ -6,6 +6,7 @@ import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.DataSets;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.image.ImageFolder;
+import computer.autonet.ml.data.table.PartFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -56,6 +57,6 @@ record DataPath(Path file, String name) {
     }
 
     boolean hasImages() {
-        return !Files.isRegularFile(file) || ImageFolder.hasImageContent(file);
+        return Files.isRegularFile(file) ? ImageFolder.hasImageContent(file) : !PartFiles.holdsTables(file);
     }
 }

@@ -2,6 +2,7 @@ package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.column.CellTally;
+import computer.autonet.ml.data.column.ClockForm;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnProfile;
 import computer.autonet.ml.data.column.DateOrder;
@@ -109,9 +110,26 @@ final class FileConventions {
                 ? new ColumnFormat.Dates(
                         null, column.dates().dotted(), column.dates().timeOnly(), false)
                 : null;
-        return apply(
+        boolean durations = !date && column.hasDurations();
+        ColumnFormat format = apply(
                 index,
-                new ColumnFormat(null, column.numbers().unit(), dates, missingWords, column.missing() > 0, false));
+                new ColumnFormat(
+                        null,
+                        durations ? "s" : column.numbers().unit(),
+                        dates,
+                        missingWords,
+                        column.missing() > 0,
+                        false));
+        if (!profile.table().revision().isCurrent()) {
+            return format;
+        }
+        return (durations || (date && column.dates().timeOnly()) ? format.withClock(clock(index)) : format)
+                .withOffsets(column.dates().offsets(format.order()));
+    }
+
+    /** What this file means by a clock such as 12:30. */
+    ClockForm clock(int index) {
+        return profile.column(index).durations().clock(profile.table().columns().get(index));
     }
 
     /** A format for numbers or dates with this file's convention. Throws if a cell needs one and nothing decides it. */

@@ -36,8 +36,14 @@ record FormattedCells(TableFile table, Map<Integer, ColumnFormat> learned, Map<I
             Map<Integer, ColumnFormat> learned,
             Set<Integer> numeric,
             ReadOptions options,
+            boolean labelledOnly,
             Consumer<String> progress) {
         var profile = new TableProfile(table, learned.keySet(), Optional.empty(), options, progress);
+        if (labelledOnly) {
+            profile.totals().leaveOut(progress);
+        } else {
+            profile.totals().pointOut(progress);
+        }
         var conventions = new FileConventions(profile, learned, numeric::contains, options, progress);
         Map<Integer, ColumnFormat> found = new HashMap<>();
         learned.forEach((index, format) -> found.put(

@@ -48,7 +48,12 @@ record InferredLabel(TargetEncoding target, ColumnFormat format, ColumnUse use, 
         ColumnProfile profile = column.profile;
         int cardinality = column.values.cardinality();
         // Measurements with many kinds of remarks are refused at the first remark, and do not become one class each.
-        boolean measured = profile.isMostlyNumbers() && cardinality > profile.present() / 2;
+        boolean measured = (profile.isMostlyNumbers() && cardinality > profile.present() / 2)
+                || (profile.hasDurations()
+                        && cardinality
+                                > Math.max(
+                                        TrainingColumn.FEW_VALUES,
+                                        Math.min(DataLimits.MAX_CLASSES, profile.present() / 2)));
         if (column.declaredCategorical || !(column.declaredNumeric || profile.looksNumeric() || measured)) {
             return LearningTask.CLASSIFICATION;
         }

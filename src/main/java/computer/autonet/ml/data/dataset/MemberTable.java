@@ -2,9 +2,11 @@ package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataLimits;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.column.CategoryHash;
 import computer.autonet.ml.data.column.CellInterpreter;
+import computer.autonet.ml.data.column.ClockForm;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnNotes;
 import computer.autonet.ml.data.column.RunningNumbers;
@@ -37,6 +39,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,7 +50,7 @@ import java.util.stream.Stream;
  * @param inputs sorted by key
  * @param label numbers: the index of each row's class, or its value
  */
-public record MemberTable(List<ParsedColumn> inputs, ParsedColumn label, String summary) {
+public record MemberTable(List<ParsedColumn> inputs, ParsedColumn label, String summary, ReaderRevision revision) {
     /**
      * Reads and checks the whole table (FEDL-01).
      *
@@ -120,8 +123,13 @@ public record MemberTable(List<ParsedColumn> inputs, ParsedColumn label, String 
             requireRoom(table, counter.incrementAndGet(), inputs.size());
             return !Cells.isMissing(row.cell(labelIndex));
         };
-        var profile = new TableProfile(
-                table, wanted, Optional.of(new TableProfile.Labelled(labelIndex, withinLimits)), options, progress);
+        Supplier<TableProfile> scan = () -> {
+            counter.set(0);
+            return new TableProfile(
+                    table, wanted, Optional.of(new TableProfile.Labelled(labelIndex, withinLimits)), options, progress);
+        };
+        TableProfile whole = scan.get();
+        TableProfile profile = whole.totals().leaveOut(progress) ? scan.get() : whole;
         MemoryAllowance.require(table.name(), counter.get() * wanted.size() * ParsedColumn.CELL_BYTES);
         if (options.categorical().stream().noneMatch(name -> table.require(name) == 0)) {
             profile.refuseTotalRow();
@@ -131,7 +139,8 @@ public record MemberTable(List<ParsedColumn> inputs, ParsedColumn label, String 
         List<CellParser> parsers = inputs.stream()
                 .map(index -> new CellParser(profile, index, conventions, options))
                 .toList();
-        ToDoubleFunction<TableRow> labels = labels(table, labelIndex, target, conventions);
+        var labelNotes = new ColumnNotes(table, labelIndex);
+        ToDoubleFunction<TableRow> labels = labels(profile, labelIndex, target, conventions, labelNotes);
         var label = new ParsedColumn(target.column());
         var rows = new RowCounts();
         table.forEach(row -> {
@@ -144,12 +153,16 @@ public record MemberTable(List<ParsedColumn> inputs, ParsedColumn label, String 
                 parsers.forEach(parser -> parser.add(row));
             }
         });
+        labelNotes.report(progress);
         if (rows.used() == 0) {
             throw DataException.malformed(
                     table.name() + " has no value in the column " + Cells.quote(target.column()), "label its rows");
         }
         return new MemberTable(
-                parsers.stream().map(parser -> parser.finish(progress)).toList(), label, rows.summary(table));
+                parsers.stream().map(parser -> parser.finish(progress)).toList(),
+                label,
+                rows.summary(table),
+                table.revision());
     }
 
     /** The encoded rows must fit one set, in which a column takes at most a number and a flag. */
@@ -177,8 +190,8 @@ public record MemberTable(List<ParsedColumn> inputs, ParsedColumn label, String 
 
     /** Gives NaN for a row without a label. */
     private static ToDoubleFunction<TableRow> labels(
-            TableFile table, int index, TargetEncoding target, FileConventions conventions) {
-        var notes = new ColumnNotes(table, index);
+            TableProfile profile, int index, TargetEncoding target, FileConventions conventions, ColumnNotes notes) {
+        TableFile table = profile.table();
         if (target instanceof ClassTarget classes) {
             var format = Map.of(index, ColumnFormat.PLAIN.withDecimal(conventions.mark(index)));
             Function<TableRow, String> names = new FormattedCells(table, Map.of(), format).labels(index, target, notes);
@@ -192,8 +205,13 @@ public record MemberTable(List<ParsedColumn> inputs, ParsedColumn label, String 
                 return name.isEmpty() ? Double.NaN : Objects.requireNonNull(known.get(name));
             };
         }
+        ColumnFormat plain = conventions.apply(index, ColumnFormat.PLAIN);
         var numbers = new CellInterpreter(
-                table, index, conventions.apply(index, ColumnFormat.PLAIN), notes, OptionalDouble.of(0));
+                table,
+                index,
+                profile.column(index).hasDurations() ? plain.withClock(conventions.clock(index)) : plain,
+                notes,
+                OptionalDouble.of(0));
         return row -> {
             try {
                 return (float) numbers.read(row);
@@ -210,6 +228,15 @@ public record MemberTable(List<ParsedColumn> inputs, ParsedColumn label, String 
                 ? new ColumnFormat.Dates(null, false, kind == CellKind.TIME, true)
                 : null;
         return new ColumnFormat(null, "", dates, List.of(), optional, false);
+    }
+
+    /** The same with what this member's revision adds: durations among numbers, and a note on times without a zone. */
+    public ColumnFormat jointFormat(CellKind kind, boolean optional) {
+        ColumnFormat format = format(kind, optional);
+        if (!revision.isCurrent()) {
+            return format;
+        }
+        return kind == CellKind.NUMBER ? format.withClock(ClockForm.UNSEEN) : format.withOffsets(List.of(0));
     }
 
     public int rows() {
@@ -235,7 +262,7 @@ public record MemberTable(List<ParsedColumn> inputs, ParsedColumn label, String 
             int[] codes = new int[CategoryHash.BUCKETS];
             Arrays.fill(codes, other);
             for (int code = 0; code < other; code++) {
-                codes[Integer.parseInt(column.categories().get(code))] = code;
+                codes[CategoryHash.bucketNamed(column.categories().get(code))] = code;
             }
             writers.add((row, out) -> out.putInt(
                     cells.kind(row) == CellKind.WORD ? codes[(int) cells.value(row, CellKind.WORD)] : other));

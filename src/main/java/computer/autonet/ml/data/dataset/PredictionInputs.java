@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.ScratchFolder;
+import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.column.CellTally;
 import computer.autonet.ml.data.image.PixelGrid;
 import computer.autonet.ml.data.table.NumberRows;
@@ -77,7 +78,7 @@ public final class PredictionInputs {
         try (var scratch = ScratchFolder.create()) {
             DataPath data = DataPath.of(options.file(path, progress), scratch);
             if (!data.hasImages()) {
-                NumberRows.read(options.file(data.file(), data.name(), progress), rows);
+                NumberRows.read(options.file(data.file(), data.name(), progress), CellInterpreter::pixel, rows);
                 return;
             }
             ImageCollection.forTesting(data.file())

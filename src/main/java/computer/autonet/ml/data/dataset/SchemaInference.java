@@ -68,6 +68,9 @@ final class SchemaInference {
                 Stream.concat(inputs.stream(), labelIndex.stream()).toList();
         labelIndex.ifPresent(index -> labelled = row -> !Cells.isMissing(row.cell(index)));
         profile = scan(wanted, labelIndex);
+        if (profile.totals().leaveOut(progress)) {
+            profile = scan(wanted, labelIndex);
+        }
         if (text.isEmpty() && options.categorical().stream().noneMatch(name -> table.require(name) == 0)) {
             profile.refuseTotalRow();
         }
@@ -133,7 +136,8 @@ final class SchemaInference {
         formats.forEach((index, format) ->
                 conventions.put(Cells.columnKey(table.columns().get(index)), format));
         Optional<String> encoding = options.fileOptions().encoding().filter(name -> !name.contains("UTF"));
-        var model = new Preprocessing(input, target().orElseThrow(), conventions, encoding.orElse(null));
+        var model = new Preprocessing(input, target().orElseThrow(), conventions, encoding.orElse(null))
+                .readBy(table.revision());
         if (input instanceof TextInput && model.labelAdjustment().offset() != null) {
             throw DataException.malformed(
                     table.name() + ": the labels are too large and too close together for a text model",

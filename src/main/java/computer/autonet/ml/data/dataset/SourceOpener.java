@@ -253,7 +253,7 @@ final class SourceOpener {
     }
 
     boolean isCorpus(Path path) {
-        return options.label().isEmpty() && Files.isRegularFile(resolve(path).file());
+        return options.label().isEmpty() && (Files.isRegularFile(resolve(path).file()) || !hasImages(path));
     }
 
     DataAnalysis inferCorpus(Path path, Supplier<PretrainedDecoder> pretrained) {

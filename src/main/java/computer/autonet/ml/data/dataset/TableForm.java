@@ -53,9 +53,10 @@ public final class TableForm {
             return "";
         }
         String mean = new BigDecimal(column.mean(), EXAMPLE_DIGITS)
-                .add(column.adjusted().exactOffset().orElse(BigDecimal.ZERO))
-                .stripTrailingZeros()
-                .toPlainString();
+                        .add(column.adjusted().exactOffset().orElse(BigDecimal.ZERO))
+                        .stripTrailingZeros()
+                        .toPlainString()
+                + (format.clock() == null ? "" : format.unit());
         return format.mark() == DecimalMark.COMMA ? mean.replace('.', ',') : mean;
     }
 

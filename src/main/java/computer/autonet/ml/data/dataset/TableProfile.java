@@ -31,6 +31,7 @@ final class TableProfile {
     private final SortedMap<Integer, ColumnProfile> columns = new TreeMap<>();
     private final RowCounts rows = new RowCounts();
     private final Map<String, Boolean> markers = new HashMap<>();
+    private final TotalRows totals;
     private long categoryBytes;
     private long firstTotalLine;
     private long lastLine;
@@ -43,13 +44,16 @@ final class TableProfile {
             ReadOptions options,
             Consumer<String> progress) {
         this.table = table;
+        totals = new TotalRows(table, options.categorical());
         int labelIndex = label.map(Labelled::index).orElse(-1);
         Set<Integer> categorical = new HashSet<>(Set.of(labelIndex));
         options.categorical().forEach(name -> table.find(name).ifPresent(categorical::add));
-        wanted.forEach(index -> columns.put(index, new ColumnProfile(categorical.contains(index), this::reserve)));
+        wanted.forEach(index ->
+                columns.put(index, new ColumnProfile(categorical.contains(index), table.revision(), this::reserve)));
         var counter = new ProgressCounter("scanning " + table.name(), progress);
         table.forEach(row -> {
             counter.increment();
+            totals.notice(row);
             boolean used = label.isEmpty() || label.get().rows().test(row);
             if (used) {
                 rows.use();
@@ -108,6 +112,10 @@ final class TableProfile {
                 marker,
                 key -> columns.values().stream()
                         .anyMatch(column -> column.looksNumeric() && column.usesMarker(marker)));
+    }
+
+    TotalRows totals() {
+        return totals;
     }
 
     RowCounts rows() {

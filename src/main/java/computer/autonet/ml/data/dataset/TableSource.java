@@ -84,6 +84,7 @@ final class TableSource implements ExampleSource {
                 .toList();
         String labelName = options.label().orElse(model.target().column());
         DataFile encoded = options.withDefaultEncoding(Optional.ofNullable(model.encoding()))
+                .atMost(model.revision())
                 .file(file.path(), file.name(), progress);
         TableFile table = TableFile.open(
                 encoded, Stream.concat(inputs.stream(), Stream.of(labelName)).toList());
@@ -105,7 +106,8 @@ final class TableSource implements ExampleSource {
         }
         CellReaders cells = model.conventions() == null
                 ? new LegacyCells(table, formats.keySet(), label.filter(index -> labelledOnly), options)
-                : FormattedCells.scan(table, formats, numericColumns(table, model, label), options, progress);
+                : FormattedCells.scan(
+                        table, formats, numericColumns(table, model, label), options, labelledOnly, progress);
         var source = new TableSource(table, cells, files, options, labelledOnly, progress);
         source.check();
         return source;

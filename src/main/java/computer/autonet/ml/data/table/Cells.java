@@ -1,5 +1,7 @@
 package computer.autonet.ml.data.table;
 
+import computer.autonet.ml.data.ReaderRevision;
+import java.math.BigDecimal;
 import java.text.Normalizer;
 import java.util.Collection;
 import java.util.Locale;
@@ -14,6 +16,7 @@ public final class Cells {
             Set.of("", "?", "NA", "N/A", "n/a", "#N/A", "<NA>", "NaN", "nan", "null", "NULL", "\\N");
     private static final Pattern WORD_BREAKS = Pattern.compile("[\\s_]+");
     private static final Pattern PADDED_DECIMAL = Pattern.compile("(-?\\d{1,18})[.,]0{1,2}");
+    private static final Pattern MODERATE_EXPONENT = Pattern.compile("-?\\d+(\\.\\d+)?E[-+]?1?\\d");
     private static final int QUOTED_CHARS = 60;
     private static final int LISTED_VALUES = 40;
 
@@ -71,6 +74,15 @@ public final class Cells {
             return padded.matches() ? padded.group(1) : cell;
         }
         return cell;
+    }
+
+    /** A binary number's text as people write it: 0.0005 for Java's 5.0E-4. */
+    public static String spellNumber(String number, ReaderRevision revision) {
+        return revision.isCurrent()
+                        && number.indexOf('E') > 0
+                        && MODERATE_EXPONENT.matcher(number).matches()
+                ? new BigDecimal(number).stripTrailingZeros().toPlainString()
+                : number;
     }
 
     /** A value for a one-line message: quoted, and shortened if long. */

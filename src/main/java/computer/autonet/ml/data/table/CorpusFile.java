@@ -87,6 +87,11 @@ public final class CorpusFile {
     }
 
     public void read(Visitor visitor) {
+        if (file.isFolder() && column.isEmpty()) {
+            // A table's rows would lose the nesting of chats.
+            PartFiles.of(file).forEach(part -> new CorpusFile(part, column).read(visitor));
+            return;
+        }
         if (table.isPresent()) {
             readTable(table.get(), visitor);
             return;

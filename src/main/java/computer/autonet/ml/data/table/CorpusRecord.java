@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.DataLimits;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.port.language.ChatTurn;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -70,6 +71,7 @@ public final class CorpusRecord {
     private final List<ChatTurn> turns = new ArrayList<>();
     private String text = "";
     private boolean pair;
+    private ReaderRevision revision = ReaderRevision.THIRD;
 
     private CorpusRecord(JsonNode record, String file, long line) {
         this.record = record;
@@ -86,6 +88,7 @@ public final class CorpusRecord {
     /** Recognizes the record by its fields. A legacy reading knows only messages and text. */
     static CorpusRecord of(JsonNode record, DataFile file, long line) {
         var parsed = new CorpusRecord(record, file.name(), line);
+        parsed.revision = file.options().revision();
         parsed.parse(file.options().legacy());
         return parsed;
     }
@@ -283,7 +286,8 @@ public final class CorpusRecord {
 
     private String string(String key) {
         require(!get(key).isContainerNode(), "the field " + Cells.quote(key) + " is not text");
-        return read(key).asText("");
+        JsonNode value = read(key);
+        return value.isNumber() ? Cells.spellNumber(value.asText(), revision) : value.asText("");
     }
 
     private void requireRoom(int messages) {

@@ -24,6 +24,9 @@ final class JsonTable extends TableFile {
             .build();
     private static final String REMEDY = "write one JSON object per line";
 
+    /** JSON has no durations, so <code>{"$seconds": 90}</code> stands for one. */
+    private static final String SECONDS = "$seconds";
+
     private final FieldColumns columns;
     private final Optional<String> rowsKey;
 
@@ -100,7 +103,7 @@ final class JsonTable extends TableFile {
             int index = 0;
             for (; !json.nextValue().isStructEnd(); index++) {
                 String key = json.currentName() == null ? Integer.toString(index) : json.currentName();
-                flatten(json, columns.path(path, key), cells);
+                flatten(json, isDuration(json) ? path : columns.path(path, key), cells);
             }
             if (index == 0) {
                 columns.addEmpty(path);
@@ -113,11 +116,15 @@ final class JsonTable extends TableFile {
         }
         CellType type = switch (json.currentToken()) {
             case VALUE_NULL -> CellType.NULL;
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> CellType.NUMBER;
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> isDuration(json) ? CellType.SECONDS : CellType.NUMBER;
             case VALUE_TRUE, VALUE_FALSE -> CellType.BOOLEAN;
             default -> CellType.STRING;
         };
         cells.set(column, type, json.getText());
+    }
+
+    private static boolean isDuration(JsonParser json) throws IOException {
+        return json.currentToken().isNumeric() && SECONDS.equals(json.currentName());
     }
 
     private DataException invalid(JsonParser json, String problem) {

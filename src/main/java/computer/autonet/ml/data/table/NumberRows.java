@@ -18,6 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -32,6 +33,7 @@ public final class NumberRows {
     private static final Pattern NUMBERED = Pattern.compile("(\\D*+)(\\d{1,6})");
 
     private final String name;
+    private final ToDoubleFunction<String> interpreter;
     private final Consumer<float[]> sink;
     private List<String> header = List.of();
     private List<Integer> numbered = List.of();
@@ -39,14 +41,16 @@ public final class NumberRows {
     private long headerLine;
     private boolean started;
 
-    private NumberRows(String name, Consumer<float[]> sink) {
+    private NumberRows(String name, ToDoubleFunction<String> interpreter, Consumer<float[]> sink) {
+        this.interpreter = interpreter;
         this.name = name;
         this.sink = sink;
     }
 
-    public static void read(DataFile file, Consumer<float[]> sink) {
+    /** @param interpreter gives a cell's number, or NaN */
+    public static void read(DataFile file, ToDoubleFunction<String> interpreter, Consumer<float[]> sink) {
         String name = file.name();
-        var rows = new NumberRows(name, sink);
+        var rows = new NumberRows(name, interpreter, sink);
         try {
             rows.readAnyFormat(file);
             rows.skipped.forEach(note -> file.note(name + ": " + note));
@@ -65,7 +69,7 @@ public final class NumberRows {
         String sample = file.isText() ? TableFile.sample(file) : "";
         if (file.is(FileFormat.ZIP)) {
             SheetSample.choose(file, Set.of()).readAll(file, everyRow);
-        } else if (file.is(FileFormat.PARQUET) || TableFile.hasJsonObjects(sample)) {
+        } else if (file.isFolder() || file.is(FileFormat.PARQUET) || TableFile.hasJsonObjects(sample)) {
             TableFile table = TableFile.open(file, List.of());
             useHeader(table.columns());
             table.forEach(this::emit);
@@ -95,7 +99,7 @@ public final class NumberRows {
     }
 
     /** Names or a title, or the column numbers 0, 1, 2, ... that pandas writes by default. */
-    private static boolean isHeader(TableRow row) {
+    private boolean isHeader(TableRow row) {
         List<String> cells = row.cells().stream()
                 .filter(cell -> !cell.isEmpty() && !isLabel(cell))
                 .toList();
@@ -109,8 +113,8 @@ public final class NumberRows {
         return column.equalsIgnoreCase("label");
     }
 
-    private static float number(String cell) {
-        return (cell.contains(",") ? DecimalMark.COMMA : DecimalMark.POINT).parse(cell);
+    private float number(String cell) {
+        return (float) interpreter.applyAsDouble(cell);
     }
 
     private void useHeader(List<String> names) {

@@ -3,6 +3,7 @@ package computer.autonet.ml.data.table;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.NoteTally;
+import computer.autonet.ml.data.table.xlsx.MergedRange;
 import computer.autonet.ml.data.table.xlsx.Workbook;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -13,10 +14,26 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
-/** The first rows of a sheet that are not empty. */
-record SheetSample(Workbook.Sheet sheet, List<TableRow> rows) {
+/** The first rows of a sheet that are not empty, and the merged cells of a chosen sheet. */
+record SheetSample(Workbook.Sheet sheet, List<TableRow> rows, List<MergedRange> merged) {
     /** The sheet that the user named, or else the first visible one with the most expected columns. */
     static SheetSample choose(DataFile file, Set<String> expected) throws IOException {
+        SheetSample sample = find(file, expected);
+        if (!file.options().revision().isCurrent()) {
+            return sample;
+        }
+        try (var workbook = Workbook.open(file)) {
+            List<MergedRange> merged = workbook.mergedRanges(sample.sheet);
+            return new SheetSample(
+                    sample.sheet,
+                    sample.rows.stream()
+                            .map(new MergedCells(file, merged)::fill)
+                            .toList(),
+                    merged);
+        }
+    }
+
+    private static SheetSample find(DataFile file, Set<String> expected) throws IOException {
         try (var workbook = Workbook.open(file)) {
             if (file.options().sheet().isPresent()) {
                 return of(workbook, workbook.sheet(file.options().sheet().get()));
@@ -48,7 +65,7 @@ record SheetSample(Workbook.Sheet sheet, List<TableRow> rows) {
             }
             return rows.size() < CsvDialect.SAMPLE_ROWS && chars.get() < DataLimits.MAX_ROW_CHARS;
         });
-        return new SheetSample(sheet, rows);
+        return new SheetSample(sheet, rows, List.of());
     }
 
     /** Expected names count most. Then a table beats a cover sheet, and that beats an empty one. */

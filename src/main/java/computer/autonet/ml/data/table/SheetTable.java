@@ -30,8 +30,21 @@ final class SheetTable extends GridTable {
     void read(Consumer<TableRow> rows) throws IOException {
         var findings = new NoteTally();
         SizeBudget cells = file.budget();
-        sample.readAll(file, row -> {
-            if (admit(row)) {
+        var merged = new MergedCells(
+                file,
+                sample.merged().stream()
+                        .filter(range -> range.top() > header.line())
+                        .toList());
+        sample.readAll(file, stored -> {
+            TableRow row = merged.fill(stored);
+            if (merged.widest() > 1 && merged.widest() >= header.filled() && row.filled() == 1) {
+                skip(SkippedRows.Cause.HEADING, row.line());
+            } else if (admit(row)) {
+                if (merged.widest() > 1) {
+                    findings.add(
+                            "a cell that is merged across columns has its value only in the first",
+                            "row " + row.line());
+                }
                 if (row.usedWidth() > columns().size()) {
                     findings.add("cells to the right of the last named column are left out", "row " + row.line());
                 }

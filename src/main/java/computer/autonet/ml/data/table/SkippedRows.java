@@ -13,7 +13,9 @@ public record SkippedRows(Cause cause, long count, List<Long> firstLines) {
         WEIGHTLESS("row%s of weight 0"),
         ABOVE_HEADER("row%s above the header"),
         EMPTY("empty row%s"),
-        REPEATED_HEADER("repeated header%s");
+        REPEATED_HEADER("repeated header%s"),
+        HEADING("merged heading%s"),
+        TOTAL("row%s of totals");
 
         private final String noun;
 

@@ -10,6 +10,7 @@ import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.port.file.FileFormat;
 import java.io.IOException;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
@@ -24,11 +25,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** A table with named columns that can be streamed any number of times (DATA-07). */
-public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTable {
+public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTable, PartedTable {
     private static final Pattern JSON_OBJECTS = Pattern.compile("\\s*+(\\[\\s*+)?\\{");
 
     final DataFile file;
     private final String name;
+    private BitSet totals = new BitSet();
     private final Map<SkippedRows.Cause, SkippedRows> skipped = new EnumMap<>(SkippedRows.Cause.class);
 
     private Predicate<TableRow> weightless = row -> false;
@@ -47,6 +49,9 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
         String name = file.name();
         try {
             Set<String> keys = expected.stream().map(Cells::columnKey).collect(Collectors.toSet());
+            if (file.isFolder()) {
+                return new PartedTable(file, keys);
+            }
             if (file.is(FileFormat.ZIP)) {
                 return new SheetTable(file, SheetSample.choose(file, keys), keys);
             }
@@ -117,8 +122,9 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
                     skip(SkippedRows.Cause.EMPTY, row.line());
                 } else if (weightless.test(row)) {
                     skip(SkippedRows.Cause.WEIGHTLESS, row.line());
+                } else if (totals.get((int) found.getAndIncrement())) {
+                    skip(SkippedRows.Cause.TOTAL, row.line());
                 } else {
-                    found.incrementAndGet();
                     rows.accept(row);
                 }
             });
@@ -141,8 +147,17 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
         });
     }
 
+    /** Later passes skip the data rows at these positions, from 0. */
+    public final void skipTotals(BitSet positions) {
+        totals = positions;
+    }
+
+    final void skip(SkippedRows rows) {
+        skipped.merge(rows.cause(), rows, SkippedRows::plus);
+    }
+
     final void skip(SkippedRows.Cause cause, long line) {
-        skipped.merge(cause, new SkippedRows(cause, 1, List.of(line)), SkippedRows::plus);
+        skip(new SkippedRows(cause, 1, List.of(line)));
     }
 
     /** The rows that the latest pass left out. */

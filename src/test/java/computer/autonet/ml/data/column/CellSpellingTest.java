@@ -2,6 +2,7 @@ package computer.autonet.ml.data.column;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.DecimalMark;
 import java.time.Instant;
@@ -139,7 +140,7 @@ class CellSpellingTest {
                 "4-4-2"
             })
     void lookalikesAreNeitherNumbersNorDates(String cell) {
-        var column = new ColumnProfile(false, bytes -> {});
+        var column = new ColumnProfile(false, ReaderRevision.THIRD, bytes -> {});
         column.add(1, cell, CellType.UNTYPED);
         assertThat(column.texts().values()).containsExactly(cell);
     }
@@ -151,7 +152,7 @@ class CellSpellingTest {
         List<String> parts = List.of(
                 "0", "1", "12", "99", "000", "2024", "9999", ".", ",", "-", "/", ":", " ", "e", "%", "$", "k", "(", ")",
                 "mar", "q", "w", "t", "pm", "+", "٣", "'");
-        var column = new ColumnProfile(false, bytes -> {});
+        var column = new ColumnProfile(false, ReaderRevision.THIRD, bytes -> {});
         System.out.println("seed " + seed);
         for (int i = 0; i < 50_000; i++) {
             String cell = random.ints(1 + random.nextInt(7), 0, parts.size())

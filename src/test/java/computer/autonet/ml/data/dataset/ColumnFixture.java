@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.dataset;
 
 import computer.autonet.cli.train.ReadingFlags;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.Preprocessing.NumericColumn;
 import computer.autonet.ml.data.dataset.Preprocessing.TableInput;
 import computer.autonet.port.training.EncodedExamples;
@@ -27,9 +28,15 @@ final class ColumnFixture {
     private final Path file;
 
     ColumnFixture(Path folder, String table, String... flags) throws IOException {
-        file = Files.writeString(folder.resolve("t"), table);
+        this(folder, SampleFiles.utf8(table), ReaderRevision.THIRD, flags);
+    }
+
+    ColumnFixture(Path folder, byte[] table, ReaderRevision revision, String... flags) throws IOException {
+        file = Files.write(folder.resolve("t"), table);
         try (var importer = new DataImporter(
-                options(Stream.concat(Stream.of("--label=y"), Stream.of(flags)).toArray(String[]::new)), notes::add)) {
+                options(Stream.concat(Stream.of("--label=y"), Stream.of(flags)).toArray(String[]::new))
+                        .atMost(revision),
+                notes::add)) {
             DataAnalysis analysis = importer.analyze(file, () -> folder);
             model = analysis.preprocessing();
             description = String.join("\n", analysis.description()).replaceAll(" +", " ");
@@ -57,13 +64,17 @@ final class ColumnFixture {
 
     /** Each row's numeric inputs, followed by its category codes. */
     List<List<Float>> read(String table, String... flags) throws IOException {
+        return read(SampleFiles.utf8(table), flags);
+    }
+
+    List<List<Float>> read(byte[] table, String... flags) throws IOException {
         notes.clear();
         truths.clear();
         int numbers = ((TableInput) model.input()).schema().numeric();
         List<List<Float>> rows = new ArrayList<>();
         ReadOptions options = options(flags);
         TableSource.open(
-                        options.file(Files.writeString(file, table), notes::add),
+                        options.file(Files.write(file, table), notes::add),
                         Map.of(Preprocessing.FILE, model.toBytes()),
                         options,
                         false,

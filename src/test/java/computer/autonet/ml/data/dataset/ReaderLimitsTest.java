@@ -228,7 +228,9 @@ class ReaderLimitsTest {
 
     private static List<Path> list(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return files.filter(file -> !file.endsWith("write.py")).sorted().toList();
+            return files.filter(file -> !file.toString().matches(".*(\\.py|schemas\\.txt)"))
+                    .sorted()
+                    .toList();
         }
     }
 

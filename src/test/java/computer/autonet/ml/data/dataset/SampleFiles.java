@@ -16,7 +16,11 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -119,7 +123,8 @@ public final class SampleFiles {
         return utf8(text.toString());
     }
 
-    public static byte[] xlsx(List<List<Object>> rows) throws IOException {
+    /** @param merged ranges such as A2:A5 */
+    public static byte[] xlsx(List<List<Object>> rows, String... merged) throws IOException {
         Map<Object, Integer> strings = new LinkedHashMap<>();
         var sheet = new StringBuilder();
         for (List<Object> row : rows) {
@@ -127,6 +132,10 @@ public final class SampleFiles {
             for (Object cell : row) {
                 if (cell instanceof LocalDate date) {
                     sheet.append("<c s='1'><v>").append(date.toEpochDay() + 25_569);
+                } else if (cell instanceof LocalDateTime time) {
+                    sheet.append("<c s='1'><v>").append(time.toEpochSecond(ZoneOffset.UTC) / 86_400.0 + 25_569);
+                } else if (cell instanceof Duration length) {
+                    sheet.append("<c s='2'><v>").append(length.toMillis() / 86_400_000.0);
                 } else if (cell instanceof BigDecimal number) {
                     sheet.append("<c><v>").append(new BigDecimal(number.doubleValue(), new MathContext(17)));
                 } else if (cell instanceof Boolean flag) {
@@ -142,10 +151,11 @@ public final class SampleFiles {
                 sheet.toString(),
                 strings.keySet().stream()
                         .map(text -> "<si><t>" + text + "</t></si>")
-                        .collect(Collectors.joining("", "<sst>", "</sst>")));
+                        .collect(Collectors.joining("", "<sst>", "</sst>")),
+                merged);
     }
 
-    static byte[] xlsx(String rows, String strings) throws IOException {
+    static byte[] xlsx(String rows, String strings, String... merged) throws IOException {
         String links = Stream.of("worksheet", "styles", "sharedStrings")
                 .map(part -> "<Relationship Id='#' Type='/#' Target='#.xml'/>".replace("#", part))
                 .collect(Collectors.joining("", "<Relationships>", "</Relationships>"));
@@ -153,9 +163,15 @@ public final class SampleFiles {
                 "xl/workbook.xml",
                         utf8("<x:workbook><x:sheets><x:sheet name='One' r:id='worksheet'/></x:sheets></x:workbook>"),
                 "xl/_rels/workbook.xml.rels", utf8(links),
-                "xl/styles.xml", utf8("<styleSheet><cellXfs><xf/><xf numFmtId='14'/></cellXfs></styleSheet>"),
+                "xl/styles.xml",
+                        utf8("<styleSheet><cellXfs><xf/><xf numFmtId='14'/><xf numFmtId='46'/></cellXfs></styleSheet>"),
                 "xl/sharedStrings.xml", utf8(strings),
-                "xl/worksheet.xml", utf8("<worksheet><sheetData>" + rows + "</sheetData></worksheet>")));
+                "xl/worksheet.xml",
+                        utf8("<worksheet><sheetData>" + rows + "</sheetData>"
+                                + Stream.of(merged)
+                                        .map(range -> "<mergeCell ref='" + range + "'/>")
+                                        .collect(Collectors.joining())
+                                + "</worksheet>")));
     }
 
     public static byte[] parquet(List<List<Object>> rows) throws IOException {
@@ -213,6 +229,12 @@ public final class SampleFiles {
         if (cell instanceof LocalDate) {
             return field.setType(Type.INT32).setConverted_type(ConvertedType.DATE);
         }
+        if (cell instanceof Long) {
+            return field.setType(Type.INT64);
+        }
+        if (cell instanceof Instant) {
+            return field.setType(Type.INT64).setConverted_type(ConvertedType.TIMESTAMP_MILLIS);
+        }
         return cell instanceof String
                 ? field.setType(Type.BYTE_ARRAY).setConverted_type(ConvertedType.UTF8)
                 : field.setType(cell instanceof Boolean ? Type.BOOLEAN : Type.DOUBLE);
@@ -226,6 +248,10 @@ public final class SampleFiles {
             Object cell = rows.get(i).get(column);
             if (cell instanceof LocalDate date) {
                 out.writeInt(Integer.reverseBytes((int) date.toEpochDay()));
+            } else if (cell instanceof Long number) {
+                out.writeLong(Long.reverseBytes(number));
+            } else if (cell instanceof Instant time) {
+                out.writeLong(Long.reverseBytes(time.toEpochMilli()));
             } else if (cell instanceof BigDecimal number) {
                 out.writeLong(Long.reverseBytes(Double.doubleToLongBits(number.doubleValue())));
             } else if (cell instanceof Boolean flag) {

@@ -16,6 +16,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.FileOptions;
 import computer.autonet.ml.data.ScratchFolder;
+import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.NumberRows;
 import computer.autonet.ml.data.table.TableFile;
@@ -221,7 +222,9 @@ class TableFormatsTest {
         for (byte[] content : List.of(xlsx(List.of(pixels)), parquet(List.of(List.of("p0", "p1"), pixels)))) {
             List<float[]> read = new ArrayList<>();
             NumberRows.read(
-                    DataFile.of(Files.write(Files.createTempDirectory(temp, "").resolve("t"), content)), read::add);
+                    DataFile.of(Files.write(Files.createTempDirectory(temp, "").resolve("t"), content)),
+                    CellInterpreter::pixel,
+                    read::add);
             assertThat(read).containsExactly(new float[] {0.5f, 0.5f});
         }
     }

@@ -191,7 +191,7 @@ class TableImportTest {
         refusal(table + "1\n").contains("line 22, column 2", "1 cell,");
         refusal(table + "1,\"cat\n2,dog\n").contains("line 22", "not closed");
         refusal(table + "12 kg,cat\n").contains("line 22, column 1 ('x'): '12 kg' is not a finite number");
-        refusal("y,x\n" + rows(20, i -> "c" + i % 2 + "," + i) + "Total,190\n")
+        refusal("y,x\n" + rows(20, i -> "c" + i % 2 + "," + i) + "Total,170\n")
                 .contains("line 22", "looks like a total");
         refusal(table.substring(4)).contains("add a line of column names");
         refusal(table + "1e99,cat\n").contains("line 22", "'1e99'");

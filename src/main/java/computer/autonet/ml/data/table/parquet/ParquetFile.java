@@ -10,6 +10,7 @@ import computer.autonet.port.file.FileFormat;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -24,6 +25,7 @@ public final class ParquetFile {
     private final DataFile file;
     private final ParquetFooter footer;
     private final ParquetField root;
+    private final List<ArrowType> arrowTypes;
     private final List<ParquetField> leaves = new ArrayList<>();
 
     /** The columns in which pandas stores an unnamed index. */
@@ -37,6 +39,12 @@ public final class ParquetFile {
         this.file = file;
         footer = decode(file, () -> ParquetFooter.read(file));
         root = decode(file, () -> ParquetField.root(file.name(), footer.schema, leaves));
+        Optional<List<ArrowType>> declared =
+                footer.arrowSchema.flatMap(schema -> ArrowType.parse(schema, leaves.size()));
+        if (declared.isEmpty() && footer.arrowSchema.isPresent()) {
+            file.note(file.name() + ": its Arrow schema is unreadable, so any durations are numbers without a unit");
+        }
+        arrowTypes = declared.orElse(Collections.nCopies(leaves.size(), ArrowType.PLAIN));
         index = root.children().stream()
                 .map(ParquetField::name)
                 .filter(name -> name.matches("__index_level_\\d+__"))
@@ -69,6 +77,7 @@ public final class ParquetFile {
                     IntFunction<SpooledColumn> column = i -> SpooledColumn.decode(
                             file,
                             leaves.get(i),
+                            arrowTypes.get(i),
                             new ParquetPages(
                                     file.name(), channel, group.chunks().get(i), leaves.get(i), unpacked),
                             spool,

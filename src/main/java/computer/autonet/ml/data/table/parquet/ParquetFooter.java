@@ -10,6 +10,7 @@ import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.parquet.format.ColumnMetaData;
 import org.apache.parquet.format.CompressionCodec;
 import org.apache.parquet.format.EncryptionAlgorithm;
@@ -27,6 +28,7 @@ final class ParquetFooter extends Util.FileMetaDataConsumer {
 
     private static final int TRAILER_BYTES = 8;
     private static final int MAGIC = 0x31524150;
+    private static final int ENCRYPTED_MAGIC = 0x45524150;
 
     /** The pages of one column in one row group. */
     record Chunk(long start, long bytes, long values, CompressionCodec codec) {}
@@ -36,6 +38,7 @@ final class ParquetFooter extends Util.FileMetaDataConsumer {
 
     final List<SchemaElement> schema = new ArrayList<>();
     final List<Group> groups = new ArrayList<>();
+    Optional<String> arrowSchema = Optional.empty();
     private final String name;
     private final SizeBudget rows;
     private final SizeBudget item;
@@ -57,7 +60,11 @@ final class ParquetFooter extends Util.FileMetaDataConsumer {
                             ParquetPages.slice(channel, end, TRAILER_BYTES).readAllBytes())
                     .order(ByteOrder.LITTLE_ENDIAN);
             int length = trailer.getInt();
-            if (trailer.getInt() != MAGIC || length <= 0 || length > end) {
+            int magic = trailer.getInt();
+            if (magic == ENCRYPTED_MAGIC) {
+                throw encrypted(file.name());
+            }
+            if (magic != MAGIC || length <= 0 || length > end) {
                 throw new IOException("no footer");
             }
             if (length > MAX_BYTES) {
@@ -88,6 +95,9 @@ final class ParquetFooter extends Util.FileMetaDataConsumer {
     @Override
     public void addRowGroup(RowGroup group) {
         item.reset();
+        if (group.getColumns().stream().anyMatch(column -> column.isSetCrypto_metadata())) {
+            throw encrypted(name);
+        }
         rows.spend(group.getNum_rows());
         if (group.getNum_rows() > 0) {
             groups.add(new Group(
@@ -128,12 +138,19 @@ final class ParquetFooter extends Util.FileMetaDataConsumer {
     public void setCreatedBy(String unused) {}
 
     @Override
-    public void addKeyValueMetaData(KeyValue unused) {
+    public void addKeyValueMetaData(KeyValue entry) {
+        if ("ARROW:schema".equals(entry.getKey())) {
+            arrowSchema = Optional.ofNullable(entry.getValue());
+        }
         item.reset();
     }
 
     @Override
     public void setEncryptionAlgorithm(EncryptionAlgorithm algorithm) {
-        throw DataException.malformed(name + " is encrypted", "save it without encryption");
+        throw encrypted(name);
+    }
+
+    private static DataException encrypted(String name) {
+        return DataException.malformed(name + " is encrypted Parquet", "save it without encryption");
     }
 }

@@ -2,7 +2,9 @@ package computer.autonet.ml.data.table.parquet;
 
 import com.fasterxml.jackson.core.io.NumberOutput;
 import computer.autonet.ml.data.DataLimits;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.table.CellType;
+import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.IsoTimes;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -14,6 +16,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
@@ -36,7 +39,16 @@ record ParquetValues(CellType type, Function<ColumnReader, @Nullable String> tex
     private static final int JULIAN_EPOCH_DAY = 2_440_588;
     private static final int MAX_DECIMAL_BYTES = 64;
 
-    static ParquetValues of(SchemaElement column) {
+    static ParquetValues of(SchemaElement column, ArrowType arrow, ReaderRevision revision) {
+        ParquetValues values = stored(column, revision.isCurrent() ? arrow.zone() : ZoneOffset.UTC);
+        if (values.type != CellType.NUMBER) {
+            return values;
+        }
+        return new ParquetValues(
+                arrow.integers(), in -> Cells.spellNumber(Objects.requireNonNull(values.text.apply(in)), revision));
+    }
+
+    private static ParquetValues stored(SchemaElement column, ZoneId zone) {
         LogicalType logical = column.isSetLogicalType() ? column.getLogicalType() : new LogicalType();
         String converted = String.valueOf(column.getConverted_type());
         Type physical = column.getType();
@@ -52,10 +64,11 @@ record ParquetValues(CellType type, Function<ColumnReader, @Nullable String> tex
         if (logical.isSetTIMESTAMP()) {
             return timestamps(
                     unit(logical.getTIMESTAMP().getUnit()),
-                    logical.getTIMESTAMP().isIsAdjustedToUTC());
+                    logical.getTIMESTAMP().isIsAdjustedToUTC(),
+                    zone);
         }
         if (converted.startsWith("TIMESTAMP_")) {
-            return timestamps(oldUnit, true);
+            return timestamps(oldUnit, true, zone);
         }
         if (logical.isSetTIME() || converted.startsWith("TIME_")) {
             ChronoUnit unit = logical.isSetTIME() ? unit(logical.getTIME().getUnit()) : oldUnit;
@@ -94,10 +107,10 @@ record ParquetValues(CellType type, Function<ColumnReader, @Nullable String> tex
         return new ParquetValues(CellType.NUMBER, text);
     }
 
-    private static ParquetValues timestamps(ChronoUnit unit, boolean utc) {
+    private static ParquetValues timestamps(ChronoUnit unit, boolean utc, ZoneId zone) {
         return new ParquetValues(CellType.TIME, in -> {
             Instant time = Instant.EPOCH.plus(in.getLong(), unit);
-            return utc ? time.toString() : IsoTimes.of(LocalDateTime.ofInstant(time, ZoneOffset.UTC));
+            return utc ? IsoTimes.of(time, zone) : IsoTimes.of(LocalDateTime.ofInstant(time, ZoneOffset.UTC));
         });
     }
 

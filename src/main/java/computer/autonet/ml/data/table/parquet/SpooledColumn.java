@@ -35,8 +35,9 @@ final class SpooledColumn {
     }
 
     static SpooledColumn decode(
-            DataFile file, ParquetField leaf, PageReader pages, SpoolFile spool, SizeBudget budget) {
-        ParquetValues values = ParquetValues.of(leaf.element());
+            DataFile file, ParquetField leaf, ArrowType arrow, PageReader pages, SpoolFile spool, SizeBudget budget) {
+        ParquetValues values =
+                ParquetValues.of(leaf.element(), arrow, file.options().revision());
         ColumnReader reader = new ColumnReaderImpl(leaf.descriptor(), pages, new PrimitiveConverter() {}, null);
         long start = spool.size();
         long rowChars = 0;

@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.table.xlsx;
 
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.table.IsoTimes;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -29,7 +30,8 @@ final class DateStyles {
     private enum Display {
         NUMBER,
         DATE,
-        TIME
+        TIME,
+        ELAPSED
     }
 
     private final List<Display> styles = new ArrayList<>();
@@ -57,6 +59,9 @@ final class DateStyles {
     }
 
     private static Display builtIn(int id) {
+        if (id == 46 || id == 79) {
+            return Display.ELAPSED;
+        }
         if (id >= 18 && id <= 21
                 || id == 32
                 || id == 33
@@ -80,7 +85,10 @@ final class DateStyles {
 
     private static Display ofCode(String code) {
         String symbols = LITERALS.matcher(code).replaceAll("").replaceAll("s[.,]?0+", "s");
-        if (ELAPSED.matcher(code).find() || symbols.contains("0") || symbols.contains("#")) {
+        if (ELAPSED.matcher(code).find()) {
+            return Display.ELAPSED;
+        }
+        if (symbols.contains("0") || symbols.contains("#")) {
             return Display.NUMBER;
         }
         if (symbols.contains("d") || symbols.contains("y")) {
@@ -92,10 +100,20 @@ final class DateStyles {
         return symbols.contains("m") ? Display.DATE : Display.NUMBER;
     }
 
+    private Display display(int style) {
+        return style >= 0 && style < styles.size() ? styles.get(style) : Display.NUMBER;
+    }
+
+    /** Whether the style counts hours past 24, or shows a clock for a number that is neither a time of day nor a date after 1900. */
+    boolean isDuration(int style, double days, ReaderRevision revision) {
+        return display(style) == Display.ELAPSED
+                || (revision.isCurrent() && display(style) == Display.TIME && (days < 0 || (days > 1 && days < 366)));
+    }
+
     /** The date or time that a number shows in this style, to the millisecond. */
     Optional<String> time(int style, double days) {
-        Display display = style >= 0 && style < styles.size() ? styles.get(style) : Display.NUMBER;
-        if (display == Display.NUMBER || !(Math.abs(days) < END_OF_CALENDAR)) {
+        Display display = display(style);
+        if (display == Display.NUMBER || display == Display.ELAPSED || !(Math.abs(days) < END_OF_CALENDAR)) {
             return Optional.empty();
         }
         LocalDate epoch = from1904

@@ -3,6 +3,7 @@ package computer.autonet.ml.data.table.xlsx;
 import com.fasterxml.jackson.core.io.NumberOutput;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.NoteTally;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.SizeBudget;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.Cells;
@@ -20,6 +21,8 @@ final class SheetReader {
 
     private static final int MAX_COLUMNS = 1 << 14;
     private static final Pattern INTEGER = Pattern.compile("-?[1-9]\\d{0,19}|0");
+
+    private static final Pattern NOT_FINITE = Pattern.compile("(?i)[-+]?inf|nan");
 
     private final Workbook workbook;
     private final String name;
@@ -46,7 +49,8 @@ final class SheetReader {
     void read(Predicate<TableRow> more) {
         int passed = 0;
         while (xml.nextIn(0)) {
-            if (xml.name().equals("mergeCell")) {
+            if (xml.name().equals("mergeCell")
+                    && !workbook.file.options().revision().isCurrent()) {
                 findings.add("of merged cells only the first has a value", Cells.quote(xml.attribute("ref")));
             } else if (xml.name().equals("row") && xml.depth() == 3) {
                 TableRow next = readRow();
@@ -143,19 +147,27 @@ final class SheetReader {
             case "b" -> set(CellType.BOOLEAN, String.valueOf(value.equals("1") || value.equalsIgnoreCase("true")));
             case "d" -> set(CellType.TIME, value.replaceFirst("T00:00:00(\\.0+)?$", ""));
             case "e" -> missing("errors such as #DIV/0! are read as missing");
-            default -> {
-                double number = Double.parseDouble(value);
-                // Excel writes 0.1 as 0.10000000000000001.
-                workbook.styles
-                        .time(style, number)
-                        .ifPresentOrElse(
-                                time -> set(CellType.TIME, time),
-                                () -> set(
-                                        CellType.NUMBER,
-                                        INTEGER.matcher(value).matches()
-                                                ? value
-                                                : NumberOutput.toString(number, true)));
-            }
+            default -> convertNumber(style, value);
+        }
+    }
+
+    private void convertNumber(int style, String value) {
+        if (NOT_FINITE.matcher(value).matches()) {
+            set(CellType.NUMBER, value);
+            return;
+        }
+        double number = Double.parseDouble(value);
+        ReaderRevision revision = workbook.file.options().revision();
+        // Excel writes 0.1 as 0.10000000000000001.
+        String digits = INTEGER.matcher(value).matches()
+                ? value
+                : Cells.spellNumber(NumberOutput.toString(number, true), revision);
+        if (workbook.styles.isDuration(style, number, revision)) {
+            set(CellType.DAYS, digits);
+        } else {
+            workbook.styles
+                    .time(style, number)
+                    .ifPresentOrElse(time -> set(CellType.TIME, time), () -> set(CellType.NUMBER, digits));
         }
     }
 

@@ -13,6 +13,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 /** An open xlsx file: its list of sheets, and the strings and styles that they share. */
 public final class Workbook implements Closeable {
     private static final int MAX_SHEETS = 1_000;
+    private static final int MAX_MERGED_RANGES = 1_000_000;
     private static final int MAX_PATH_CHARS = 1_000;
 
     /** For the styles, the list of sheets and the links between parts, whose content stays in the heap. */
@@ -179,6 +181,22 @@ public final class Workbook implements Closeable {
     /** Whether the writer left the formulas for a spreadsheet program to calculate. */
     boolean isUncalculated() {
         return uncalculated;
+    }
+
+    /** From the top down. They are stored after the cells, so this takes a pass over the sheet. */
+    public List<MergedRange> mergedRanges(Sheet sheet) throws IOException {
+        List<MergedRange> ranges = new ArrayList<>();
+        var count = SizeBudget.of(file.name(), MAX_MERGED_RANGES, "ranges of merged cells", "unmerge them");
+        try (XmlPart xml = part(sheet.part, DataLimits.MAX_BYTES)) {
+            while (xml.nextIn(0)) {
+                if (xml.name().equals("mergeCell")) {
+                    count.spend(1);
+                    MergedRange.parse(xml.attribute("ref")).ifPresent(ranges::add);
+                }
+            }
+        }
+        ranges.sort(Comparator.comparingInt(MergedRange::top));
+        return ranges;
     }
 
     /** Passes each row to {@code more}, until it returns false. Empty cells and rows at the end are omitted. */
