@@ -115,6 +115,26 @@ tests:
             exp_annotations: {summary: "some blobs may be lost with the disk of a"}
           - exp_labels: {severity: warning, instance: b}
             exp_annotations: {summary: "some blobs may be lost with the disk of b"}
+  - name: a new loss, an old one, and sweeps that keep failing
+    interval: 4m
+    input_series:
+      - {series: 'autonet_blobs_lost{instance="a"}', values: "0 1x4"}
+      - {series: 'autonet_blobs_maintenance_total{instance="a",outcome="lost"}', values: "0 1x4"}
+      - {series: 'autonet_blobs_lost{instance="b"}', values: "1x5"}
+      - {series: 'autonet_blobs_maintenance_total{instance="b",outcome="lost"}', values: "1x5"}
+      - {series: 'autonet_blobs_pruning_failed{instance="a"}', values: "1x35"}
+    alert_rule_test:
+      - eval_time: 10m
+        alertname: AutonetBlobLost
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations: {summary: "a has lost a blob that no other node has"}
+      - {eval_time: 1h, alertname: AutonetPruningFails}
+      - eval_time: 125m
+        alertname: AutonetPruningFails
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations: {summary: "a cannot delete expired blobs"}
   - name: confined blobs that their zones cannot hold, and some that were repaired
     interval: 4m
     input_series:

@@ -57,6 +57,17 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "some blobs may be lost with the disk of {{ $labels.instance }}"
+      - alert: AutonetBlobLost
+        expr: autonet_blobs_lost > 0 and ignoring(outcome) increase(autonet_blobs_maintenance_total{outcome="lost"}[1d]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has lost a blob that no other node has"
+      - alert: AutonetPruningFails
+        expr: autonet_blobs_pruning_failed == 1
+        for: 2h
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot delete expired blobs"
       # The age is +Inf on a node that has no spore yet, and NaN on one without a spore folder.
       - alert: AutonetSporeOld
         expr: autonet_spore_age_seconds > 2 * autonet_spore_interval_seconds

@@ -33,6 +33,8 @@ network:
   clientSecret: ""
   # Addresses of owners for whose projects the nodes work.
   sponsors: []
+  # Time after which a settled project's data, updates and intermediate models are deleted, such as 30d; empty keeps them.
+  blobRetention: ""
 
 nodes:
   # They host processes and keep blobs. A majority must be there, so three outlive the loss of one.

@@ -455,7 +455,7 @@ class ArchitectureTest {
                     .and(not(resideInAnyPackage(packages("ml", "port", "protocol", "base")))));
 
     @ArchTest
-    static final ArchRule blob = only("adapter.blob", "port", "base", "com.github.luben.zstd");
+    static final ArchRule blob = only("adapter.blob", "port", "base", "com.github.luben.zstd", "org.rocksdb");
 
     @ArchTest
     static final ArchRule data = only(

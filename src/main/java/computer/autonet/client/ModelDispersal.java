@@ -33,10 +33,27 @@ public final class ModelDispersal {
 
     private final NetworkClient client;
     private final GatewayApi gateway;
+    private final Duration term;
 
     ModelDispersal(NetworkClient client, GatewayApi gateway) {
+        this(client, gateway, TERM);
+    }
+
+    private ModelDispersal(NetworkClient client, GatewayApi gateway, Duration term) {
+        this.term = term;
         this.client = client;
         this.gateway = gateway;
+    }
+
+    /** RETAIN-09: the same for intermediate models, whose fragments last only for the network's retention time. */
+    public CompletionStage<ModelDispersal> temporary() {
+        return client.blobRetention()
+                .thenApply(time -> new ModelDispersal(
+                        client,
+                        gateway,
+                        time.filter(set -> set.compareTo(TERM) < 0)
+                                .map(set -> set.plusDays(1))
+                                .orElse(TERM)));
     }
 
     /**
@@ -117,7 +134,7 @@ public final class ModelDispersal {
                                                                 id,
                                                                 content.length,
                                                                 policy,
-                                                                info.nowMillis() + TERM.toMillis())
+                                                                info.nowMillis() + term.toMillis())
                                                         .forAccount(account)
                                                         .cutAt(offsets),
                                                 content))))

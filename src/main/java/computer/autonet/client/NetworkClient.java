@@ -51,6 +51,7 @@ import computer.autonet.v1.Head;
 import computer.autonet.v1.ListProcessesRequest;
 import computer.autonet.v1.ReadEntriesRequest;
 import computer.autonet.v1.SubmitRequest;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -88,6 +89,7 @@ public final class NetworkClient {
     private final Map<QueueKey, ActQueue> queues = new LinkedHashMap<>(16, 0.75f, true);
     private final AtomicReference<@Nullable Hash> firstNetwork = new AtomicReference<>();
     private volatile @Nullable NetworkInfo known;
+    private volatile long blobRetentionMillis;
     private volatile @Nullable LawInForce law;
     private volatile @Nullable Genesis genesis;
 
@@ -144,6 +146,7 @@ public final class NetworkClient {
                 new Identity(Ids.hash(response.getTreasury())),
                 timer,
                 response.getNowMillis() - timer.millis());
+        blobRetentionMillis = response.getBlobRetentionMillis();
         known = info;
         return info;
     }
@@ -522,12 +525,20 @@ public final class NetworkClient {
                         blobs.put(wish.blob(), StorageCodec.sign(signer, info.id(), wish, info.nowMillis()), content));
     }
 
+    /** How long a new project's data, updates and intermediate models are kept after its settlement; empty if for ever (RETAIN-08). */
+    public CompletionStage<Optional<Duration>> blobRetention() {
+        return network()
+                .thenApply(info -> Optional.of(blobRetentionMillis)
+                        .filter(millis -> millis > 0)
+                        .map(Duration::ofMillis));
+    }
+
     /** Erasure coding for models and frozen bases. */
     public ModelDispersal dispersal() {
         return new ModelDispersal(this, gateway);
     }
 
-    /** Stores bytes that somebody else should have stored: they are sent only if the network lacks them. */
+    /** Stores bytes that somebody else should have stored: they are sent only if the network lacks them. Only an upload prevents pruning. */
     public CompletionStage<BlobId> ensureBlob(SigningKey owner, byte[] content) {
         BlobId id = BlobId.of(content);
         return blobs.has(id)

@@ -80,7 +80,7 @@ final class BlobIntake {
                                 response.setSpread(SpreadBlobs.toProto(stored)).build())
                 : access.quotas()
                         .take(claim, claim.size())
-                        .thenCompose(taken -> access.blobs().put(chunks))
+                        .thenCompose(taken -> access.blobs().put(claim.owner(), claim.blob(), chunks))
                         .thenApply(id -> {
                             if (!id.equals(claim.blob())) {
                                 throw notAsSigned("they are those of " + id);

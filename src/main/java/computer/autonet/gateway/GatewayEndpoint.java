@@ -109,6 +109,7 @@ import computer.autonet.v1.TryMessageResponse;
 import computer.autonet.v1.WatchRequest;
 import computer.autonet.v1.WatchResponse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -136,6 +137,7 @@ public final class GatewayEndpoint implements GatewayService {
     private final ConsoleApi console;
     private final Models models;
     private final Inference inference;
+    private volatile long retentionMillis;
     private final BlobTransfer blobs;
     private final BlobIntake intake;
     private final SpreadBlobs spread;
@@ -213,6 +215,7 @@ public final class GatewayEndpoint implements GatewayService {
                 .setNowMillis(now)
                 .setIssued(Tables.at(genesis.issued(), Asset.ATN).units().toString())
                 .setGenesis(genesisFile)
+                .setBlobRetentionMillis(retentionMillis)
                 .addAllKinds(Kind.all().stream()
                         .map(kind -> GetNetworkResponse.Kind.newBuilder()
                                 .setNumber(kind.number())
@@ -645,6 +648,11 @@ public final class GatewayEndpoint implements GatewayService {
     @Override
     public CompletionStage<InferResponse> infer(InferRequest request) {
         return inference.infer(request);
+    }
+
+    /** RETAIN-08: the retention time that clients are told. */
+    public void announceRetention(Duration time) {
+        retentionMillis = time.toMillis();
     }
 
     /** Whether {@link #infer} answers. */

@@ -1,6 +1,7 @@
 package computer.autonet.port;
 
 import computer.autonet.base.BlobId;
+import computer.autonet.base.Identity;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +18,11 @@ public interface Blobs {
      * sender costs nothing but its file.
      */
     CompletionStage<BlobId> put(Flow.Publisher<byte[]> chunks);
+
+    /** The same for a signed upload. A store that prunes records who needs the blob (RETAIN-04); the caller compares the ids. */
+    default CompletionStage<BlobId> put(Identity uploader, BlobId expected, Flow.Publisher<byte[]> chunks) {
+        return put(chunks);
+    }
 
     /** Opens a blob. The caller closes it. */
     CompletionStage<Content> get(BlobId id);

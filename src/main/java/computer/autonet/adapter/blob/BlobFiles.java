@@ -13,7 +13,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -29,6 +31,9 @@ final class BlobFiles {
 
     /** Held while a blob's name is given or taken away, so that what a put has just healed stays. */
     private final Object naming = new Object();
+
+    /** Running totals by the first byte of the id, guarded by {@link #naming}. A missing one is counted when it is needed. */
+    private final Map<Integer, Long> totals = new HashMap<>();
 
     private BlobFiles(Path root) {
         this.root = root;
@@ -72,7 +77,9 @@ final class BlobFiles {
                 Files.createDirectories(folder);
                 sync(root);
             }
+            long growth = size(written) - size(file);
             Files.move(written, file, ATOMIC_MOVE, REPLACE_EXISTING);
+            count(id, growth);
         }
         if (folder != null) {
             sync(folder);
@@ -87,6 +94,7 @@ final class BlobFiles {
         try {
             synchronized (naming) {
                 if (!isWhole(id)) {
+                    recount(id);
                     Files.move(path(id), damaged.resolve(id.toString()), ATOMIC_MOVE, REPLACE_EXISTING);
                 }
             }
@@ -107,7 +115,9 @@ final class BlobFiles {
         Path file = path(id);
         boolean deleted;
         synchronized (naming) {
+            long size = size(file);
             deleted = Files.deleteIfExists(file);
+            count(id, -size);
         }
         Path folder = file.getParent();
         if (deleted && folder != null) {
@@ -128,6 +138,51 @@ final class BlobFiles {
                     .sorted()
                     .toList();
             return ids.stream();
+        }
+    }
+
+    long usedBytes() throws IOException {
+        long sum = 0;
+        for (int prefix = 0; prefix < 256; prefix++) {
+            sum += total(prefix);
+        }
+        return sum;
+    }
+
+    private long total(int prefix) throws IOException {
+        synchronized (naming) {
+            Long total = totals.get(prefix);
+            if (total == null) {
+                total = 0L;
+                for (BlobId id : list(prefix).toList()) {
+                    total += size(path(id));
+                }
+                totals.put(prefix, total);
+            }
+            return total;
+        }
+    }
+
+    void recount(BlobId id) {
+        synchronized (naming) {
+            totals.remove(firstByte(id));
+        }
+    }
+
+    private void count(BlobId id, long growth) {
+        totals.computeIfPresent(firstByte(id), (prefix, total) -> total + growth);
+    }
+
+    private static int firstByte(BlobId id) {
+        return id.hash().toArray()[0] & 0xff;
+    }
+
+    /** Zero for a missing file. */
+    private static long size(Path file) throws IOException {
+        try {
+            return Files.size(file);
+        } catch (NoSuchFileException absent) {
+            return 0;
         }
     }
 

@@ -167,18 +167,14 @@ public final class DiskBlobs implements Blobs, AutoCloseable {
         });
     }
 
-    /** What all blobs take. Looks at every file: not for often. */
+    /** The size of all blobs. Only the first call looks at every file (BLOB-17). */
     public long usedBytes() throws IOException {
-        long sum = 0;
-        for (int prefix = 0; prefix < 256; prefix++) {
-            try (Stream<BlobId> some = files.list(prefix)) {
-                for (BlobId id : (Iterable<BlobId>) some::iterator) {
-                    Path file = files.path(id);
-                    sum += Files.exists(file) ? Files.size(file) : 0;
-                }
-            }
-        }
-        return sum;
+        return files.usedBytes();
+    }
+
+    /** Corrects {@link #usedBytes} after a blob's file has changed or vanished outside this store. */
+    public void recount(BlobId id) {
+        files.recount(id);
     }
 
     /** The free space on their disk for this user. */

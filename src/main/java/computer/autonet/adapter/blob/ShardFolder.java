@@ -19,6 +19,9 @@ public final class ShardFolder implements ShardFiles {
     private final Path folder;
     private final Path incoming;
 
+    /** The running total (BLOB-17); negative until it is counted. Guarded by this. */
+    private long total = -1;
+
     /** Makes the folder if it is not there, and removes what broken transfers left in it. */
     public ShardFolder(Path folder) throws IOException {
         this.folder = folder;
@@ -61,7 +64,11 @@ public final class ShardFolder implements ShardFiles {
         public void finish(Hash root) throws IOException {
             out.force(true);
             out.close();
-            Files.move(draft, file(root), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            synchronized (ShardFolder.this) {
+                long next = total < 0 || Files.exists(file(root)) ? -1 : total + Files.size(draft);
+                Files.move(draft, file(root), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+                total = next;
+            }
             WholeFile.sync(folder);
         }
 
@@ -86,14 +93,23 @@ public final class ShardFolder implements ShardFiles {
     }
 
     @Override
-    public void delete(Hash root) throws IOException {
+    public synchronized void delete(Hash root) throws IOException {
+        // A corrupt fragment may have lost the size with which it was counted.
+        total = -1;
         if (Files.deleteIfExists(file(root))) {
             WholeFile.sync(folder);
         }
     }
 
     @Override
-    public long usedBytes() throws IOException {
+    public synchronized long usedBytes() throws IOException {
+        if (total < 0) {
+            total = count();
+        }
+        return total;
+    }
+
+    private long count() throws IOException {
         long sum = 0;
         try (Stream<Path> files = Files.list(folder)) {
             for (Path file : files.toList()) {

@@ -4,6 +4,7 @@ import computer.autonet.adapter.workload.WorkloadManifest;
 import computer.autonet.adapter.workload.WorkloadPacker;
 import computer.autonet.adapter.workload.WorkloadSettings;
 import computer.autonet.base.Identity;
+import computer.autonet.client.NetworkClient;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.service.cloud.CloudClient;
 import computer.autonet.service.cloud.SegmentUploads;
@@ -41,7 +42,13 @@ public record WorkloadFolder(Path path, WorkloadSettings settings) {
 
     /** Skips blobs that the network has, so an interrupted upload resumes and an update sends only what changed. */
     WorkloadManifest upload(CloudClient cloud, SigningKey key, LongConsumer storedBytes) throws IOException {
-        var uploads = new SegmentUploads(blob -> cloud.network().ensureBlob(key, blob), storedBytes);
+        NetworkClient network = cloud.network();
+        // RETAIN-04: no log names a segment, so where blobs are pruned, only its own upload protects it.
+        var uploads = new SegmentUploads(
+                blob -> network.blobRetention()
+                        .thenCompose(
+                                time -> time.isPresent() ? network.putBlob(key, blob) : network.ensureBlob(key, blob)),
+                storedBytes);
         WorkloadManifest manifest = WorkloadPacker.pack(path, settings, uploads::add);
         uploads.finish();
         return manifest;

@@ -89,6 +89,7 @@ final class RunningNode {
         Optional<JoinPolicy> policy = JoinPolicy.of(config);
         List<ProcessId> courts = JoinPolicy.courts(config.getStringList("autonet.accepted-courts"));
         var bridgeSettings = BridgeService.BridgeSettings.of(config);
+        long workSize = WorkFolder.checkedLimit(config.getBytes("autonet.work-size"));
         Node node = start(trainer);
         ExecutorService threads = Executors.newFixedThreadPool(2, DaemonThreads.named("autonet-work"));
         NativeBulk.useForSealing();
@@ -96,7 +97,7 @@ final class RunningNode {
         var engine = new WorkEngine(
                 node.client(),
                 node.trainer(),
-                new WorkFolder(data.resolve("work")),
+                WorkFolder.bounded(data.resolve("work"), workSize),
                 threads,
                 node.awareness()::fresh,
                 new WorkReporter(console, false));

@@ -1,5 +1,7 @@
 package computer.autonet.cli.node;
 
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.journal.SnapshotDatabase;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.adapter.work.WorkFolder;
@@ -41,6 +43,7 @@ import computer.autonet.terminal.SignerOptions;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -158,6 +161,13 @@ public final class WorkerCommand implements Callable<Integer> {
     Path workDir = Path.of(".autonet", "worker");
 
     @Option(
+            names = "--work-size",
+            paramLabel = "SIZE",
+            defaultValue = "20GiB",
+            description = "Size limit of --work-dir, at least 2GiB (default: ${DEFAULT-VALUE}).")
+    String workSize = "20GiB";
+
+    @Option(
             names = "--certificate",
             paramLabel = "HEX",
             description = "Id of a checkpoint from a trusted source (committee show); the node's history must "
@@ -175,6 +185,7 @@ public final class WorkerCommand implements Callable<Integer> {
                                 ? ""
                                 : gateway.process(Kind.COURT, approvedBy).toString());
         List<ProcessId> courts = JoinPolicy.courts(acceptedCourts);
+        long workBytes = workBytes();
         Optional<ProcessId> target = auto ? Optional.empty() : Optional.of(gateway.process(Kind.PROJECT, project));
         KeyFiles.Store keys = signer.open(new Pkcs12KeyFiles());
         SigningKey key = keys.signer(signer.name());
@@ -198,7 +209,8 @@ public final class WorkerCommand implements Callable<Integer> {
                     .join()
                     .state());
             NativeBulk.useForSealing();
-            var engine = new WorkEngine(client, trainer, new WorkFolder(workDir), threads, outside::serving, doings);
+            var engine = new WorkEngine(
+                    client, trainer, WorkFolder.bounded(workDir, workBytes), threads, outside::serving, doings);
             engine.acceptCourts(courts);
             past.follow(client, engine.committee());
             ending.throwIfFailed();
@@ -500,6 +512,15 @@ public final class WorkerCommand implements Callable<Integer> {
             } else {
                 over.complete(why);
             }
+        }
+    }
+
+    private long workBytes() {
+        try {
+            return WorkFolder.checkedLimit(
+                    ConfigFactory.parseMap(Map.of("size", workSize)).getBytes("size"));
+        } catch (ConfigException | IllegalArgumentException e) {
+            throw new UserError("SIZE_INVALID", "--work-size is '" + workSize + "'", "write a size such as 50GiB", e);
         }
     }
 }

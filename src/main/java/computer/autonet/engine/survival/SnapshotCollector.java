@@ -25,6 +25,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +42,7 @@ public final class SnapshotCollector implements AutoCloseable {
 
     private final NetworkClient network;
     private final Blobs blobs;
+    private final BiFunction<Optional<BlobId>, Integer, CompletionStage<List<BlobId>>> candidates;
     private final BooleanSupplier fresh;
     private final ScheduledExecutorService thread;
 
@@ -49,12 +51,19 @@ public final class SnapshotCollector implements AutoCloseable {
 
     /**
      * @param blobs of this node
+     * @param candidates pages of ids, as {@link Blobs#list} gives them, that include every snapshot
      * @param fresh whether what the network says can be relied on now
      * @param every how often it looks
      */
-    public SnapshotCollector(NetworkClient network, Blobs blobs, BooleanSupplier fresh, Duration every) {
+    public SnapshotCollector(
+            NetworkClient network,
+            Blobs blobs,
+            BiFunction<Optional<BlobId>, Integer, CompletionStage<List<BlobId>>> candidates,
+            BooleanSupplier fresh,
+            Duration every) {
         this.network = network;
         this.blobs = blobs;
+        this.candidates = candidates;
         this.fresh = fresh;
         this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-images"));
         PeriodicTasks.repeat(
@@ -100,16 +109,19 @@ public final class SnapshotCollector implements AutoCloseable {
     /** All images on this disk, by their programs. */
     private Map<Hash, List<Stored>> images() throws IOException {
         Map<Hash, List<Stored>> images = new HashMap<>();
-        List<BlobId> page = await(blobs.list(Optional.empty(), PAGE));
+        List<BlobId> page = await(candidates.apply(Optional.empty(), PAGE));
         while (!page.isEmpty()) {
             for (BlobId blob : page) {
+                if (!await(blobs.has(blob))) {
+                    continue;
+                }
                 try (InputStream content = await(blobs.getFrom(blob, 0)).stream()) {
                     Image.Head.read(content.readNBytes(Image.Head.size()))
                             .ifPresent(head -> images.computeIfAbsent(head.program(), any -> new ArrayList<>())
                                     .add(new Stored(blob, head.next())));
                 }
             }
-            page = await(blobs.list(Optional.of(page.get(page.size() - 1)), PAGE));
+            page = await(candidates.apply(Optional.of(page.get(page.size() - 1)), PAGE));
         }
         return images;
     }

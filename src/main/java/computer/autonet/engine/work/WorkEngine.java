@@ -2,6 +2,7 @@ package computer.autonet.engine.work;
 
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
@@ -46,6 +47,7 @@ public final class WorkEngine implements AutoCloseable {
     private final NetworkClient network;
     private final Trainer trainer;
     private final WorkStore store;
+    private final WorkCleaner cleaner;
     private final Executor executor;
     private final SharedResults outcomes = new SharedResults();
     private final BooleanSupplier fresh;
@@ -83,6 +85,8 @@ public final class WorkEngine implements AutoCloseable {
         this.executor = executor;
         this.fresh = fresh;
         this.listener = listener;
+        this.cleaner = new WorkCleaner(network, store, outcomes, executor);
+        store.projects().forEach(cleaner::follow);
     }
 
     /** CHAL-09: a project's court can slash its members, so participants stake only under courts that the operator names here. */
@@ -166,7 +170,7 @@ public final class WorkEngine implements AutoCloseable {
                 project,
                 network,
                 trainer,
-                store,
+                project.kind() == Kind.PROJECT ? store.forProject(project) : store,
                 outcomes,
                 new MissingBlobBudget(),
                 executor,
@@ -203,6 +207,7 @@ public final class WorkEngine implements AutoCloseable {
         participant.finished().thenRun(() -> {
             participant.close();
             participants.remove(participant);
+            cleaner.follow(project);
         });
         participant.wake();
         scheduleStakeCheck();
@@ -277,6 +282,7 @@ public final class WorkEngine implements AutoCloseable {
     /** Ends all participants; they find their duties again when they are restarted. */
     @Override
     public void close() {
+        cleaner.close();
         // Only what is closed is forgotten: one that starts meanwhile is there for the next call.
         participants.forEach(Participant::close);
         seats.forEach((who, seat) -> {

@@ -41,10 +41,13 @@ final class BlobKeeper {
      * @param stopping whether other nodes must no longer count on this disk
      */
     static Behavior<KeeperRequest> create(
-            Blobs local, Consumer<Set<ActorRef<KeeperRequest>>> seen, BooleanSupplier stopping) {
+            Blobs local,
+            UploadExchange uploads,
+            Consumer<Set<ActorRef<KeeperRequest>>> seen,
+            BooleanSupplier stopping) {
         return Behaviors.setup(context -> {
             ActorSystem<Void> system = context.getSystem();
-            var transfer = new Transfer(system, local);
+            var transfer = new Transfer(system, local, uploads);
             ActorRef<Receptionist.Listing> listings = context.messageAdapter(
                     Receptionist.Listing.class, listing -> new Keepers(listing.getServiceInstances(KEY)));
             system.receptionist().tell(Receptionist.register(KEY, context.getSelf()));
@@ -71,14 +74,17 @@ final class BlobKeeper {
                             return Behaviors.same();
                         }
                         BlobId id = BlobId.ofHex(hold.id());
+                        boolean onlyAsks = hold.from().equals(context.getSelf());
                         taken(
-                                        () -> local.has(id)
-                                                .thenCompose(here -> here
-                                                        ? CompletableFuture.completedFuture(true)
-                                                        : transfer.pull(hold.from(), id)),
+                                        () -> onlyAsks ? local.has(id) : transfer.hold(hold.from(), id),
                                         System.nanoTime() + PeerBlobs.TAKING.toNanos())
                                 .exceptionally(failure -> false)
                                 .thenAccept(held -> hold.replyTo().tell(new Held(held && !stopping.getAsBoolean())));
+                        return Behaviors.same();
+                    })
+                    .onMessage(KeeperRequest.Merge.class, merge -> {
+                        uploads.merge(BlobId.ofHex(merge.id()), UploadRecord.decode(merge.uploads()))
+                                .thenAccept(merged -> merge.replyTo().tell(new KeeperRequest.Merged(merged.encode())));
                         return Behaviors.same();
                     })
                     .build();

@@ -3,11 +3,13 @@ package computer.autonet.peer.blob;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
 import computer.autonet.peer.blob.KeeperRequest.Held;
 import computer.autonet.peer.blob.KeeperRequest.Hold;
 import computer.autonet.port.BlobException;
 import computer.autonet.port.BlobException.Reason;
 import computer.autonet.port.Blobs;
+import computer.autonet.port.storage.PrunableBlobs;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.wire.KryoSerializer;
 import java.io.InputStream;
@@ -18,6 +20,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -51,7 +54,7 @@ import org.slf4j.LoggerFactory;
  * there is, and refused where the second one cannot be reached; a get of what is not here fetches it and keeps it.
  * {@link #replicate} restores the second copies after nodes have come or gone.
  */
-public final class PeerBlobs implements Blobs {
+public final class PeerBlobs implements Blobs, PrunableBlobs {
     private static final Logger LOG = LoggerFactory.getLogger(PeerBlobs.class);
 
     /** A peer has so long to say whether it has a blob. */
@@ -75,6 +78,7 @@ public final class PeerBlobs implements Blobs {
     private final ActorSystem<?> system;
     private final Blobs local;
     private final Transfer transfer;
+    private final UploadExchange uploads;
     private final Function<Member, String> name;
     private final Predicate<Member> isHost;
     private final Duration search;
@@ -91,12 +95,20 @@ public final class PeerBlobs implements Blobs {
      * @param name of a member, for clients: where the others reach it is for its operator alone
      */
     public PeerBlobs(ActorSystem<?> system, Blobs local, Function<Member, String> name) {
-        this(system, local, name, member -> true);
+        this(system, local, name, member -> true, Optional.empty());
     }
 
-    /** @param isHost false for a gateway, whose disk may go with it */
-    public PeerBlobs(ActorSystem<?> system, Blobs local, Function<Member, String> name, Predicate<Member> isHost) {
-        this(system, local, name, isHost, SEARCH);
+    /**
+     * @param isHost false for a gateway, whose disk may go with it
+     * @param ledger present if this node has a retention time
+     */
+    public PeerBlobs(
+            ActorSystem<?> system,
+            Blobs local,
+            Function<Member, String> name,
+            Predicate<Member> isHost,
+            Optional<UploadLedger> ledger) {
+        this(system, local, name, isHost, ledger, SEARCH);
     }
 
     PeerBlobs(
@@ -104,6 +116,7 @@ public final class PeerBlobs implements Blobs {
             Blobs local,
             Function<Member, String> name,
             Predicate<Member> isHost,
+            Optional<UploadLedger> ledger,
             Duration search) {
         KryoSerializer.requireListed(system, KeeperRequest.class);
         this.system = system;
@@ -111,9 +124,10 @@ public final class PeerBlobs implements Blobs {
         this.isHost = isHost;
         this.search = search;
         this.local = local;
-        this.transfer = new Transfer(system, local);
+        this.uploads = new UploadExchange(system, local, ledger);
+        this.transfer = new Transfer(system, local, uploads);
         this.own = system.systemActorOf(
-                BlobKeeper.create(local, all -> this.keepers = Set.copyOf(all), () -> stopping),
+                BlobKeeper.create(local, uploads, all -> this.keepers = Set.copyOf(all), () -> stopping),
                 "blob-keeper",
                 Props.empty());
     }
@@ -156,10 +170,24 @@ public final class PeerBlobs implements Blobs {
     }
 
     private long replicateAll() throws InterruptedException, ExecutionException {
+        // A peer of an earlier release ignores upload records, and must not delay every blob.
+        Set<ActorRef<KeeperRequest>> ignoring = ConcurrentHashMap.newKeySet();
         var requests = new BlobReplicator.Peers() {
             @Override
             public CompletionStage<Boolean> has(ActorRef<KeeperRequest> peer, BlobId id) {
-                return hold(peer, id, peer, LOOKUP);
+                if (ignoring.contains(peer)) {
+                    // Unlike a lookup, this makes a peer that was only slow fetch the record.
+                    return copyTo(peer, id);
+                }
+                return uploads.with(peer, id)
+                        .handle((known, silent) -> {
+                            if (silent == null) {
+                                return hold(peer, id, peer, LOOKUP);
+                            }
+                            ignoring.add(peer);
+                            return copyTo(peer, id);
+                        })
+                        .thenCompose(held -> held);
             }
 
             @Override
@@ -215,12 +243,43 @@ public final class PeerBlobs implements Blobs {
 
     @Override
     public CompletionStage<BlobId> put(InputStream content) {
-        return local.put(content).thenCompose(this::secured);
+        return local.put(content).thenCompose(this::permanent).thenCompose(this::secured);
     }
 
     @Override
     public CompletionStage<BlobId> put(Flow.Publisher<byte[]> chunks) {
-        return local.put(chunks).thenCompose(this::secured);
+        return local.put(chunks).thenCompose(this::permanent).thenCompose(this::secured);
+    }
+
+    @Override
+    public CompletionStage<BlobId> put(Identity uploader, BlobId expected, Flow.Publisher<byte[]> chunks) {
+        return uploads.ledger()
+                .map(ledger -> ledger.uploading(expected, uploader).thenCompose(recorded -> local.put(chunks)))
+                .orElseGet(() -> local.put(chunks))
+                .thenCompose(this::secured);
+    }
+
+    private CompletionStage<BlobId> permanent(BlobId id) {
+        return uploads.ledger()
+                .map(ledger -> ledger.merge(id, UploadRecord.PERMANENT).thenApply(recorded -> id))
+                .orElseGet(() -> CompletableFuture.completedFuture(id));
+    }
+
+    /** On every member. Each must answer, because it may know of an upload that the others do not. */
+    @Override
+    public CompletionStage<Boolean> prune(BlobId id, Map<Identity, Long> released) {
+        if (!Cluster.get(system).selfMember().status().equals(MemberStatus.up())
+                || !unreachable().isEmpty()
+                || !withoutKeeper().isEmpty()) {
+            return CompletableFuture.failedFuture(
+                    new BlobException(Reason.UNANSWERED, "nothing is pruned while a member is out of reach"));
+        }
+        return uploads.prune(id, released, peers(id));
+    }
+
+    /** Whether this node knows that the blob is pruned. If so, it deletes any file that is left. */
+    public CompletionStage<Boolean> isPruned(BlobId id) {
+        return uploads.isPruned(id);
     }
 
     private CompletionStage<BlobId> secured(BlobId id) {
@@ -381,9 +440,16 @@ public final class PeerBlobs implements Blobs {
                                     silent.add(peer.path().address());
                                 }
                             }))
-                    .thenCompose(fetched ->
-                            fetched ? read.get() : CompletableFuture.failedFuture(nowhere(missing, asked, silent)));
+                    .thenCompose(fetched -> fetched
+                            ? read.get()
+                            : isPruned(id)
+                                    .thenCompose(pruned -> CompletableFuture.<T>failedFuture(
+                                            nowhere(pruned ? expired(id) : missing, asked, silent))));
         });
+    }
+
+    private static BlobException expired(BlobId id) {
+        return new BlobException(Reason.ABSENT, "blob " + id + " was deleted after the network's retention time");
     }
 
     /** GATE-16: it names whom this node asked. */

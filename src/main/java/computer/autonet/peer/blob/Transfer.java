@@ -15,6 +15,7 @@ import org.apache.pekko.stream.SourceRef;
 import org.apache.pekko.stream.StreamRefResolver;
 import org.apache.pekko.stream.javadsl.AsPublisher;
 import org.apache.pekko.stream.javadsl.JavaFlowSupport;
+import org.apache.pekko.stream.javadsl.Sink;
 
 /** Brings blobs of other nodes to this node's disk. The disk's own hash says whether they are what was asked for. */
 final class Transfer {
@@ -29,8 +30,10 @@ final class Transfer {
 
     private final ActorSystem<?> system;
     private final Blobs local;
+    private final UploadExchange uploads;
 
-    Transfer(ActorSystem<?> system, Blobs local) {
+    Transfer(ActorSystem<?> system, Blobs local, UploadExchange uploads) {
+        this.uploads = uploads;
         this.system = system;
         this.local = local;
     }
@@ -43,11 +46,29 @@ final class Transfer {
                     if (opened.source().isEmpty()) {
                         return CompletableFuture.completedFuture(false);
                     }
-                    SourceRef<byte[]> chunks = StreamRefResolver.get(system).resolveSourceRef(opened.source());
-                    Flow.Publisher<byte[]> publisher = chunks.getSource()
-                            .idleTimeout(SILENCE)
-                            .runWith(JavaFlowSupport.Sink.asPublisher(AsPublisher.WITHOUT_FANOUT), system);
-                    return local.put(publisher).thenApply(id::equals);
+                    return uploads.beforeCopy(peer, id).thenCompose(known -> receive(opened, id, known));
                 });
+    }
+
+    /** Like {@link #pull}, but an existing copy only takes over the peer's uploads. */
+    CompletionStage<Boolean> hold(ActorRef<KeeperRequest> peer, BlobId id) {
+        return local.has(id)
+                .thenCompose(here -> here
+                        ? uploads.beforeCopy(peer, id).thenCompose(known -> local.has(id))
+                        : CompletableFuture.completedFuture(false))
+                .thenCompose(kept -> kept ? CompletableFuture.completedFuture(true) : pull(peer, id));
+    }
+
+    private CompletionStage<Boolean> receive(Opened opened, BlobId id, UploadRecord known) {
+        SourceRef<byte[]> chunks = StreamRefResolver.get(system).resolveSourceRef(opened.source());
+        if (known.isPruned()) {
+            chunks.getSource().runWith(Sink.cancelled(), system);
+            return CompletableFuture.completedFuture(false);
+        }
+        Flow.Publisher<byte[]> publisher = chunks.getSource()
+                .idleTimeout(SILENCE)
+                .runWith(JavaFlowSupport.Sink.asPublisher(AsPublisher.WITHOUT_FANOUT), system);
+        return local.put(publisher)
+                .thenCompose(stored -> uploads.isPruned(id).thenApply(pruned -> !pruned && stored.equals(id)));
     }
 }

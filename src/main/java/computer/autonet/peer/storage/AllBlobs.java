@@ -2,6 +2,7 @@ package computer.autonet.peer.storage;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
+import computer.autonet.base.Identity;
 import computer.autonet.port.BlobException;
 import computer.autonet.port.Blobs;
 import computer.autonet.port.storage.BlobCache;
@@ -70,6 +71,11 @@ public final class AllBlobs implements Blobs {
     @Override
     public CompletionStage<BlobId> put(Flow.Publisher<byte[]> chunks) {
         return whole.put(chunks);
+    }
+
+    @Override
+    public CompletionStage<BlobId> put(Identity uploader, BlobId expected, Flow.Publisher<byte[]> chunks) {
+        return whole.put(uploader, expected, chunks);
     }
 
     @Override

@@ -39,8 +39,10 @@ record Cluster(int wanted, int quorum, int replicas, int available, List<Node> n
      * @param number its place: the highest is removed first
      * @param updated whether it runs what the StatefulSet says now
      * @param lawful whether its program has the rules of every enacted law (LAW-07); empty while it does not tell
+     * @param replicated whether other nodes are known to have all its blobs (BLOB-14)
      */
-    record Node(String name, int number, Health health, boolean updated, Optional<Boolean> lawful) {}
+    record Node(
+            String name, int number, Health health, boolean updated, Optional<Boolean> lawful, boolean replicated) {}
 
     ReconcileDecision next() {
         // KUBE-02, also where the object was written before Kubernetes knew the rule.
@@ -72,11 +74,14 @@ record Cluster(int wanted, int quorum, int replicas, int available, List<Node> n
             return waits(List.of());
         }
         if (wanted < replicas) {
-            return resize(replicas - 1);
+            return onceReplicated(resize(replicas - 1));
         }
         Optional<Node> old = nodes.stream().filter(node -> !node.updated()).findFirst();
         if (old.isPresent()) {
-            return update(old.get());
+            ReconcileDecision update = update(old.get());
+            // A further node may be the only place for the missing copies.
+            boolean needsRoom = wanted > replicas && update.step().isPresent() && !atRisk().isEmpty();
+            return needsRoom ? resize(replicas + 1) : onceReplicated(update);
         }
         if (wanted > replicas) {
             return resize(replicas + 1);
@@ -102,6 +107,24 @@ record Cluster(int wanted, int quorum, int replicas, int available, List<Node> n
         }
         Optional<Node> worse = updated.stream().filter(Cluster::lacksLaws).findFirst();
         return worse.isPresent() && !lacksLaws(old) ? lacking(worse.get()) : replace(old, "runs the previous revision");
+    }
+
+    /** KUBE-07: postpones a step that stops a ready node. */
+    private ReconcileDecision onceReplicated(ReconcileDecision decision) {
+        return decision.step().isEmpty() || atRisk().isEmpty()
+                ? decision
+                : new ReconcileDecision(
+                        decision.phase(),
+                        "waits for autonet_blobs_at_risk to be 0 on " + String.join(", ", atRisk()),
+                        Optional.empty());
+    }
+
+    /** A single node has no place for copies, so waiting would never end. */
+    private List<String> atRisk() {
+        return nodes.stream()
+                .filter(node -> replicas > 1 && !node.replicated())
+                .map(Node::name)
+                .toList();
     }
 
     private static boolean lacksLaws(Node node) {

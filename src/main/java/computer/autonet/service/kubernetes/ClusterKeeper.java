@@ -173,7 +173,8 @@ public final class ClusterKeeper {
                 number(pod),
                 leaving ? Health.LEAVING : ready ? Health.READY : Health.NOT_READY,
                 runs.equals(set.path("status").path("updateRevision").asText()),
-                figures.lawful());
+                figures.lawful(),
+                figures.replicated());
     }
 
     private List<NodeFigures> figures(List<JsonNode> pods) {

@@ -64,6 +64,11 @@ record NodeFigures(Map<String, Double> series) {
         return value("autonet_law_ready").map(value -> value == 1);
     }
 
+    /** False while the node is silent or still checking. A release without the metric is not waited for. */
+    boolean replicated() {
+        return !series.isEmpty() && series.getOrDefault("autonet_blobs_at_risk", 0.0) == 0;
+    }
+
     Optional<Integer> shards() {
         return value("autonet_shards").map(Double::intValue);
     }

@@ -109,6 +109,7 @@ public final class Node implements AutoCloseable {
     private final PaidKeeping keeping;
     private final SnapshotCollector images;
     private final NodeRedundancy redundancy;
+    private final BlobMaintenance maintenance;
     private final NodeSpores spores;
     private final ExecutorService threads;
     private final LogFile log;
@@ -186,6 +187,7 @@ public final class Node implements AutoCloseable {
                 new ClusterMembers(system, regions, ClusterView::name, this::disk)::list);
         endpoint.limitSigners(config.getInt("autonet.gateway.messages-per-signer"));
         endpoint.allowFreeInference(config.getBoolean("autonet.gateway.free-inference"));
+        endpoint.announceRetention(config.getDuration("autonet.blobs.retention"));
         this.awareness = new Awareness(this::surroundings);
         this.api = new NodeGateway(endpoint, Materializer.createMaterializer(system));
         this.client = new NetworkClient(api);
@@ -197,7 +199,12 @@ public final class Node implements AutoCloseable {
                 NodeStorage.amount(config, "autonet.overlay.least-pay"),
                 awareness::fresh);
         this.images = new SnapshotCollector(
-                client, storage.replicated(), awareness::fresh, config.getDuration("autonet.overlay.sweep-every"));
+                client,
+                storage.replicated(),
+                storage.catalog().inventory()::snapshots,
+                awareness::fresh,
+                config.getDuration("autonet.overlay.sweep-every"));
+        this.maintenance = new BlobMaintenance(config, storage, metrics);
         this.redundancy = new NodeRedundancy(storage.replicated(), joined.shards(), overlay);
         this.spores = new NodeSpores(
                 config,
@@ -249,6 +256,9 @@ public final class Node implements AutoCloseable {
             claimJournal(config, system, genesis.networkId().toHex());
             Optional<RestoreMark> restored = Restore.begun(config, system);
             NodeFiles.own(files.data(), system);
+            if (restored.isPresent()) {
+                BlobCatalog.discardRetention(files.data());
+            }
             CertificateRenewal.schedule(config, system);
             Evaluators.keepIn(files.data().resolve("computed"));
             NodeKeystore.drawMissing(
@@ -272,6 +282,7 @@ public final class Node implements AutoCloseable {
                 node.survival.close();
                 node.keeping.close();
                 node.images.close();
+                node.maintenance.close();
                 node.redundancy.close();
                 node.metrics.close();
                 throw e;
@@ -379,6 +390,7 @@ public final class Node implements AutoCloseable {
     private void measure(DatabaseMonitor database) {
         database.register(metrics);
         redundancy.start(metrics);
+        maintenance.start(client, awareness::fresh);
         spores.start(metrics);
         new NodeMeters(
                         endpoint,
@@ -585,6 +597,7 @@ public final class Node implements AutoCloseable {
                 binding -> binding.unbind(STOP_PATIENCE).toCompletableFuture().exceptionally(e -> null));
         survival.close();
         keeping.close();
+        maintenance.close();
         images.close();
         metrics.close();
         system.terminate();

@@ -9,6 +9,7 @@ import computer.autonet.adapter.blob.Zstandard;
 import computer.autonet.adapter.keystore.Pkcs12Keys;
 import computer.autonet.adapter.keystore.TlsAuthority;
 import computer.autonet.base.Amount;
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.gateway.AccountQuotas;
@@ -48,12 +49,14 @@ final class NodeStorage implements AutoCloseable {
     private final Ed25519Key key;
     private final ActorSystem<?> system;
     private final DiskBlobs own;
+    private final BlobCatalog catalog;
     private final ShardFiles shards;
     private final PeerBlobs replicated;
     private volatile Blobs blobs;
 
     private NodeStorage(
-            Config config, Path data, Ed25519Key key, ActorSystem<?> system, DiskBlobs own, ShardFiles shards) {
+            Config config, Path data, Ed25519Key key, ActorSystem<?> system, DiskBlobs own, ShardFiles shards)
+            throws IOException {
         this.config = config;
         this.data = data;
         this.key = key;
@@ -61,7 +64,11 @@ final class NodeStorage implements AutoCloseable {
         this.own = own;
         this.shards = shards;
         String hostRole = config.getString("autonet.process.role");
-        this.replicated = new PeerBlobs(system, own, ClusterView::name, member -> member.hasRole(hostRole));
+        this.catalog = new BlobCatalog(config, data, own);
+        // Also after a failed start.
+        system.classicSystem().registerOnTermination((Runnable) catalog::close);
+        this.replicated = new PeerBlobs(
+                system, catalog.inventory(), ClusterView::name, member -> member.hasRole(hostRole), catalog.ledger());
         this.blobs = replicated;
     }
 
@@ -211,6 +218,14 @@ final class NodeStorage implements AutoCloseable {
         return new HostPort(host, gateway.getPort());
     }
 
+    BlobCatalog catalog() {
+        return catalog;
+    }
+
+    void recount(BlobId id) {
+        own.recount(id);
+    }
+
     /** Whole blobs and shards. */
     long usedBytes() throws IOException {
         return own.usedBytes() + shards.usedBytes();
@@ -222,6 +237,7 @@ final class NodeStorage implements AutoCloseable {
 
     @Override
     public void close() {
+        catalog.close();
         own.close();
     }
 }

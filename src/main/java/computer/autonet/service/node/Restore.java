@@ -239,6 +239,7 @@ public final class Restore {
     }
 
     private void writeBlobs(Path data) throws IOException {
+        BlobCatalog.discardRetention(data);
         try (DiskBlobs blobs = NodeStorage.disk(config, data)) {
             backup.forEachBlob(blob -> blobs.put(new ByteArrayInputStream(blob))
                     .toCompletableFuture()

@@ -2,6 +2,7 @@ package computer.autonet.service.train;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
+import computer.autonet.base.Durations;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.BlobCipher;
@@ -164,6 +165,11 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
         if (quote.offer().isLocal()) {
             return;
         }
+        session.await(session.client().blobRetention())
+                .ifPresent(time -> listener.line(
+                        "retention  the data, updates and intermediate models are deleted %s after the project is settled;"
+                                + " the logs and the best and last models stay",
+                        Durations.format(time.toMillis())));
         quote.reportProposerPay(listener);
         quote.reportReserve(listener);
         quote.reportStake(listener);

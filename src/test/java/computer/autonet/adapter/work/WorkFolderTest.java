@@ -3,9 +3,14 @@ package computer.autonet.adapter.work;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
 import computer.autonet.port.training.WorkStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -60,5 +65,43 @@ class WorkFolderTest {
 
         assertThat(store.load("update")).isPresent();
         assertThat(store.load(WorkStore.TRACE_PREFIX + 1)).isEmpty();
+    }
+
+    private static ProcessId project(String name) {
+        return new ProcessId(Kind.PROJECT, Hash.digest(name));
+    }
+
+    @Test
+    void retain10TheSizeLimitEvictsEndedProjectsAndThenOldWorkButNoDataInUse(@TempDir Path empty) throws Exception {
+        var store = new WorkFolder(empty, 100, 300);
+        WorkStore running = store.forProject(project("running"));
+        for (String key : List.of("blob-data", "update-1")) {
+            running.save(key, new byte[100]);
+            Files.setLastModifiedTime(empty.resolve(key + ".work"), FileTime.fromMillis(0));
+        }
+        store.forProject(project("ended")).save("blob-base", new byte[100]);
+        assertThat(store.freeBytes()).isEqualTo(100);
+        store.release(project("ended"));
+        assertThat(store.freeBytes()).isEqualTo(200);
+
+        running.save("update-2", new byte[100]);
+        assertThat(empty.toFile().list()).containsOnly("projects", "blob-data.work", "update-1.work", "update-2.work");
+        running.save("update-3", new byte[150]);
+        assertThat(empty.toFile().list()).containsOnly("projects", "blob-data.work", "update-2.work", "update-3.work");
+        assertThatThrownBy(() -> WorkFolder.bounded(empty, 1 << 30)).hasMessageContaining("2GiB");
+    }
+
+    @Test
+    void retain11ErasingIncludesDraftsAndSparesWhatAnotherProjectUses(@TempDir Path empty) throws Exception {
+        var store = new WorkFolder(empty);
+        store.forProject(project("a")).save("update", new byte[1]);
+        store.forProject(project("a")).save("blob-shared", new byte[1]);
+        Files.writeString(empty.resolve("update.123.tmp"), "left by a crash");
+        assertThat(store.forProject(project("b")).load("blob-shared")).isPresent();
+
+        new WorkFolder(empty).erase(project("a"));
+        assertThat(empty.toFile().list()).containsOnly("projects", "blob-shared.work");
+        store.erase(project("b"));
+        assertThat(empty.toFile().list()).containsOnly("projects");
     }
 }

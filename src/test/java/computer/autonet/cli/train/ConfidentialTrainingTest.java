@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.app.Main;
 import computer.autonet.app.demo.TinyTask;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
+import computer.autonet.base.Durations;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -46,19 +48,24 @@ import computer.autonet.service.serve.RemoteModel;
 import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.MemorySnapshot;
+import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Printed;
 import computer.autonet.testkit.SingleNode;
 import computer.autonet.testkit.TinyGrpo;
 import computer.autonet.testkit.TinyLlama;
 import computer.autonet.v1.InferRequest;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -74,6 +81,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code train --confidential} against a real node, whose workers join every project of the owner. */
 @Tag("faults")
@@ -88,6 +97,7 @@ class ConfidentialTrainingTest {
 
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private String gateway = "";
+    private String settings = "";
 
     private interface Steps {
         void run(Node node) throws Exception;
@@ -135,7 +145,10 @@ class ConfidentialTrainingTest {
     private void onNode(Law law, Steps steps) throws Exception {
         Genesis genesis = genesis(law);
         try (Node node = Node.start(
-                        NodeConfig.embedded(folder.resolve("node"), 0), genesis, DispatchingTrainer.withThreads(1));
+                        ConfigFactory.parseString(settings)
+                                .withFallback(NodeConfig.embedded(folder.resolve("node"), 0)),
+                        genesis,
+                        DispatchingTrainer.withThreads(1));
                 var engine = new WorkEngine(
                                 node.client(),
                                 node.trainer(),
@@ -399,5 +412,66 @@ class ConfidentialTrainingTest {
                 node -> assertThat(SingleNode.refused(new TrainRuns(folder)
                                 .command("model", order(TrainRuns.PENGUINS, "--label=species", "--confidential"))))
                         .contains("--confidential needs version 3", "rules-version=3"));
+    }
+
+    /** The size of each file under a folder whose name matches. Unlike a walk, this tolerates concurrent deletions. */
+    private static Map<String, Long> sizes(File root, String pattern) {
+        Map<String, Long> sizes = new HashMap<>();
+        for (File file : Objects.requireNonNullElse(root.listFiles(), new File[0])) {
+            if (file.isDirectory()) {
+                sizes.putAll(sizes(file, pattern));
+            } else if (file.getName().matches(pattern)) {
+                sizes.put(file.getName(), file.length());
+            }
+        }
+        return sizes;
+    }
+
+    private static long total(Map<String, Long> sizes) {
+        return sizes.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void retain08AfterTheAnnouncedTimeUnderAThirdIsKeptAndTheProjectStillVerifies(boolean confidential)
+            throws Exception {
+        settings = "autonet { blobs.retention = 3s, overlay.sweep-every = 1s }";
+        onNode(KnownVersions.latest(), node -> {
+            var runs = new TrainRuns(folder);
+            List<Object> access = confidential
+                    ? order("--confidential")
+                    : List.of("--budget=60", "--publish-data", "--wait-for-workers", gateway, as(OWNER));
+            String launch = Printed.by(
+                    runs.command("launch", TrainRuns.PENGUINS, "--label=species", "--model=auto", "--detach", access));
+            assertThat(launch).contains("are deleted " + Durations.format(3_000) + " after the project is settled");
+            String project =
+                    Town.get(node.client().processes(Kind.PROJECT)).get(0).toString();
+            File blobs = folder.resolve("node/blobs").toFile();
+            Map<String, Long> written = new HashMap<>();
+            Patience.await("pruning", 120, () -> {
+                sizes(blobs, "[0-9a-f]{64}").forEach((id, size) -> written.merge(id, size, Math::max));
+                return !node.metrics().scrape().contains("outcome=\"pruned\"} 0.0");
+            });
+            long kept = total(sizes(blobs, "[0-9a-f]{64}"));
+            System.out.printf("confidential %s: %,d of %,d blob bytes are kept%n", confidential, kept, total(written));
+            assertThat(3 * kept).isLessThan(total(written));
+
+            JsonNode run = runs.train("model", "--resume", project, gateway, as(OWNER));
+            assertThat(Main.run("verify", run.get("export").asText())).isZero();
+            assertThat(Printed.by("predict", folder.resolve("model").toString(), TrainRuns.PENGUINS))
+                    .contains("Gentoo");
+            printed("export", "--out", folder.resolve("all"));
+            assertThat(Main.run("verify", folder.resolve("all").toString())).isZero();
+            assertThat(node.metrics().scrape()).contains("autonet_blobs_lost 0.0");
+            String lost = sizes(blobs, "[0-9a-f]{64}").keySet().iterator().next();
+            Files.delete(blobs.toPath().resolve(lost.substring(0, 2)).resolve(lost));
+            Patience.await("the scrub", 30, () -> node.metrics().scrape().contains("autonet_blobs_lost 1.0"));
+            if (confidential) {
+                Patience.await(
+                        "erasure",
+                        90,
+                        () -> sizes(folder.resolve("work").toFile(), ".*").isEmpty());
+            }
+        });
     }
 }

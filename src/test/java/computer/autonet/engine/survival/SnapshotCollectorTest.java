@@ -85,7 +85,7 @@ class SnapshotCollectorTest {
             // A host makes an image first, and records then that it is there.
             BlobId next = image(program, 1_000);
             BlobId another = Local.await(blobs.put(new ByteArrayInputStream(new byte[] {1, 2, 3})), 60);
-            try (var images = new SnapshotCollector(client, blobs, () -> true, Duration.ofMillis(20))) {
+            try (var images = new SnapshotCollector(client, blobs, blobs::list, () -> true, Duration.ofMillis(20))) {
                 while (has(old)) {
                     Thread.onSpinWait();
                 }

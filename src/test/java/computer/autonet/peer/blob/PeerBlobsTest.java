@@ -7,13 +7,17 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.blob.DiskBlobs;
 import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
 import computer.autonet.port.BlobException;
+import computer.autonet.testkit.MemoryIndex;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.TestSystems;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +38,7 @@ import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.receptionist.Receptionist;
@@ -44,6 +49,9 @@ import org.apache.pekko.cluster.typed.Down;
 import org.apache.pekko.cluster.typed.Join;
 import org.apache.pekko.cluster.typed.SelfUp;
 import org.apache.pekko.cluster.typed.Subscribe;
+import org.apache.pekko.stream.javadsl.AsPublisher;
+import org.apache.pekko.stream.javadsl.JavaFlowSupport;
+import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,6 +77,7 @@ class PeerBlobsTest {
         final ActorSystem<Void> system;
         final DiskBlobs disk;
         final PeerBlobs blobs;
+        final UploadLedger ledger;
 
         /** The members that this node does not count as hosts. */
         final Set<Address> gateways = ConcurrentHashMap.newKeySet();
@@ -78,6 +87,10 @@ class PeerBlobsTest {
         }
 
         Node(Path directory, Duration search, ActorSystem<?>... first) throws IOException {
+            this(directory, search, false, first);
+        }
+
+        Node(Path directory, Duration search, boolean prunes, ActorSystem<?>... first) throws IOException {
             system = TestSystems.typed(Behaviors.empty(), "autonet", config());
             Cluster cluster = Cluster.get(system);
             TestProbe<SelfUp> up = TestProbe.create(system);
@@ -98,8 +111,18 @@ class PeerBlobsTest {
                 return true;
             });
             disk = DiskBlobs.open(directory, 1 << 22, 2);
+            ledger = new UploadLedger(
+                    new MemoryIndex(),
+                    disk,
+                    InstantSource.system(),
+                    system.dispatchers().lookup(DispatcherSelector.blocking()));
             blobs = new PeerBlobs(
-                    system, disk, PeerBlobsTest::name, member -> !gateways.contains(member.address()), search);
+                    system,
+                    disk,
+                    PeerBlobsTest::name,
+                    member -> !gateways.contains(member.address()),
+                    prunes ? Optional.of(ledger) : Optional.empty(),
+                    search);
         }
 
         static Config config() {
@@ -375,7 +398,8 @@ class PeerBlobsTest {
     void gate16ANodeThatIsNoMemberAcknowledgesNothing() throws Exception {
         var system = TestSystems.typed(Behaviors.<Void>empty(), "autonet", Node.config());
         try (var disk = DiskBlobs.open(directory.resolve("one"), 1 << 22, 2)) {
-            var blobs = new PeerBlobs(system, disk, PeerBlobsTest::name, member -> true, Duration.ofSeconds(1));
+            var blobs = new PeerBlobs(
+                    system, disk, PeerBlobsTest::name, member -> true, Optional.empty(), Duration.ofSeconds(1));
             assertThatThrownBy(() -> await(blobs.put(new ByteArrayInputStream(content(1, 1_000)))))
                     .cause()
                     .isInstanceOfSatisfying(
@@ -421,6 +445,50 @@ class PeerBlobsTest {
                             .next()
                             .address()));
             assertThat(await(one.disk.has(await(put)))).isTrue();
+        }
+    }
+
+    private static BlobId upload(Node node, Identity uploader, int seed) throws Exception {
+        byte[] bytes = content(seed, 1_000);
+        return await(node.blobs.put(
+                uploader,
+                BlobId.of(bytes),
+                Source.single(bytes)
+                        .runWith(JavaFlowSupport.Sink.<byte[]>asPublisher(AsPublisher.WITHOUT_FANOUT), node.system)));
+    }
+
+    @Test
+    void retain05UploadsAndDeletionsReachEveryCopy() throws Exception {
+        var alice = new Identity(Hash.digest("alice"));
+        Map<Identity, Long> released = Map.of(alice, Long.MAX_VALUE);
+        Duration search = Duration.ofSeconds(20);
+        try (var one = new Node(directory.resolve("one"), search, true);
+                var two = new Node(directory.resolve("two"), search, true, one.system)) {
+            awaitPeers(1, one, two);
+            BlobId shared = upload(one, alice, 1);
+            await(two.ledger.uploading(shared, new Identity(Hash.digest("bob"))));
+            assertThat(await(one.blobs.prune(shared, released)))
+                    .as("only the peer knows Bob's upload")
+                    .isFalse();
+            assertThat(await(two.blobs.prune(upload(one, alice, 2), released))).isTrue();
+
+            // The second node misses two deletions, as if it had been offline.
+            BlobId read = upload(one, alice, 3);
+            await(one.ledger.prune(read, released));
+            await(one.ledger.prune(upload(one, alice, 4), released));
+            assertThatThrownBy(() -> await(one.blobs.get(read))).hasMessageContaining("retention time");
+            assertThat(two.blobs.replicate()).isZero();
+            assertThat(List.of(held(one), held(two))).containsOnly(List.of(shared));
+
+            BlobId again = upload(two, alice, 2);
+            assertThat(held(one)).contains(again);
+            try (var keeping = new Node(directory.resolve("three"), one.system, two.system)) {
+                awaitPeers(2, one, keeping);
+                await(keeping.blobs.bytes(again, 1_000));
+                assertThat(await(one.blobs.prune(again, released)))
+                        .as("a node without retention has it")
+                        .isFalse();
+            }
         }
     }
 }

@@ -19,7 +19,7 @@ class ClusterDecisionTest {
     private static final Optional<Boolean> LACKS_A_LAW = Optional.of(false);
 
     private static Node node(int number, Health health, boolean updated, Optional<Boolean> lawful) {
-        return new Node("autonet-" + number, number, health, updated, lawful);
+        return new Node("autonet-" + number, number, health, updated, lawful, true);
     }
 
     private static Node good(int number) {
@@ -184,5 +184,31 @@ class ClusterDecisionTest {
                                     ? node(i, Health.NOT_READY, true, LAWFUL)
                                     : node(i, Health.READY, nodes.get(i).updated(), LAWFUL)));
         }
+    }
+
+    private static Node atRisk(int number, boolean updated) {
+        return new Node("autonet-" + number, number, Health.READY, updated, LAWFUL, false);
+    }
+
+    @Test
+    void kube07NoReadyNodeIsStoppedWhileBlobsAreAtRisk() {
+        assertThat(List.of(next(2, atRisk(0, true), good(1), good(2)), next(3, atRisk(0, false), old(1), good(2))))
+                .allSatisfy(decision -> {
+                    assertThat(decision.step()).isEmpty();
+                    assertThat(decision.why()).isEqualTo("waits for autonet_blobs_at_risk to be 0 on autonet-0");
+                });
+        assertThat(next(3, atRisk(0, true), good(1)).step()).contains(new Resize(3));
+        assertThat(next(3, atRisk(0, false), old(1)).step()).contains(new Resize(3));
+        assertThat(new Cluster(1, 1, 1, 1, List.of(atRisk(0, false))).next().step())
+                .as("a single node")
+                .isPresent();
+    }
+
+    @Test
+    void kube07ASilentOrUncheckedNodeCountsAsAtRisk() {
+        assertThat(List.of("", "autonet_blobs_at_risk NaN", "autonet_blobs_at_risk 2.0"))
+                .noneMatch(text -> NodeFigures.parse(text).replicated());
+        assertThat(List.of("autonet_blobs_at_risk 0.0", "autonet_law_ready 1.0"))
+                .allMatch(text -> NodeFigures.parse(text).replicated());
     }
 }

@@ -5,6 +5,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.ModelDispersal;
 import computer.autonet.protocol.aggregator.AggregationTerms;
 import computer.autonet.protocol.aggregator.AggregatorCommand;
 import computer.autonet.protocol.aggregator.AggregatorState;
@@ -61,13 +62,17 @@ class Averages {
 
     /** DURABLE-01. It follows the act and is awaited only briefly, so that slow storage nodes cost nobody a deadline. */
     private CompletionStage<Void> spread(ProjectView situation, byte[] model) {
-        CompletableFuture<Void> spread = context.network()
-                .dispersal()
-                .spreadLike(
+        ModelDispersal lasting = context.network().dispersal();
+        boolean last = situation.project().countedRounds() + 1
+                >= situation.project().terms().rounds();
+        CompletionStage<ModelDispersal> dispersal =
+                last ? CompletableFuture.completedFuture(lasting) : lasting.temporary();
+        CompletableFuture<Void> spread = dispersal
+                .thenCompose(chosen -> chosen.spreadLike(
                         situation.project().terms().initialModel(),
                         context.key(),
                         model,
-                        warning -> context.tell(new WorkEvent.Troubled(warning)))
+                        warning -> context.tell(new WorkEvent.Troubled(warning))))
                 .toCompletableFuture();
         context.network().timer().after(SPREAD_WAIT_MILLIS).execute(() -> spread.complete(null));
         return spread;

@@ -66,6 +66,6 @@ public record LocalBlobs(WorkStore store) {
     }
 
     private static String key(BlobId id) {
-        return "blob-" + id.hash();
+        return WorkStore.COPY_PREFIX + id.hash();
     }
 }

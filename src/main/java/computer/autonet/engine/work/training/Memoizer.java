@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
@@ -67,6 +68,12 @@ final class Memoizer<K, V> {
     void forget(K key) {
         synchronized (results) {
             results.remove(key);
+        }
+    }
+
+    void forgetIf(Predicate<K> unwanted) {
+        synchronized (results) {
+            results.keySet().removeIf(unwanted);
         }
     }
 

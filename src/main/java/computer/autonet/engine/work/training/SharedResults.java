@@ -123,4 +123,10 @@ public final class SharedResults {
     public void remember(ProcessId task, TaskState state) {
         TaskState.evidenceOf(state).ifPresent(evidence -> terms.put(task, evidence.terms()));
     }
+
+    /** Drops a confidential project's opened key. */
+    public void forgetKey(ProcessId project, ProjectAccess access) {
+        trainerViews.remove(project);
+        ciphers.forgetIf(reader -> reader.access().equals(access));
+    }
 }

@@ -1,0 +1,71 @@
+package computer.autonet.peer.blob;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Identity;
+import computer.autonet.port.Blobs;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.javadsl.AskPattern;
+
+/**
+ * Makes upload records travel with the copies of a blob (RETAIN-05).
+ *
+ * @param ledger empty on a node without retention, which starts no exchange and calls all its blobs permanent
+ */
+record UploadExchange(ActorSystem<?> system, Blobs local, Optional<UploadLedger> ledger) {
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /** Adds another node's record to this node's, and returns the result. */
+    CompletionStage<UploadRecord> merge(BlobId id, UploadRecord other) {
+        return ledger.map(own -> own.merge(id, other))
+                .orElseGet(() -> local.has(id).thenApply(here -> here ? UploadRecord.PERMANENT : UploadRecord.NONE));
+    }
+
+    /** Leaves both nodes with the same record. Fails if the peer does not answer. */
+    CompletionStage<UploadRecord> with(ActorRef<KeeperRequest> peer, BlobId id) {
+        return ledger.map(own -> own.read(id)
+                        .thenCompose(known -> ask(peer, id, known))
+                        .thenCompose(theirs -> own.merge(id, theirs)))
+                .orElseGet(() -> CompletableFuture.completedFuture(UploadRecord.NONE));
+    }
+
+    /** The same before taking over a peer's copy. Earlier releases do not answer, so the copy of a silent peer is permanent. */
+    CompletionStage<UploadRecord> beforeCopy(ActorRef<KeeperRequest> peer, BlobId id) {
+        return with(peer, id).exceptionallyCompose(silent -> merge(id, UploadRecord.PERMANENT));
+    }
+
+    /** Also deletes the local file of a pruned blob. */
+    CompletionStage<Boolean> isPruned(BlobId id) {
+        return ledger.map(own -> own.read(id).thenApply(UploadRecord::isPruned))
+                .orElseGet(() -> CompletableFuture.completedFuture(false));
+    }
+
+    /** Collects the peers' records, decides, and sends them the result. */
+    CompletionStage<Boolean> prune(BlobId id, Map<Identity, Long> released, List<ActorRef<KeeperRequest>> peers) {
+        return withAll(peers, id)
+                .thenCompose(collected -> ledger.orElseThrow().prune(id, released))
+                .thenCompose(pruned -> pruned
+                        ? withAll(peers, id).thenCompose(sent -> isPruned(id))
+                        : CompletableFuture.completedFuture(false));
+    }
+
+    private CompletionStage<Void> withAll(List<ActorRef<KeeperRequest>> peers, BlobId id) {
+        return CompletableFuture.allOf(
+                peers.stream().map(peer -> with(peer, id).toCompletableFuture()).toArray(CompletableFuture[]::new));
+    }
+
+    private CompletionStage<UploadRecord> ask(ActorRef<KeeperRequest> peer, BlobId id, UploadRecord known) {
+        return AskPattern.<KeeperRequest, KeeperRequest.Merged>ask(
+                        peer,
+                        replyTo -> new KeeperRequest.Merge(id.toString(), known.encode(), replyTo),
+                        TIMEOUT,
+                        system.scheduler())
+                .thenApply(answer -> UploadRecord.decode(answer.uploads()));
+    }
+}

@@ -1,0 +1,87 @@
+package computer.autonet.peer.blob;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Identity;
+import computer.autonet.port.BlobException;
+import computer.autonet.port.Blobs;
+import computer.autonet.port.storage.IndexStore;
+import computer.autonet.port.storage.PrunableBlobs;
+import java.io.UncheckedIOException;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One node's upload records. It deletes a blob's file once its record says, durably, that the blob is pruned (RETAIN-06). */
+public final class UploadLedger implements PrunableBlobs {
+    private static final Logger LOG = LoggerFactory.getLogger(UploadLedger.class);
+    private static final String UPLOADS = "uploads/";
+
+    private final IndexStore rows;
+    private final Blobs local;
+    private final InstantSource clock;
+    private final Executor executor;
+
+    /** @param executor may block, and is not one of {@code local}'s threads */
+    public UploadLedger(IndexStore rows, Blobs local, InstantSource clock, Executor executor) {
+        this.rows = rows;
+        this.local = local;
+        this.clock = clock;
+        this.executor = executor;
+    }
+
+    /** Records an upload. Its bytes must be stored afterwards, so that no deletion can come between the two. */
+    public CompletionStage<Void> uploading(BlobId id, Identity uploader) {
+        return update(id, known -> known.uploaded(uploader, clock.millis())).thenAccept(recorded -> {});
+    }
+
+    /** Of this node alone. */
+    @Override
+    public CompletionStage<Boolean> prune(BlobId id, Map<Identity, Long> released) {
+        return update(id, known -> known.release(released)).thenApply(UploadRecord::isPruned);
+    }
+
+    CompletionStage<UploadRecord> merge(BlobId id, UploadRecord other) {
+        return update(id, other::merge);
+    }
+
+    /** Also finishes a deletion that was interrupted. */
+    CompletionStage<UploadRecord> read(BlobId id) {
+        return merge(id, UploadRecord.NONE);
+    }
+
+    private CompletionStage<UploadRecord> update(BlobId id, UnaryOperator<UploadRecord> change) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    try {
+                        return apply(id, change);
+                    } catch (UncheckedIOException e) {
+                        LOG.warn("{}", e.getMessage());
+                        throw new CompletionException(new BlobException(
+                                BlobException.Reason.FAILED, "the record of uploads cannot be read or written", e));
+                    }
+                },
+                executor);
+    }
+
+    private synchronized UploadRecord apply(BlobId id, UnaryOperator<UploadRecord> change) {
+        UploadRecord before = rows.get(UPLOADS + id)
+                .map(UploadRecord::decode)
+                .orElseGet(
+                        () -> local.has(id).toCompletableFuture().join() ? UploadRecord.PERMANENT : UploadRecord.NONE);
+        UploadRecord after = change.apply(before);
+        if (!after.equals(before)) {
+            rows.put(UPLOADS + id, after.encode());
+            rows.sync();
+        }
+        if (after.isPruned()) {
+            local.delete(id).toCompletableFuture().join();
+        }
+        return after;
+    }
+}

@@ -1,0 +1,82 @@
+package computer.autonet.peer.blob;
+
+import computer.autonet.base.Identity;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * Who has uploaded a whole blob, and which of these uploads are pruned. Merging is commutative, associative and idempotent, so nodes can
+ * exchange records in any order, and an upload survives every deletion that did not know of it (RETAIN-05).
+ *
+ * @param permanent whether an uploader is unknown, so that the blob is never pruned
+ * @param uploads the latest upload of each identity
+ */
+record UploadRecord(boolean permanent, Map<Identity, Stamp> uploads) {
+    static final UploadRecord NONE = new UploadRecord(false, Map.of());
+    static final UploadRecord PERMANENT = new UploadRecord(true, Map.of());
+
+    /** Bounds a record to about 22 kB. A blob with more uploaders is permanent. */
+    static final int MAX_UPLOADERS = 256;
+
+    private static final String PERMANENT_TEXT = "permanent";
+
+    record Stamp(long millis, boolean pruned) {
+        Stamp later(Stamp other) {
+            return millis > other.millis || (millis == other.millis && pruned) ? this : other;
+        }
+    }
+
+    UploadRecord {
+        uploads = Map.copyOf(uploads);
+    }
+
+    boolean isPruned() {
+        return !uploads.isEmpty() && uploads.values().stream().allMatch(Stamp::pruned);
+    }
+
+    UploadRecord merge(UploadRecord other) {
+        Map<Identity, Stamp> all = new HashMap<>(uploads);
+        other.uploads.forEach((uploader, stamp) -> all.merge(uploader, stamp, Stamp::later));
+        return permanent || other.permanent || all.size() > MAX_UPLOADERS ? PERMANENT : new UploadRecord(false, all);
+    }
+
+    /** The new upload is the identity's latest, even if the clock has gone back. */
+    UploadRecord uploaded(Identity uploader, long nowMillis) {
+        Stamp previous = uploads.get(uploader);
+        long millis = previous == null ? nowMillis : Math.max(nowMillis, previous.millis() + 1);
+        return merge(new UploadRecord(false, Map.of(uploader, new Stamp(millis, false))));
+    }
+
+    /** The pruned record if these times cover every upload, and otherwise this one. */
+    UploadRecord release(Map<Identity, Long> released) {
+        Map<Identity, Stamp> all = new HashMap<>(uploads);
+        all.replaceAll((uploader, stamp) -> stamp.millis() <= released.getOrDefault(uploader, Long.MIN_VALUE)
+                ? new Stamp(stamp.millis(), true)
+                : stamp);
+        var result = new UploadRecord(permanent, all);
+        return result.isPruned() ? result : this;
+    }
+
+    /** The form on disk and between nodes. */
+    String encode() {
+        return permanent
+                ? PERMANENT_TEXT
+                : uploads.entrySet().stream()
+                        .map(upload -> upload.getKey() + " " + upload.getValue().millis() + " "
+                                + upload.getValue().pruned())
+                        .collect(Collectors.joining("\n"));
+    }
+
+    static UploadRecord decode(String text) {
+        return text.equals(PERMANENT_TEXT)
+                ? PERMANENT
+                : new UploadRecord(
+                        false,
+                        text.lines()
+                                .map(line -> line.split(" ", -1))
+                                .collect(Collectors.toMap(
+                                        words -> Identity.ofHex(words[0]),
+                                        words -> new Stamp(Long.parseLong(words[1]), Boolean.parseBoolean(words[2])))));
+    }
+}

@@ -1,0 +1,17 @@
+package computer.autonet.port.storage;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Identity;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+
+/** Whole blobs that can be deleted once no uploader needs them. */
+public interface PrunableBlobs {
+    /**
+     * Deletes a blob if all its uploads are released (RETAIN-04). It fails if that cannot be established now, and may be repeated.
+     *
+     * @param released for each uploader, the time up to which its uploads are no longer needed
+     * @return whether the blob is pruned
+     */
+    CompletionStage<Boolean> prune(BlobId id, Map<Identity, Long> released);
+}

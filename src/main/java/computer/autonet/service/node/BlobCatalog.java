@@ -1,0 +1,95 @@
+package computer.autonet.service.node;
+
+import com.typesafe.config.Config;
+import computer.autonet.adapter.blob.RocksIndex;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.engine.retention.BlobPruner;
+import computer.autonet.peer.blob.BlobInventory;
+import computer.autonet.peer.blob.UploadLedger;
+import computer.autonet.port.Blobs;
+import computer.autonet.port.file.Folders;
+import computer.autonet.port.file.WholeFile;
+import computer.autonet.port.storage.PrunableBlobs;
+import computer.autonet.support.DaemonThreads;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A node's indexes of its whole blobs, in the folder {@code blob-index}. */
+final class BlobCatalog implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(BlobCatalog.class);
+    private static final String FOLDER = "blob-index";
+    private static final String RETENTION = "retention";
+
+    private final Duration retention;
+    private final RocksIndex inventoryRows;
+    private final RocksIndex retentionRows;
+
+    /** Separate threads, because the ledger waits for the inventory. */
+    private final ExecutorService inventoryThread =
+            Executors.newSingleThreadExecutor(DaemonThreads.named("blob-inventory"));
+
+    private final ExecutorService ledgerThread = Executors.newSingleThreadExecutor(DaemonThreads.named("blob-ledger"));
+    private final BlobInventory inventory;
+    private final Optional<UploadLedger> ledger;
+
+    BlobCatalog(Config config, Path data, Blobs disk) throws IOException {
+        Path folder = data.resolve(FOLDER);
+        this.retention = config.getDuration("autonet.blobs.retention");
+        boolean prunes = retention.toMillis() > 0;
+        if (!prunes) {
+            discardRetention(data);
+        }
+        this.inventoryRows = new RocksIndex(folder.resolve("inventory"));
+        this.retentionRows = new RocksIndex(folder.resolve(RETENTION));
+        this.inventory = new BlobInventory(disk, inventoryRows, inventoryThread);
+        this.ledger = prunes
+                ? Optional.of(new UploadLedger(retentionRows, inventory, InstantSource.system(), ledgerThread))
+                : Optional.empty();
+    }
+
+    /** RETAIN-01: for records that would miss uploads, or be ahead of a restored journal. Renaming first means that a kill leaves no partial index. */
+    static void discardRetention(Path data) throws IOException {
+        Path index = data.resolve(FOLDER).resolve(RETENTION);
+        Path discarded = index.resolveSibling("discarded");
+        if (Files.exists(discarded)) {
+            Folders.delete(discarded);
+        }
+        if (Files.exists(index)) {
+            LOG.warn(
+                    "retention was turned off or the journal restored, so this node's present blobs are kept permanently");
+            Files.move(index, discarded, StandardCopyOption.ATOMIC_MOVE);
+            WholeFile.sync(index.resolveSibling(""));
+            Folders.delete(discarded);
+        }
+    }
+
+    BlobInventory inventory() {
+        return inventory;
+    }
+
+    /** Empty without retention. */
+    Optional<UploadLedger> ledger() {
+        return ledger;
+    }
+
+    Optional<BlobPruner> pruner(NetworkClient client, PrunableBlobs blobs) {
+        return ledger.map(present -> new BlobPruner(client, retentionRows, blobs, retention));
+    }
+
+    @Override
+    public void close() {
+        ledgerThread.shutdown();
+        inventoryThread.shutdown();
+        retentionRows.close();
+        inventoryRows.close();
+    }
+}

@@ -1,0 +1,83 @@
+package computer.autonet.peer.blob;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.engine.work.Town;
+import computer.autonet.testkit.HeldBlobs;
+import computer.autonet.testkit.MemoryIndex;
+import java.io.ByteArrayInputStream;
+import java.time.Instant;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class UploadLedgerTest {
+    private static final Identity ALICE = new Identity(Hash.digest("alice"));
+    private static final Identity BOB = new Identity(Hash.digest("bob"));
+    private static final BlobId ID = BlobId.of(new byte[3]);
+
+    private final HeldBlobs disk = new HeldBlobs();
+    private final MemoryIndex rows = new MemoryIndex();
+    private final UploadLedger ledger = new UploadLedger(rows, disk, () -> Instant.ofEpochMilli(100), Runnable::run);
+
+    private void upload(Identity uploader) {
+        Town.get(ledger.uploading(ID, uploader));
+        store();
+    }
+
+    private void store() {
+        Town.get(disk.put(new ByteArrayInputStream(new byte[3])));
+    }
+
+    private boolean survives(Map<Identity, Long> released) {
+        Town.get(ledger.prune(ID, released));
+        return Town.get(disk.has(ID));
+    }
+
+    @Test
+    void retain04EveryUploadMustBeReleased() {
+        upload(ALICE);
+        upload(BOB);
+        assertThat(survives(Map.of(BOB, 100L))).isTrue();
+        assertThat(survives(Map.of(BOB, 100L, ALICE, 99L))).isTrue();
+        assertThat(survives(Map.of(BOB, 100L, ALICE, 100L))).isFalse();
+    }
+
+    @Test
+    void retain04ABlobOfUnknownOriginCannotBeAdoptedByUploadingItAgain() {
+        store();
+        upload(BOB);
+        assertThat(survives(Map.of(BOB, Long.MAX_VALUE))).isTrue();
+    }
+
+    @Test
+    void retain05AnUploadSurvivesADeletionThatWasDecidedBeforeIt() {
+        upload(ALICE);
+        UploadRecord deletion = Town.get(ledger.read(ID)).release(Map.of(ALICE, 100L));
+        assertThat(deletion.isPruned()).isTrue();
+        upload(ALICE);
+        Town.get(ledger.merge(ID, deletion));
+        assertThat(Town.get(disk.has(ID))).isTrue();
+    }
+
+    @Test
+    void retain06ADeletionIsRecordedFirstAndFinishedLater() {
+        upload(ALICE);
+        rows.writesLeft = 1;
+        assertThat(ledger.prune(ID, Map.of(ALICE, 100L))).isCompletedExceptionally();
+        assertThat(Town.get(disk.has(ID))).isTrue();
+        Town.get(ledger.read(ID));
+        assertThat(Town.get(disk.has(ID))).isFalse();
+    }
+
+    @Test
+    void aRecordWithTooManyUploadersBecomesPermanent() {
+        UploadRecord known = UploadRecord.NONE;
+        for (int i = 0; i <= UploadRecord.MAX_UPLOADERS; i++) {
+            known = known.uploaded(new Identity(Hash.digest("uploader " + i)), 1);
+        }
+        assertThat(known).isEqualTo(UploadRecord.PERMANENT);
+    }
+}
