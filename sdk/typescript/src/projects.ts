@@ -28,7 +28,7 @@ export class Project {
     const kind = client.gateway.network.kinds.find(({ label }) => label === "project")?.number;
     return client.gateway.call(async (api) => {
       const projects: Project[] = [];
-      for await (const { process } of api.listProcesses({})) {
+      for await (const { process } of api.listProcesses({ kinds: kind === undefined ? [] : [kind] })) {
         if (process && process.kind === kind) projects.push(new Project(client, toHex(process.hash)));
       }
       return projects;

@@ -26,7 +26,7 @@ class Project:
         kind = next(kind.number for kind in gateway.network.kinds if kind.label == "project")
 
         def attempt() -> list[Self]:
-            listed = gateway.stream(api.ListProcessesRequest(), api.ListProcessesResponse, gateway.timeout)
+            listed = gateway.stream(api.ListProcessesRequest(kinds=[kind]), api.ListProcessesResponse, gateway.timeout)
             return [cls(client, each.process.hash.hex()) for each in listed if each.process.kind == kind]
 
         return gateway.retry(attempt)

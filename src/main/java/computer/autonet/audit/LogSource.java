@@ -3,6 +3,7 @@ package computer.autonet.audit;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Changes;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,6 +21,10 @@ public interface LogSource {
         Map<ProcessId, Long> unknown = new LinkedHashMap<>();
         processes().forEach(process -> unknown.put(process, 0L));
         return unknown;
+    }
+
+    default List<ProcessId> processes(Kind kind) {
+        return processes().stream().filter(id -> id.kind() == kind).toList();
     }
 
     /** The logs that have grown since a cursor; {@link Bytes#EMPTY} lists all. */

@@ -121,10 +121,7 @@ public record ModelReviews(NetworkClient client, long endMillis) {
     }
 
     private List<ProcessId> courts() {
-        return deadline().await(client.processes()).stream()
-                .filter(id -> id.kind() == Kind.COURT)
-                .sorted()
-                .toList();
+        return deadline().await(client.processes(Kind.COURT)).stream().sorted().toList();
     }
 
     private ReadDeadline deadline() {

@@ -86,6 +86,7 @@ public final class NetworkClient {
     private final Witness witness;
     private final Timer timer;
     private final BlobCalls blobs;
+    final CourtDockets dockets = new CourtDockets();
     private final Map<QueueKey, ActQueue> queues = new LinkedHashMap<>(16, 0.75f, true);
     private final AtomicReference<@Nullable Hash> firstNetwork = new AtomicReference<>();
     private volatile @Nullable NetworkInfo known;

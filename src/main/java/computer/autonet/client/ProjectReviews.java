@@ -3,17 +3,13 @@ package computer.autonet.client;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
-import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.codec.KindCodec;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.court.CourtCommand;
-import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.court.Docket;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.trial.Ruling;
 import computer.autonet.protocol.trial.TrialState;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -25,7 +21,6 @@ public record ProjectReviews(NetworkClient client, ProcessId court) {
     /** With the principles, it fits in a claim. */
     public static final int MAX_DESCRIPTION = 4_000;
 
-    private static final int PAGE_ROWS = 1_000;
     private static final List<Ruling> RULINGS =
             List.of(new Ruling("yes", Optional.empty()), new Ruling("no", Optional.empty()));
 
@@ -100,18 +95,13 @@ public record ProjectReviews(NetworkClient client, ProcessId court) {
         return parties.stream().skip(1).anyMatch(party -> !root.equals(Optional.of(Bytes.of(party.toArray()))));
     }
 
+    /** All trials of the court by number, including archived ones. */
+    public List<Docket> dockets() {
+        return dockets(new ReadDeadline(client.timer(), ReadDeadline.NEVER));
+    }
+
     List<Docket> dockets(ReadDeadline deadline) {
-        List<Docket> all = new ArrayList<>();
-        while (KindCodec.of(Kind.COURT)
-                        .stateFromProto(deadline.await(client.process(court, all.size(), PAGE_ROWS))
-                                .state())
-                instanceof CourtState.Founded page) {
-            all.addAll(page.trials().values());
-            if (page.trials().size() < PAGE_ROWS) {
-                break;
-            }
-        }
-        return all;
+        return client.dockets.all(client, court, deadline);
     }
 
     private <T> T await(CompletionStage<T> stage) {

@@ -42,6 +42,10 @@ public record ProcessQuery(ListProcessesRequest request, Set<Kind> kinds, Set<Ha
                     "open_projects gives no revisions or cursor",
                     "ask for them in a separate request");
         }
+        if (request.getMaxRows() < 0 || (request.getMaxRows() > 0 && query.wantsCursor())) {
+            throw Problem.of(
+                    Code.INVALID_ARGUMENT, "max_rows is negative, or is combined with a cursor", "leave it out");
+        }
         return query;
     }
 
@@ -49,6 +53,10 @@ public record ProcessQuery(ListProcessesRequest request, Set<Kind> kinds, Set<Ha
         return Kind.ofNumber(number)
                 .orElseThrow(() -> Problem.of(
                         Code.INVALID_ARGUMENT, "there is no kind " + number, "use a number that GetNetwork lists"));
+    }
+
+    public long limit() {
+        return request.getMaxRows() == 0 ? Long.MAX_VALUE : request.getMaxRows();
     }
 
     public Bytes since() {
@@ -85,6 +93,10 @@ public record ProcessQuery(ListProcessesRequest request, Set<Kind> kinds, Set<Ha
     }
 
     Source<ListProcessesResponse, NotUsed> answer(ProcessAccess log, ProjectIndex projects) {
+        return unlimited(log, projects).take(limit());
+    }
+
+    private Source<ListProcessesResponse, NotUsed> unlimited(ProcessAccess log, ProjectIndex projects) {
         if (request.getOpenProjects()) {
             return projects.unfinished(members).filter(this::matches).map(id -> row(id, 0));
         }

@@ -316,10 +316,30 @@ public final class ProgramAnswers {
                     state.answers().entrySet().stream().findFirst();
             boolean before = row.isPresent() && row.get().getKey() <= number;
             if (to - from <= 1) {
-                return CompletableFuture.completedFuture(before ? row.get().getValue() : 0L);
+                return before
+                        ? CompletableFuture.completedFuture(row.get().getValue())
+                        : loggedSlotOf(
+                                program, number, 0, row.map(Map.Entry::getValue).orElse(0L));
             }
             return before ? slotOf(program, number, middle, to) : slotOf(program, number, from, middle);
         });
+    }
+
+    /** PROG-25: the same for a computation that the state no longer lists, by a binary search over the slots before {@code to}. */
+    private CompletionStage<Long> loggedSlotOf(ProcessId program, long number, long from, long to) {
+        if (to - from <= 1) {
+            return CompletableFuture.completedFuture(from);
+        }
+        long middle = (from + to) >>> 1;
+        return log.entries(program, middle)
+                .take(to - middle)
+                .map(stored -> EntryCodec.read(stored).draft())
+                .filter(entry -> entry.input() instanceof Input.Computed)
+                .runWith(Sink.headOption(), materializer)
+                .thenCompose(found -> found.filter(entry ->
+                                ((ProgramRequest.Computed) ((Input.Computed) entry.input()).result()).from() <= number)
+                        .map(entry -> loggedSlotOf(program, number, entry.slot(), to))
+                        .orElseGet(() -> loggedSlotOf(program, number, from, middle)));
     }
 
     /**

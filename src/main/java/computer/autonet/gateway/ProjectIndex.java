@@ -25,6 +25,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -59,8 +60,10 @@ final class ProjectIndex {
     private final Map<ProcessId, ProjectRow> unsaved = new ConcurrentHashMap<>();
     private volatile Optional<ProjectIndexFile> file = Optional.empty();
 
-    /** Whether the journal's changes were listed since the start. */
-    private volatile boolean listed;
+    private final AtomicLong started = new AtomicLong();
+
+    /** The number of the latest refresh that has listed the journal's changes; 0 before the first. */
+    private volatile long listed;
 
     /** The latest refresh, which may still wait for the one before it. */
     private CompletableFuture<Boolean> last = CompletableFuture.completedFuture(false);
@@ -87,12 +90,14 @@ final class ProjectIndex {
         file = Optional.of(new ProjectIndexFile(path));
     }
 
-    /** GATE-41: the projects that are unfinished or unread, or have one of these members. */
+    /** GATE-41: the projects that are unfinished or unread, or have one of these members. All, if the refresh is held up. */
     Source<ProcessId, NotUsed> unfinished(Set<Hash> members) {
+        long earlier = started.get();
         return Source.lazyCompletionStage(this::refreshed)
                 .mapError(CompletionException.class, Causes::of)
-                .flatMapConcat(complete ->
-                        listed ? Source.from(rows.unfinished(members)) : log.processIds(Set.of(Kind.PROJECT), ""));
+                .flatMapConcat(complete -> listed > earlier
+                        ? Source.from(rows.unfinished(members))
+                        : log.processIds(Set.of(Kind.PROJECT), ""));
     }
 
     CompletionStage<ListProjectsResponse> list(ListProjectsRequest request) {
@@ -155,6 +160,7 @@ final class ProjectIndex {
     private CompletionStage<Boolean> refresh() {
         synchronized (this) {
             lastHasStarted = true;
+            started.incrementAndGet();
         }
         load();
         Law now = law.get();
@@ -198,7 +204,7 @@ final class ProjectIndex {
     }
 
     private CompletionStage<Void> markStale(ChangedLogs changed) {
-        if (changed.everything() && !listed) {
+        if (changed.everything() && listed == 0) {
             // The file may describe another journal, such as the one before a restore.
             rows.all().forEach(row -> rows.remove(row.project()));
             file.ifPresent(ProjectIndexFile::discard);
@@ -208,7 +214,7 @@ final class ProjectIndex {
                 .runForeach(next -> rows.changed(next.getKey(), next.getValue()), materializer)
                 .thenRun(() -> {
                     cursor = changed.cursor();
-                    listed = true;
+                    listed = started.get();
                 });
     }
 

@@ -5,6 +5,7 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Changes;
 import computer.autonet.base.HostPort;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.v1.GetNetworkRequest;
@@ -38,6 +39,11 @@ public final class GatewayLogSource implements LogSource {
     @Override
     public List<ProcessId> processes() {
         return session.await(session.client().processes());
+    }
+
+    @Override
+    public List<ProcessId> processes(Kind kind) {
+        return session.await(session.client().processes(kind));
     }
 
     @Override

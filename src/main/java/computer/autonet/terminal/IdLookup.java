@@ -42,9 +42,7 @@ public final class IdLookup {
     }
 
     public List<ProcessId> trees() {
-        return session.await(session.client().processes()).stream()
-                .filter(id -> id.kind() == AutoidRules.KIND)
-                .toList();
+        return session.await(session.client().processes(AutoidRules.KIND));
     }
 
     /** The ids in a tree that have or had these keys. A small tree costs one request, and a large one at most one more per key. */

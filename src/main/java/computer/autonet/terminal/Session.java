@@ -27,7 +27,6 @@ import computer.autonet.protocol.program.ProgramRules;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.v1.GetNetworkRequest;
-import computer.autonet.v1.ListProcessesRequest;
 import computer.autonet.v1.ReadEntriesRequest;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
@@ -218,12 +217,16 @@ public final class Session implements AutoCloseable {
         String prefix = text.toLowerCase(Locale.ROOT);
         return only(
                 text,
+                () -> client.processes(prefix.substring(prefix.indexOf(':') + 1)),
                 id -> id.toString().startsWith(prefix) || id.hash().toHex().startsWith(prefix));
     }
 
     /** The one process that a short id matches. */
-    private ProcessId only(String text, Predicate<ProcessId> matches) {
-        List<ProcessId> found = soon(() -> Optional.of(matching(matches)).filter(ids -> !ids.isEmpty()))
+    private ProcessId only(
+            String text, Supplier<CompletionStage<List<ProcessId>>> candidates, Predicate<ProcessId> matches) {
+        List<ProcessId> found = soon(() -> Optional.of(
+                                await(candidates.get()).stream().filter(matches).toList())
+                        .filter(ids -> !ids.isEmpty()))
                 .orElse(List.of());
         if (found.size() == 1) {
             return found.get(0);
@@ -236,13 +239,6 @@ public final class Session implements AutoCloseable {
                 found.isEmpty()
                         ? "look it up: lists of projects, organisations and proposals print ids, and project show those of tasks"
                         : "write more digits of it, or all 64; --json prints whole ids");
-    }
-
-    private List<ProcessId> matching(Predicate<ProcessId> matches) {
-        return all(gateway.listProcesses(ListProcessesRequest.getDefaultInstance())).stream()
-                .map(response -> Ids.fromProto(response.getProcess()))
-                .filter(matches)
-                .toList();
     }
 
     /** {@code KIND:HEX} or the digits alone, all or the first ones. */
@@ -262,8 +258,8 @@ public final class Session implements AutoCloseable {
         if (SHORT_PROGRAM.matcher(text).matches()) {
             return only(
                     text,
-                    id -> id.kind() == ProgramRules.KIND
-                            && ProgramState.text(id.hash()).startsWith(text));
+                    () -> client.processes(ProgramRules.KIND),
+                    id -> ProgramState.text(id.hash()).startsWith(text));
         }
         return isShortProgram(text) ? process(ProgramRules.KIND, text) : Parse.program(text);
     }

@@ -15,6 +15,7 @@ import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.ReusedStake;
+import computer.autonet.protocol.bridge.PrunedHistory;
 import computer.autonet.protocol.bridge.WithdrawalFrontier;
 import computer.autonet.protocol.charter.Charter;
 import computer.autonet.protocol.crypto.Ed25519Key;
@@ -89,6 +90,7 @@ class GoldenJournalTest {
             Exhibit.class,
             MarketDebts.class,
             WithdrawalFrontier.class,
+            PrunedHistory.class,
             ScalingTerms.class,
             BestRound.class,
             ReusedStake.class,

@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.typed.Cluster;
@@ -61,6 +62,11 @@ public final class LiveNode implements AutoCloseable {
     public static final Supplier<LawSchedule> LAWS = () -> LawSchedule.unchanged(Settlers.GENESIS.law());
 
     public LiveNode(Path directory) throws IOException {
+        this(directory, UnaryOperator.identity());
+    }
+
+    /** @param observer wraps the gateway's access to the processes */
+    LiveNode(Path directory, UnaryOperator<ProcessAccess> observer) throws IOException {
         system = TestSystems.typed(Behaviors.empty(), "autonet", config(directory));
         Cluster cluster = Cluster.get(system);
         cluster.manager().tell(Join.create(cluster.selfMember().address()));
@@ -82,7 +88,7 @@ public final class LiveNode implements AutoCloseable {
                 Settlers.GENESIS,
                 LAWS,
                 clock,
-                processes,
+                observer.apply(processes),
                 storage.access(),
                 new PyTorchTrainer(directory.resolve("engine")),
                 address -> CompletableFuture.completedFuture(Optional.ofNullable(nodes.get(address))),

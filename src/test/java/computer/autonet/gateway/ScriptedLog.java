@@ -20,7 +20,7 @@ import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.javadsl.Source;
 
 /** Processes that do as the test says. */
-public final class ScriptedLog implements ProcessAccess {
+public class ScriptedLog implements ProcessAccess {
     public volatile Function<Bytes, CompletionStage<Receipt>> submit =
             message -> CompletableFuture.failedFuture(new AssertionError());
     public volatile Function<ProcessId, CompletionStage<ProcessView>> query =

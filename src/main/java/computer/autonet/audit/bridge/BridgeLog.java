@@ -6,18 +6,26 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.MerkleTree;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.GenesisCodec;
+import computer.autonet.protocol.bridge.BridgeEvent;
 import computer.autonet.protocol.bridge.BridgeRules;
 import computer.autonet.protocol.bridge.BridgeState;
+import computer.autonet.protocol.bridge.RefereeVerdict;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.process.ProcessState;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** The complete state of one bridge, read from its log on a node or in an export. For one thread. */
 public final class BridgeLog {
     private final LogSource source;
     private final Genesis genesis;
     private final LogCursor cursor;
+    private BridgeState complete = BridgeState.NONE;
+
+    /** A second reader, which stays at the last certified state. */
+    private @Nullable BridgeLog behind;
 
     public BridgeLog(LogSource source, ProcessId id) {
         this.source = source;
@@ -31,8 +39,8 @@ public final class BridgeLog {
     }
 
     private static List<BridgeLog> startingWith(LogSource source, String digits) {
-        return source.processes().stream()
-                .filter(id -> id.kind() == BridgeRules.KIND && id.hash().toHex().startsWith(digits))
+        return source.processes(BridgeRules.KIND).stream()
+                .filter(id -> id.hash().toHex().startsWith(digits))
                 .map(id -> new BridgeLog(source, id))
                 .filter(log -> log.read().terms().isPresent())
                 .toList();
@@ -66,13 +74,45 @@ public final class BridgeLog {
 
     /** Reads new entries and returns the state after them. */
     public BridgeState read() {
-        return (BridgeState)
-                cursor.advance(Long.MAX_VALUE, (before, entry) -> {}).domain();
+        return readUpTo(Long.MAX_VALUE);
+    }
+
+    /** BRIDGE-19: proofs and audits need the rows that the process has removed. */
+    private BridgeState readUpTo(long entries) {
+        var rules = new BridgeRules();
+        cursor.advance(
+                entries,
+                (before, entry) -> entry.events().stream()
+                        .filter(event -> !(event instanceof BridgeEvent.Pruned))
+                        .forEach(event -> complete = rules.evolve(complete, (BridgeEvent) event)));
+        return complete;
+    }
+
+    /**
+     * A certified state of this bridge with all its rows.
+     *
+     * @throws UnverifiedException if the log does not lead to that state
+     */
+    BridgeState completed(ProcessState<?> certified) {
+        var state = (BridgeState) certified.domain();
+        if (state.pruned().isEmpty()) {
+            return state;
+        }
+        if (behind == null || behind.cursor.state().nextSlot() > certified.nextSlot()) {
+            behind = new BridgeLog(source, id());
+        }
+        BridgeState read = behind.readUpTo(certified.nextSlot());
+        if (!behind.cursor.state().head().equals(certified.head())) {
+            behind = null;
+            throw new UnverifiedException(
+                    RefereeVerdict.UNAVAILABLE, "the bridge's log does not lead to its certified state");
+        }
+        return read;
     }
 
     /** The state at the last {@link #read}. */
     public BridgeState last() {
-        return (BridgeState) cursor.state().domain();
+        return complete;
     }
 
     /** The withdrawal tree at the size at which it had this root, if it ever had. */

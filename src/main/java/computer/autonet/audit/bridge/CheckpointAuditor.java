@@ -80,7 +80,7 @@ public final class CheckpointAuditor {
         List<FinalRound> rounds = new ArrayList<>();
         for (ProcessState<?> state : snapshot.states()) {
             if (state.id().equals(bridge.id())) {
-                certified = (BridgeState) state.domain();
+                certified = bridge.completed(state);
             } else if (state.domain() instanceof ProjectState.Founded project) {
                 rounds.addAll(projects.computeIfAbsent(
                                 state.id(), id -> new RoundHistory(bridge.source(), bridge.genesis(), id))

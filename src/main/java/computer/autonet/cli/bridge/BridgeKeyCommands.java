@@ -264,7 +264,7 @@ final class BridgeKeyCommands {
                 return Reports.applied(session.submit(key, lock)).with("next", "check the members with bridge show");
             }
             var circle = new ProcessId(Kind.DAO, steward);
-            if (!log.source().processes().contains(circle)) {
+            if (!log.source().processes(circle.kind()).contains(circle)) {
                 throw CliException.users(
                         "NOT_AUTHORISED", "the bridge's steward is " + steward, "sign with that identity");
             }

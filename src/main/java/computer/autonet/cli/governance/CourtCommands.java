@@ -168,18 +168,16 @@ public final class CourtCommands implements Runnable {
     int list(@Mixin OutputOptions output, @Mixin GatewayOptions gateway) {
         try (Session session = gateway.open(equipment.connector())) {
             List<Report> lines = new ArrayList<>();
-            for (ProcessId id : session.await(session.client().processes())) {
-                if (id.kind() == CourtRules.KIND) {
-                    CourtState.Founded state = founded(session, id);
-                    lines.add(new Report()
-                            .with("court", id.brief())
-                            .with("name", state.name())
-                            .with("jurors", state.jurors().size())
-                            .with("trials", state.trials().size())
-                            .with("seat", state.terms().fee())
-                            .with("bond", state.terms().bond())
-                            .with("judges", state.terms().models() == 0 ? "people" : "language models"));
-                }
+            for (ProcessId id : session.await(session.client().processes(CourtRules.KIND))) {
+                CourtState.Founded state = founded(session, id);
+                lines.add(new Report()
+                        .with("court", id.brief())
+                        .with("name", state.name())
+                        .with("jurors", state.jurors().size())
+                        .with("trials", state.trialCount())
+                        .with("seat", state.terms().fee())
+                        .with("bond", state.terms().bond())
+                        .with("judges", state.terms().models() == 0 ? "people" : "language models"));
             }
             output.print(new Report().with("courts", lines));
         }

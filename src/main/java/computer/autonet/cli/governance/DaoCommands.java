@@ -179,16 +179,14 @@ public final class DaoCommands implements Runnable {
     int list(@Mixin OutputOptions output, @Mixin GatewayOptions gateway) {
         try (Session session = gateway.open(equipment.connector())) {
             List<Report> lines = new ArrayList<>();
-            for (ProcessId id : session.await(session.client().processes())) {
-                if (id.kind() == DaoRules.KIND) {
-                    DaoState.Founded state = founded(session, id);
-                    lines.add(new Report()
-                            .with("dao", id.brief())
-                            .with("name", state.name())
-                            .with("members", state.members().size())
-                            .with("open", state.authors().size())
-                            .with("purpose", state.purpose().lines().findFirst().orElse("")));
-                }
+            for (ProcessId id : session.await(session.client().processes(DaoRules.KIND))) {
+                DaoState.Founded state = founded(session, id);
+                lines.add(new Report()
+                        .with("dao", id.brief())
+                        .with("name", state.name())
+                        .with("members", state.members().size())
+                        .with("open", state.authors().size())
+                        .with("purpose", state.purpose().lines().findFirst().orElse("")));
             }
             output.print(new Report().with("organisations", lines));
         }

@@ -288,14 +288,15 @@ public final class JudgeCommands implements Runnable {
         ConstitutionState constitution = LawCommands.constitutionOf(session);
         Hash text = ConstitutionalText.of(number, text(constitution, number)).hash();
         CourtState.Founded court = CourtCommands.founded(session, judging(constitution));
-        return court.trials().values().stream()
-                .filter(docket -> docket.text().filter(text::equals).isPresent())
-                .reduce((first, second) -> second)
-                .map(Docket::trial)
-                .orElseThrow(() -> CliException.users(
-                        "NO_SUCH_PROCESS",
-                        "nobody has asked " + court.name() + " about amendment " + number,
-                        "ask: " + Program.called() + " judge ask --amendment " + number));
+        return new ProjectReviews(session.client(), judging(constitution))
+                .dockets().stream()
+                        .filter(docket -> docket.text().filter(text::equals).isPresent())
+                        .reduce((first, second) -> second)
+                        .map(Docket::trial)
+                        .orElseThrow(() -> CliException.users(
+                                "NO_SUCH_PROCESS",
+                                "nobody has asked " + court.name() + " about amendment " + number,
+                                "ask: " + Program.called() + " judge ask --amendment " + number));
     }
 
     private static String ruling(TrialState.Opened state) {

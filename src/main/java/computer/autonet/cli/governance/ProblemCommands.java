@@ -117,20 +117,18 @@ public final class ProblemCommands implements Runnable {
     int list(@Mixin OutputOptions output, @Mixin GatewayOptions gateway) {
         try (Session session = gateway.open(equipment.connector())) {
             List<Report> lines = new ArrayList<>();
-            for (ProcessId id : session.await(session.client().processes())) {
-                if (id.kind() == ProblemRules.KIND) {
-                    Posed state = posed(session, id);
-                    lines.add(new Report()
-                            .with("problem", id.brief())
-                            .with("title", state.plan().title())
-                            .with("stage", stage(state))
-                            .with(
-                                    "solved",
-                                    state.answers().size() + " of "
-                                            + state.plan().pieces().size())
-                            .with("teams", state.teams().size())
-                            .with("stake", state.plan().terms().stake()));
-                }
+            for (ProcessId id : session.await(session.client().processes(ProblemRules.KIND))) {
+                Posed state = posed(session, id);
+                lines.add(new Report()
+                        .with("problem", id.brief())
+                        .with("title", state.plan().title())
+                        .with("stage", stage(state))
+                        .with(
+                                "solved",
+                                state.answers().size() + " of "
+                                        + state.plan().pieces().size())
+                        .with("teams", state.teams().size())
+                        .with("stake", state.plan().terms().stake()));
             }
             output.print(new Report().with("problems", lines));
         }

@@ -106,8 +106,7 @@ public final class MarketCommands implements Runnable {
             output.print(new Report()
                     .with(
                             "markets",
-                            session.await(session.client().processes()).stream()
-                                    .filter(id -> id.kind() == MarketRules.KIND)
+                            session.await(session.client().processes(MarketRules.KIND)).stream()
                                     .flatMap(id -> session
                                             .created(id, MarketState.class)
                                             .flatMap(state -> MarketReport.row(id, state))

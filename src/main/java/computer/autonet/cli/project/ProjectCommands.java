@@ -7,7 +7,6 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.audit.CommitteeCommands;
 import computer.autonet.cli.governance.ModelReviewReport;
-import computer.autonet.codec.Ids;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.codec.StorageCodec.Wish;
@@ -37,7 +36,6 @@ import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Reports;
 import computer.autonet.terminal.Session;
 import computer.autonet.terminal.SignerOptions;
-import computer.autonet.v1.ListProcessesRequest;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.function.Consumer;
@@ -188,7 +186,7 @@ public final class ProjectCommands implements Runnable {
     @Command(
             name = "list",
             mixinStandardHelpOptions = true,
-            description = "List the network's projects with their stages.",
+            description = "List the network's projects with their stages, the newest first.",
             footer = "Example: autonet project list --limit 20")
     int list(
             @Mixin OutputOptions output,
@@ -199,25 +197,35 @@ public final class ProjectCommands implements Runnable {
                             defaultValue = "100",
                             description =
                                     "Maximum number of projects; each takes one query (default: ${DEFAULT-VALUE}).")
-                    int limit) {
+                    int limit,
+            @Option(
+                            names = "--page",
+                            paramLabel = "N",
+                            defaultValue = "1",
+                            description = "The page of --limit projects to show (default: ${DEFAULT-VALUE}).")
+                    int page) {
+        if (page < 1) {
+            throw CliException.users("LIMIT_INVALID", "--page is " + page, "give 1 or more");
+        }
         if (limit < 1) {
             throw CliException.users("LIMIT_INVALID", "--limit is " + limit, "give 1 or more");
         }
         try (Session session = gateway.open(equipment.connector())) {
-            List<ProcessId> all =
-                    session.all(session.gateway().listProcesses(ListProcessesRequest.getDefaultInstance())).stream()
-                            .map(response -> Ids.fromProto(response.getProcess()))
-                            .filter(process -> process.kind() == Kind.PROJECT)
-                            .toList();
+            int from = (int) Math.min(Integer.MAX_VALUE, (page - 1L) * limit);
+            ProjectPage found = ProjectPage.read(session, from, limit);
             Law law = session.await(session.client().law());
-            List<Report> rows = all.stream()
-                    .limit(limit)
+            List<Report> rows = found.projects().stream()
                     .map(id -> ProjectReport.line(id, session.project(id), law))
                     .toList();
-            if (all.size() > limit) {
-                output.progress((all.size() - limit) + " more are there; raise --limit");
+            int older = found.total() - from - rows.size();
+            if (older > 0) {
+                output.progress(
+                        Report.count(older, "older project") + " not shown; continue with --page " + (page + 1));
             }
-            output.print(new Report().with("projects", rows));
+            if (found.partial()) {
+                output.progress("the node has not read every project yet, so some may be missing");
+            }
+            output.print(new Report().with("projects", rows).with("total", found.total()));
         }
         return 0;
     }

@@ -22,9 +22,8 @@ public final class ComputeEarnings {
     static Report addTo(Report report, Session session, Identity provider) {
         List<Report> rows = new ArrayList<>();
         Amount earned = Amount.ZERO;
-        for (ProcessId id : session.await(session.client().processes())) {
-            Optional<ProviderBill> bill =
-                    id.kind() == DeploymentRules.KIND ? bill(session, id, provider) : Optional.empty();
+        for (ProcessId id : session.await(session.client().processes(DeploymentRules.KIND))) {
+            Optional<ProviderBill> bill = bill(session, id, provider);
             if (bill.isPresent()) {
                 earned = earned.plus(bill.get().earned());
                 rows.add(addBill(new Report().with("deployment", id), bill.get()));

@@ -246,10 +246,7 @@ public final class ProviderCommands implements Runnable {
             long kept = 0;
             Amount locked = Amount.ZERO;
             List<Report> places = new ArrayList<>();
-            for (ProcessId agreement : session.await(session.client().processes())) {
-                if (!agreement.kind().equals(AgreementRules.KIND)) {
-                    continue;
-                }
+            for (ProcessId agreement : session.await(session.client().processes(AgreementRules.KIND))) {
                 Standing standing = session.await(session.client().state(agreement, AgreementState.class))
                         .flatMap(AgreementState::standing)
                         .orElse(null);

@@ -2,18 +2,10 @@ package computer.autonet.process.access;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
-import computer.autonet.process.host.HostSettings;
 import computer.autonet.process.host.Live;
-import computer.autonet.process.host.Request;
-import computer.autonet.process.host.Routes;
-import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.pekko.NotUsed;
-import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.stream.OverflowStrategy;
 import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.stream.typed.javadsl.ActorSource;
 
 /**
  * A watcher's cursor in a log. Gaps are always filled from the journal, so a lost notification, a full buffer or a
@@ -43,48 +35,17 @@ final class LogFollower {
 
     /** The entries from a slot on, without end. */
     static Source<Bytes, NotUsed> live(
-            ProcessId id,
-            ReadLog log,
-            StartedProcesses beginnings,
-            long fromSlot,
-            Routes routes,
-            HostSettings settings) {
-        return Source.fromMaterializer((materializer, attributes) -> {
-                    // A slow watcher keeps the newest: its slot shows that older ones are to be read.
-                    var heard = ActorSource.<Live>actorRef(
-                                    any -> false,
-                                    any -> Optional.empty(),
-                                    settings.watchBuffer(),
-                                    OverflowStrategy.dropHead())
-                            .preMaterialize(materializer);
-                    ActorRef<Live> subscriber = heard.first();
-                    var subscribed = new AtomicBoolean();
-                    Source<Live, ?> renewals = Source.tick(Duration.ZERO, settings.renewal(), NotUsed.getInstance())
-                            .filter(tick -> {
-                                subscribed.set(true);
-                                routes.send(id, new Request.Subscribe(subscriber));
-                                return false;
-                            })
-                            .map(never -> new Live.At(0));
-                    // HOST-15: there is nothing to subscribe to before the process has begun.
-                    Source<Live, ?> subscriptions =
-                            beginnings.<Live>awaited(id).concatLazy(Source.lazySource(() -> renewals));
-                    var watch = new LogFollower(id, log, fromSlot);
-                    return heard.second()
-                            .merge(subscriptions)
-                            .flatMapConcat(watch::on)
-                            .watchTermination((any, done) -> done.whenComplete((end, failure) -> {
-                                if (subscribed.get()) {
-                                    routes.send(id, new Request.Unsubscribe(subscriber));
-                                }
-                            }));
-                })
-                .mapMaterializedValue(any -> NotUsed.getInstance());
+            ProcessId id, ReadLog log, StartedProcesses beginnings, long fromSlot, SharedSubscriptions subscriptions) {
+        // HOST-15: there is nothing to subscribe to before the process has begun.
+        return beginnings
+                .<Bytes>awaited(id)
+                .concatLazy(Source.lazySource(
+                        () -> subscriptions.of(id).flatMapConcat(new LogFollower(id, log, fromSlot)::on)));
     }
 
     /** One message is dealt with before the next is taken, so this place has one owner at a time. */
     private Source<Bytes, NotUsed> on(Live live) {
-        if (live instanceof Live.Recorded entry && entry.slot() == nextSlot && read) {
+        if (live instanceof Live.Recorded entry && entry.slot() == nextSlot) {
             nextSlot++;
             // Its sequence is at least one above the last one's; so received entries are not read again.
             nextSequence++;

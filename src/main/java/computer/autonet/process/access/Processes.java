@@ -47,6 +47,7 @@ public final class Processes {
     private final StartedProcesses beginnings;
     private final HostSettings settings;
     private final OpenRequests open;
+    private final SharedSubscriptions subscriptions;
     private final AtomicInteger inFlight = new AtomicInteger();
 
     public Processes(ActorSystem<?> system, ProcessRegions regions) {
@@ -55,6 +56,7 @@ public final class Processes {
         this.log = new ReadLog(system);
         this.beginnings = new StartedProcesses(log, regions.host());
         this.settings = regions.host().settings();
+        this.subscriptions = new SharedSubscriptions(system, regions, settings);
         this.open = OpenRequests.of(system, settings.askAttempt());
     }
 
@@ -174,7 +176,7 @@ public final class Processes {
 
     /** The stored entries of a process from a slot on: those of the journal, then each as it is recorded. Without end. */
     public Source<Bytes, NotUsed> watch(ProcessId id, long fromSlot) {
-        return LogFollower.live(id, log, beginnings, fromSlot, regions, settings);
+        return LogFollower.live(id, log, beginnings, fromSlot, subscriptions);
     }
 
     /** The stored entries of a process from a slot up to the head of the journal. */

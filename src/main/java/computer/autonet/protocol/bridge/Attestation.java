@@ -97,7 +97,7 @@ public sealed interface Attestation {
             return state.awaitsCheckpoint()
                     && roots.epoch() == state.lastEpoch() + 1
                     && roots.parent().equals(state.lastCheckpoint())
-                    && leaves >= 0
+                    && leaves >= state.removed().leaves().size()
                     && leaves <= state.leafCount();
         }
     }

@@ -39,4 +39,7 @@ public sealed interface BridgeEvent extends Event {
 
     /** Later checkpoint votes hash only the leaves beyond this prefix. */
     record FrontierMoved(WithdrawalFrontier frontier) implements BridgeEvent {}
+
+    /** Settled rows were removed. Skipping these events gives the state with all rows. */
+    record Pruned(PrunedHistory history) implements BridgeEvent {}
 }

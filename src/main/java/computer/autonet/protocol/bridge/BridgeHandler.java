@@ -157,6 +157,7 @@ final class BridgeHandler {
         }
         if (statement instanceof Attestation.FinalRounds rounds) {
             rounds.rounds().forEach(round -> record(new BridgeEvent.RoundAdded(round)));
+            prune();
         } else if (statement instanceof Attestation.Checkpoint checkpoint
                 && !state.signed().equals(Optional.of(checkpoint))) {
             record(new BridgeEvent.CheckpointSigned(checkpoint));
@@ -182,13 +183,24 @@ final class BridgeHandler {
                 acts.send(account, new AccountCommand.Transfer(deposit.to(), deposit.amount()));
             }
         }
+        prune();
         return acts.accept();
+    }
+
+    /** BRIDGE-19. */
+    private void prune() {
+        if (RulesFeature.ARCHIVED_HISTORY.isEnacted(context.law())) {
+            PrunedHistory next = state.removed().next(state);
+            if (!next.equals(state.removed())) {
+                record(new BridgeEvent.Pruned(next));
+            }
+        }
     }
 
     /** BRIDGE-05: not even a quorum can credit a deposit twice, or more than the reserve. */
     private boolean isPossible(ChainEvent event) {
         if (event instanceof ChainEvent.Deposited deposit) {
-            return deposit.number() == state.deposits().size()
+            return deposit.number() == state.depositCount()
                     && (deposit.number() == 0
                             ? locksSupply(deposit)
                             : state.reserve().covers(deposit.amount()));

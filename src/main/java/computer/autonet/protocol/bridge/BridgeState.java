@@ -29,6 +29,7 @@ import java.util.stream.LongStream;
  * @param latestRounds the newest round with a leaf, by project
  * @param checkpoints by epoch, without rejected ones
  * @param frontier the leaves that the last signed checkpoint covers; absent before rules version 3
+ * @param pruned the rows that were removed; absent while the tables are complete
  */
 public record BridgeState(
         Optional<Identity> owner,
@@ -48,7 +49,8 @@ public record BridgeState(
         SortedMap<Long, FinalRound> rounds,
         SortedMap<Hash, Integer> latestRounds,
         SortedMap<Long, AnchoredCheckpoint> checkpoints,
-        Optional<WithdrawalFrontier> frontier) {
+        Optional<WithdrawalFrontier> frontier,
+        Optional<PrunedHistory> pruned) {
     /** How long a bridge may owe a checkpoint before it counts as lost. Signers that have left cannot report its end. */
     private static final long LOST_MILLIS = Duration.ofDays(30).toMillis();
 
@@ -79,6 +81,48 @@ public record BridgeState(
         rounds = Tables.copyOf(rounds);
         latestRounds = Tables.copyOf(latestRounds);
         checkpoints = Tables.copyOf(checkpoints);
+    }
+
+    /** A state with all rows. */
+    public BridgeState(
+            Optional<Identity> owner,
+            Optional<BridgeTerms> terms,
+            BridgeMembers members,
+            List<SignerVote> votes,
+            long nextEvent,
+            Amount reserve,
+            long dueMillis,
+            boolean open,
+            Optional<Attestation.Checkpoint> signed,
+            boolean discredited,
+            boolean closed,
+            SortedMap<Long, Payment> deposits,
+            SortedMap<Hash, Amount> deferred,
+            SortedMap<Long, BridgeWithdrawal> withdrawals,
+            SortedMap<Long, FinalRound> rounds,
+            SortedMap<Hash, Integer> latestRounds,
+            SortedMap<Long, AnchoredCheckpoint> checkpoints,
+            Optional<WithdrawalFrontier> frontier) {
+        this(
+                owner,
+                terms,
+                members,
+                votes,
+                nextEvent,
+                reserve,
+                dueMillis,
+                open,
+                signed,
+                discredited,
+                closed,
+                deposits,
+                deferred,
+                withdrawals,
+                rounds,
+                latestRounds,
+                checkpoints,
+                frontier,
+                Optional.empty());
     }
 
     /** A state without a frontier. */
@@ -144,7 +188,19 @@ public record BridgeState(
     }
 
     public long lastEpoch() {
-        return checkpoints.size();
+        return checkpoints.isEmpty() ? 0 : checkpoints.lastKey();
+    }
+
+    public long depositCount() {
+        return nextKey(deposits);
+    }
+
+    private static long nextKey(SortedMap<Long, ?> table) {
+        return table.isEmpty() ? 0 : table.lastKey() + 1;
+    }
+
+    PrunedHistory removed() {
+        return pruned.orElse(PrunedHistory.NONE);
     }
 
     public Hash lastCheckpoint() {
@@ -158,10 +214,14 @@ public record BridgeState(
     }
 
     public long leafCount() {
-        return (long) withdrawals.size() + rounds.size();
+        return Math.max(removed().leaves().size(), Math.max(nextKey(withdrawals), nextKey(rounds)));
     }
 
-    /** The leaf hashes of the withdrawal tree. */
+    /**
+     * The leaf hashes of the withdrawal tree.
+     *
+     * @throws IllegalStateException if leaves were removed; see {@link BridgeEvent.Pruned}
+     */
     public List<Hash> leaves() {
         return LongStream.range(0, leafCount()).mapToObj(this::leaf).toList();
     }
@@ -173,9 +233,12 @@ public record BridgeState(
                 : Tables.at(rounds, index).leaf(index);
     }
 
-    /** The first {@code count} leaves of the withdrawal tree. */
+    /** The first {@code count} leaves of the withdrawal tree, which include all removed ones. */
     WithdrawalFrontier prefix(long count) {
-        return frontier.orElse(WithdrawalFrontier.EMPTY).at(count, this::leaf);
+        WithdrawalFrontier base = removed().leaves();
+        return frontier.filter(last -> base.size() <= last.size() && last.size() <= count)
+                .orElse(base)
+                .at(count, this::leaf);
     }
 
     /** The signatures for a statement, by chain address. */

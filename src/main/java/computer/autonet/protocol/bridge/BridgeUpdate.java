@@ -31,6 +31,7 @@ final class BridgeUpdate {
     private SortedMap<Hash, Integer> latestRounds;
     private SortedMap<Long, AnchoredCheckpoint> checkpoints;
     private Optional<WithdrawalFrontier> frontier;
+    private Optional<PrunedHistory> pruned;
 
     private BridgeUpdate(BridgeState state) {
         before = state;
@@ -52,6 +53,7 @@ final class BridgeUpdate {
         latestRounds = state.latestRounds();
         checkpoints = state.checkpoints();
         frontier = state.frontier();
+        pruned = state.pruned();
     }
 
     static BridgeState evolve(BridgeState state, BridgeEvent event) {
@@ -85,6 +87,8 @@ final class BridgeUpdate {
             signed = Optional.of(quorum.checkpoint());
         } else if (event instanceof BridgeEvent.FrontierMoved moved) {
             frontier = Optional.of(moved.frontier());
+        } else if (event instanceof BridgeEvent.Pruned removal) {
+            prune(removal.history());
         } else if (event instanceof BridgeEvent.Reseated reseated) {
             seat(reseated.members());
         } else if (event instanceof BridgeEvent.CreditDeferred bounced) {
@@ -114,7 +118,27 @@ final class BridgeUpdate {
                 rounds,
                 latestRounds,
                 checkpoints,
-                frontier);
+                frontier,
+                pruned);
+    }
+
+    private void prune(PrunedHistory next) {
+        PrunedHistory last = before.removed();
+        for (long number = last.deposits(); number < next.deposits(); number++) {
+            deposits = Tables.without(deposits, number);
+        }
+        for (long epoch = last.epochs() + 1; epoch <= next.epochs(); epoch++) {
+            checkpoints = Tables.without(checkpoints, epoch);
+        }
+        for (long index = last.leaves().size(); index < next.leaves().size(); index++) {
+            BridgeWithdrawal withdrawal = withdrawals.get(index);
+            if (withdrawal == null) {
+                rounds = Tables.without(rounds, index);
+            } else if (withdrawal.claimed()) {
+                withdrawals = Tables.without(withdrawals, index);
+            }
+        }
+        pruned = Optional.of(next);
     }
 
     private void confirm(ChainEvent event, long atMillis) {
@@ -147,7 +171,9 @@ final class BridgeUpdate {
             changeStatus(changed, atMillis);
         } else if (event instanceof ChainEvent.Claimed claimed) {
             BridgeWithdrawal paid = withdrawals.get(claimed.index());
-            if (paid != null) {
+            if (paid != null && claimed.index() < before.removed().leaves().size()) {
+                withdrawals = Tables.without(withdrawals, claimed.index());
+            } else if (paid != null) {
                 withdrawals = Tables.with(
                         withdrawals,
                         claimed.index(),

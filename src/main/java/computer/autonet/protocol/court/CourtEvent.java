@@ -114,4 +114,16 @@ public sealed interface CourtEvent extends Event {
                     .with(number, Tables.at(state.trials(), number).ended());
         }
     }
+
+    /** These finished trials were removed from the state (COURT-10). */
+    record Archived(List<Long> numbers) implements CourtEvent {
+        public Archived {
+            numbers = List.copyOf(numbers);
+        }
+
+        @Override
+        public Founded evolve(Founded state) {
+            return state.withoutTrials(numbers);
+        }
+    }
 }

@@ -314,6 +314,7 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
                 .ifPresent(referred ->
                         sitting.acts().send(referred.subject(), referred.verdict(docket.trial(), command.ruling())));
         sitting.dismiss();
+        sitting.archive();
         return sitting.accepted();
     }
 }

@@ -34,6 +34,11 @@ public final class CourtRules implements Rules<CourtState, CourtCommand, CourtEv
     static final int MAX_PARTIES = 10;
     static final int MAX_RULINGS = 9;
 
+    /** The newest trials, which stay in the state when they are over. */
+    static final int KEPT_TRIALS = 100;
+
+    static final int MAX_ARCHIVED = 1_000;
+
     @Override
     public Kind kind() {
         return KIND;

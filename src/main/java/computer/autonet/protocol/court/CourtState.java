@@ -4,6 +4,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.trial.CourtTerms;
+import java.util.List;
 import java.util.SortedMap;
 
 /** The state of a court. */
@@ -14,7 +15,7 @@ public sealed interface CourtState {
     /**
      * One that exists.
      *
-     * @param trials by number, from 1
+     * @param trials by number, from 1; without the archived ones (COURT-10)
      * @param convened trials for which jurors are being drawn, and since when
      * @param resigned jurors who want to leave, and since when
      */
@@ -36,7 +37,20 @@ public sealed interface CourtState {
 
         /** The number of the next one. */
         long nextTrial() {
-            return trials.size() + 1L;
+            return trialCount() + 1;
+        }
+
+        /** How many trials were opened. The newest one is never archived. */
+        public long trialCount() {
+            return trials.isEmpty() ? 0 : trials.lastKey();
+        }
+
+        Founded withoutTrials(List<Long> numbers) {
+            var kept = trials;
+            for (long number : numbers) {
+                kept = Tables.without(kept, number);
+            }
+            return new Founded(founder, name, terms, jurors, kept, convened, resigned);
         }
 
         Founded with(Identity who, Juror juror) {

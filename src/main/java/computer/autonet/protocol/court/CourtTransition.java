@@ -13,6 +13,7 @@ import computer.autonet.protocol.draw.SeededDraw;
 import computer.autonet.protocol.process.Acts;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialRules;
 import java.util.ArrayList;
@@ -68,6 +69,23 @@ final class CourtTransition {
         ProcessId trial = acts.nextChild(TrialRules.KIND);
         record(new CourtEvent.Claimed(filing.matter().number(), filing.docket(trial)));
         acts.send(trial, new TrialCommand.Open(filing.matter(), images));
+    }
+
+    /** COURT-10. */
+    void archive() {
+        if (!RulesFeature.ARCHIVED_HISTORY.isEnacted(context.law())) {
+            return;
+        }
+        long newest = state.trialCount() - CourtRules.KEPT_TRIALS;
+        List<Long> finished = state.trials().entrySet().stream()
+                .takeWhile(row -> row.getKey() <= newest)
+                .filter(row -> row.getValue().over())
+                .limit(CourtRules.MAX_ARCHIVED)
+                .map(Map.Entry::getKey)
+                .toList();
+        if (!finished.isEmpty()) {
+            record(new CourtEvent.Archived(finished));
+        }
     }
 
     void release(Fund fund) {

@@ -8,6 +8,7 @@ import java.util.Optional;
  * can appear in journals, so a released row never changes.
  */
 public enum RulesFeature {
+    ARCHIVED_HISTORY(4, "the removal of old rows from bridges, courts and programs"),
     AUTO_IDS(2, "an Auto ID"),
     BOND_PRUNING(4, "pruning of a coordinator's bonds"),
     BOOSTED_TREES(3, "a model of boosted trees"),

@@ -48,4 +48,7 @@ public sealed interface ProgramEvent extends Event {
 
     /** Gas was bought. */
     record Fuelled(long gas) implements ProgramEvent {}
+
+    /** The oldest rows of {@link ProgramState#answers} were removed (PROG-25). */
+    record Pruned(int rows) implements ProgramEvent {}
 }

@@ -139,6 +139,9 @@ public final class ProgramRules implements Rules<ProgramState, ProgramCommand, P
         if (event instanceof ProgramEvent.Bonded) {
             return state.bonded(entry);
         }
+        if (event instanceof ProgramEvent.Pruned pruned) {
+            return state.pruned(pruned.rows());
+        }
         return event instanceof ProgramEvent.Refilled refilled
                 ? state.refilled(refilled.hourlyGas(), entry.timestampMillis())
                 : state.fuelled(((ProgramEvent.Fuelled) event).gas(), entry.timestampMillis());
@@ -567,6 +570,10 @@ public final class ProgramRules implements Rules<ProgramState, ProgramCommand, P
         /** PROG-05, PROG-06: what a program sends goes to programs; people read it in the answers. */
         void answer(ProgramRequest.Computed command) {
             acts.event(new ProgramEvent.Answered(command.image().map(Image::blob)));
+            if (RulesFeature.ARCHIVED_HISTORY.isEnacted(context.law())
+                    && state.answers().size() >= 2 * ProgramState.KEPT_COMPUTATIONS) {
+                acts.event(new ProgramEvent.Pruned(ProgramState.KEPT_COMPUTATIONS));
+            }
             long number = command.from();
             for (Answer answer : command.answers()) {
                 Letter letter = Tables.at(state.inbox(), number++);

@@ -30,7 +30,7 @@ import java.util.SortedMap;
  * @param inbox messages since the last image, by number
  * @param inboxBytes what they take
  * @param answered number of the first message without an answer
- * @param answers for the first message of each computation the slot of the entry that has its answers
+ * @param answers for the first message of each recent computation the slot of the entry that has its answers
  * @param root of the program's memory before {@code answered}; that of nothing before the first
  * @param image of its memory, from which computing can go on
  * @param gasSinceImage what the messages that it has not seen have taken
@@ -60,6 +60,9 @@ public record ProgramState(
 
     /** Of the clock no more are made while so many wait, so that others come to their turn. */
     static final int MOST_TICKS = 100;
+
+    /** PROG-25: when {@code answers} has twice this many rows, this many are removed. */
+    static final int KEPT_COMPUTATIONS = 128;
 
     public ProgramState {
         inbox = Tables.copyOf(inbox);
@@ -262,6 +265,29 @@ public record ProgramState(
                 tank.without(gas),
                 Tables.empty(),
                 Optional.empty());
+    }
+
+    ProgramState pruned(int rows) {
+        SortedMap<Long, Long> kept = answers;
+        for (var oldest : Tables.page(answers, 0, rows)) {
+            kept = Tables.without(kept, oldest.getKey());
+        }
+        return new ProgramState(
+                self,
+                spawn,
+                next,
+                chain,
+                inbox,
+                inboxBytes,
+                answered,
+                kept,
+                root,
+                image,
+                gasSinceImage,
+                cron,
+                tank,
+                claimed,
+                claim);
     }
 
     // PROG-17: answers that wait for attesters

@@ -1,7 +1,9 @@
 package computer.autonet.service.cloud;
 
 import computer.autonet.base.BlobId;
+import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
+import computer.autonet.base.Changes;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -44,9 +46,12 @@ public record CloudClient(NetworkClient network) {
     }
 
     public List<ProcessId> deployments() {
-        return await(network.processes()).stream()
-                .filter(id -> id.kind() == DeploymentRules.KIND)
-                .toList();
+        return await(network.processes(DeploymentRules.KIND));
+    }
+
+    /** The deployments whose log has grown since a cursor. */
+    Changes changedDeployments(Bytes cursor) {
+        return await(network.changes(cursor, DeploymentRules.KIND));
     }
 
     /** Empty for a process that has a log but was never created. */

@@ -1,5 +1,7 @@
 package computer.autonet.service.cloud;
 
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Changes;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.ProcessId;
 import computer.autonet.port.file.Folders;
@@ -13,6 +15,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -58,6 +62,11 @@ public final class ComputeProvider implements AutoCloseable {
     private final Map<ProcessId, HostedDeployment> hosted = new ConcurrentHashMap<>();
     private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(2);
     private final Set<ProcessId> undeletable = new HashSet<>();
+
+    /** The deployments to look at: changed, hosted, or with files that could not be removed. */
+    private final Set<ProcessId> pending = new LinkedHashSet<>();
+
+    private Bytes cursor = Bytes.EMPTY;
     private boolean unreachable;
 
     public ComputeProvider(Setup setup) {
@@ -73,9 +82,16 @@ public final class ComputeProvider implements AutoCloseable {
 
     private void discover() {
         try {
-            for (ProcessId id : setup.cloud().deployments()) {
+            Changes changes = setup.cloud().changedDeployments(cursor);
+            pending.addAll(changes.revisions().keySet());
+            cursor = changes.cursor();
+            for (ProcessId id : List.copyOf(pending)) {
                 if (!hosted.containsKey(id)) {
-                    setup.cloud().find(id).ifPresent(state -> consider(id, state));
+                    Optional<DeploymentState> found = setup.cloud().find(id);
+                    found.ifPresent(state -> consider(id, state));
+                    if (found.filter(this::isCandidate).isEmpty() && !undeletable.contains(id)) {
+                        pending.remove(id);
+                    }
                 }
             }
             unreachable = false;
@@ -103,6 +119,7 @@ public final class ComputeProvider implements AutoCloseable {
         }
         try {
             Folders.delete(folder);
+            undeletable.remove(id);
             setup.events().accept(id.brief() + ": ended; its files were removed");
         } catch (IOException | UncheckedIOException e) {
             if (undeletable.add(id)) {

@@ -44,13 +44,14 @@ public final class DirectListing {
                     : changes.apply(Bytes.EMPTY).revisions().keySet();
             return candidates.stream()
                     .filter(id -> query.matches(id) && isOpen(id, query.members()))
+                    .limit(query.limit())
                     .map(id -> query.row(id, 0))
                     .toList();
         }
         Changes changed = changes.apply(query.since());
         List<ListProcessesResponse> rows = new ArrayList<>();
         changed.revisions().forEach((id, revision) -> {
-            if (query.matches(id)) {
+            if (query.matches(id) && rows.size() < query.limit()) {
                 rows.add(query.row(id, revision));
             }
         });

@@ -252,14 +252,11 @@ public final class ProjectWork implements AutoCloseable {
 
     /** Does not wait for a match to appear, because anyone can create a project whose id has a chosen prefix. */
     void projectByPrefix(String digits, Consumer<String> errors) {
-        client.processes().whenComplete((all, failure) -> {
+        client.processes(Kind.PROJECT, digits).whenComplete((matches, failure) -> {
             if (failure != null) {
                 later(() -> projectByPrefix(digits, errors));
                 return;
             }
-            List<ProcessId> matches = all.stream()
-                    .filter(id -> id.kind() == Kind.PROJECT && id.hash().toHex().startsWith(digits))
-                    .toList();
             if (matches.size() == 1) {
                 project(matches.get(0));
             } else {

@@ -1,23 +1,36 @@
 package computer.autonet.adapter.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.DefaultProtocolVersion;
 import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.cassandra.JournalSession;
+import computer.autonet.base.Bytes;
+import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.TestCassandra;
+import computer.autonet.testkit.TestSystems;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.ExtendedActorSystem;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.Cluster;
+import org.apache.pekko.persistence.cassandra.query.javadsl.CassandraReadJournal;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -38,6 +51,8 @@ class CassandraJournalTest extends JournalBehaviour {
                             List.of("127.0.0.1:" + TestCassandra.shared().port()),
                             "autonet.cassandra.keyspace",
                             "journal_behaviour",
+                            PartitionSize.SETTING,
+                            20,
                             "pekko.actor.testkit.typed.filter-leeway",
                             "60s"));
         } catch (Exception e) {
@@ -123,5 +138,91 @@ class CassandraJournalTest extends JournalBehaviour {
     @Test
     void theConnectionSpeaksAProtocolInWhichALateTransactionHarmsNoOther() throws Exception {
         assertThat(session().getContext().getProtocolVersion()).isEqualTo(DefaultProtocolVersion.V4);
+    }
+
+    private CassandraLogIndex indexAt(ActorSystem<?> node, InstantSource clock) {
+        return new CassandraLogIndex(
+                (ExtendedActorSystem) Adapter.toClassic(node), (CassandraReadJournal) index(), clock);
+    }
+
+    @Test
+    void jrn24ACursorSkipsOldRowsSpansDaysAndExpires() throws Exception {
+        cursor();
+        get(note(open("plum|resting", 0), Notebook.lines("old")));
+        var now = new AtomicLong(System.currentTimeMillis() + 60_000);
+        CassandraLogIndex later = indexAt(system, () -> Instant.ofEpochMilli(now.get()));
+        Bytes cursor = get(later.cursor());
+        for (String id : List.of("plum|1", "plum|2")) {
+            get(later.indexed(id, true, CompletableFuture.completedFuture("written")));
+            now.addAndGet(Duration.ofDays(1).toMillis());
+        }
+        assertThat(ids(later.grownSince(cursor))).containsExactly("plum|1", "plum|2");
+        now.addAndGet(CassandraLogIndex.CURSOR_LIFE.toMillis());
+        assertThat(get(later.grownSince(cursor))).isEmpty();
+    }
+
+    @Test
+    void jrn24TheIndexIsUnusedBesideAnEarlierReleaseAndThenBuiltFromItsLogs() throws Exception {
+        Bytes before = cursor();
+        ActorSystem<Void> earlier = TestSystems.typed(
+                Behaviors.empty(),
+                "earlier",
+                ConfigFactory.parseString(
+                                "pekko { actor.provider = cluster, remote.artery.canonical { hostname = 127.0.0.1, port = 0 } }")
+                        .withFallback(settings()));
+        try {
+            Cluster cluster = Cluster.get(earlier);
+            cluster.join(cluster.selfAddress());
+            Patience.await(
+                    "a member without the role",
+                    60,
+                    () -> cluster.state().members().nonEmpty());
+            assertThat(get(indexAt(earlier, InstantSource.system()).cursor())).isEqualTo(Bytes.EMPTY);
+            session().execute("INSERT INTO journal_behaviour.all_persistence_ids (persistence_id) VALUES ('fig|old')");
+        } finally {
+            earlier.terminate();
+            get(earlier.getWhenTerminated());
+        }
+        cursor();
+        assertThat(get(index().grownSince(before))).isEmpty();
+        assertThat(ids(index().named("fig", ""))).containsExactly("fig|old");
+    }
+
+    private long partitionSize(String keyspace) throws Exception {
+        return PartitionSize.resolve(
+                        session(),
+                        Systems.fragment("journal-cassandra", Map.of("autonet.cassandra.keyspace", keyspace)))
+                .getLong(PartitionSize.SETTING);
+    }
+
+    @Test
+    void jrn25AKeyspaceKeepsItsPartitionSizeAndANewOneGets50000() throws Exception {
+        assertThat(partitionSize("unused")).isEqualTo(50_000);
+        assertThat(partitionSize("journal_behaviour")).isEqualTo(20);
+        String row = "journal_behaviour.network WHERE key = 'partition-size'";
+        try {
+            session().execute("UPDATE journal_behaviour.network SET id = '30' WHERE key = 'partition-size' IF EXISTS");
+            assertThatThrownBy(() -> claim(system, "a1")).hasMessageContaining("partitions of 30 events, not 20");
+        } finally {
+            session().execute("DELETE FROM " + row + " IF EXISTS");
+        }
+        assertThat(partitionSize("journal_behaviour"))
+                .as("as an earlier release left it")
+                .isEqualTo(500_000);
+    }
+
+    /** JRN-19: a write belongs to the partition of its last event, so the two writers' records lie in different ones. */
+    @Test
+    void aLateWriteAcrossAPartitionBoundaryCountsForNobody() throws Exception {
+        ActorRef<Notebook.Command> one = open("boundary", 0);
+        get(note(one, Collections.nCopies(18, new byte[1])));
+        ActorRef<Notebook.Command> other = open("boundary", 0);
+        get(note(other, Notebook.lines("19")));
+        get(note(one, Notebook.lines("late", "late", "late")));
+        for (String line : List.of("20", "21", "22")) {
+            get(note(other, Notebook.lines(line)));
+        }
+        assertThat(texts(currentEvents("boundary", 19, Long.MAX_VALUE))).containsExactly("19", "20", "21", "22");
+        assertThat(look(open("boundary", 0)).notes()).isEqualTo(22);
     }
 }

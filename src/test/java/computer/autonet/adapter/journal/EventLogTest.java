@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.RocksDB;
 
 class EventLogTest {
     @TempDir
@@ -226,6 +227,21 @@ class EventLogTest {
                 Files.createDirectories(target.getParent());
                 Files.copy(path, target);
             }
+        }
+    }
+
+    @Test
+    void jrn23AWriteByAReleaseWithoutTheIndexInvalidatesCursors() throws Exception {
+        long origin;
+        try (EventLog log = open()) {
+            append(log, events("a", 1, 1));
+            origin = log.cursor().origin();
+        }
+        try (RocksDB db = RocksDB.open(directory.resolve("events").toString())) {
+            db.put(EventKeys.event("a", 2), new byte[1]);
+        }
+        try (EventLog log = open()) {
+            assertThat(log.cursor().origin()).isNotEqualTo(origin);
         }
     }
 }

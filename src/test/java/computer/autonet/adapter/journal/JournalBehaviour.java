@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
+import computer.autonet.base.Bytes;
+import computer.autonet.port.journal.LogIndex;
 import computer.autonet.port.journal.Revisions;
+import computer.autonet.testkit.Local;
+import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.TestSystems;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -293,5 +297,63 @@ abstract class JournalBehaviour {
         for (EventEnvelope event : currentEvents("large", 0, Long.MAX_VALUE)) {
             assertThat((byte[]) event.event()).isEqualTo(large);
         }
+    }
+
+    LogIndex index() {
+        return (LogIndex) queries(ReadJournal.class);
+    }
+
+    /** Waits until the index is built. */
+    Bytes cursor() {
+        Patience.await("the index", 60, () -> !Local.await(index().cursor(), 60).isEmpty());
+        return Local.await(index().cursor(), 60);
+    }
+
+    static List<String> ids(CompletionStage<Optional<LogIndex.Pages>> listing) throws Exception {
+        List<String> ids = new ArrayList<>();
+        for (Optional<LogIndex.Pages> rest = Optional.of(get(listing).orElseThrow()); rest.isPresent(); ) {
+            LogIndex.Page page = get(rest.get().next());
+            ids.addAll(page.ids());
+            rest = page.rest();
+        }
+        return ids;
+    }
+
+    @Test
+    void jrn23LogsAreFoundByNameAndByACursorThatOutlivesARestart() throws Exception {
+        get(note(open("pear|a1", 0), Notebook.lines("old")));
+        get(note(open("pears|a1", 0), Notebook.lines("old")));
+        Bytes cursor = cursor();
+        get(note(open("pear|b1", 0), Notebook.lines("new")));
+        restart();
+        get(note(open("pear|a1", 0), Notebook.lines("grown")));
+
+        assertThat(ids(index().grownSince(cursor))).contains("pear|a1", "pear|b1");
+        assertThat(ids(index().named("pear", ""))).containsExactlyInAnyOrder("pear|a1", "pear|b1");
+        assertThat(ids(index().named("pear", "a"))).containsExactly("pear|a1");
+        ChangeCursor own = ChangeCursor.parse(cursor).orElseThrow();
+        for (Bytes unusable : List.of(
+                Bytes.EMPTY,
+                Bytes.ofHex("01"),
+                new ChangeCursor(own.origin() + 1, own.stamp()).bytes(),
+                new ChangeCursor(own.origin(), Long.MAX_VALUE).bytes(),
+                new ChangeCursor(own.origin(), Long.MIN_VALUE).bytes())) {
+            assertThat(get(index().grownSince(unusable))).as("%s", unusable).isEmpty();
+        }
+    }
+
+    /** On Cassandra these writes straddle partitions of 20 events. */
+    @Test
+    void jrn25WritesOfSeveralEventsAreReadFromEveryPosition() throws Exception {
+        ActorRef<Notebook.Command> notebook = open("straddling", 0);
+        for (int i = 0; i < 9; i++) {
+            get(note(notebook, Notebook.lines("a", "b", "c", "d", "e", "f", "g")));
+        }
+        for (long from = 1; from <= 62; from++) {
+            assertThat(currentEvents("straddling", from, from + 1))
+                    .extracting(EventEnvelope::sequenceNr)
+                    .containsExactly(from, from + 1);
+        }
+        assertThat(look(open("straddling", 0)).notes()).isEqualTo(63);
     }
 }

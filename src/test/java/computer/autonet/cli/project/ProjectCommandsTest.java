@@ -11,6 +11,7 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.terminal.Session;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.pekko.stream.SystemMaterializer;
@@ -237,5 +238,22 @@ class ProjectCommandsTest extends AtAShell {
                                 shell.run("project", "create", "--as", "alice", "--name", "x", flag)
                                         .err())
                         .contains(reason));
+    }
+
+    @Test
+    void projectsArePagedNewestFirstAlsoOnAGatewayWithoutAnIndex() {
+        List<String> newestFirst = new ArrayList<>();
+        for (int i = 0; i < 3; i++) {
+            newestFirst.add(0, project());
+            shell.network.pass(1_000);
+        }
+        assertThat(ok("project", "list", "--limit=2", "--json").json().findValuesAsText("project"))
+                .isEqualTo(newestFirst.subList(0, 2));
+        assertThat(ok("project", "list", "--limit=2", "--page=2", "--json")
+                        .json()
+                        .findValuesAsText("project"))
+                .isEqualTo(newestFirst.subList(2, 3));
+        assertThat(ok("project", "list", "--page=2147483647").out()).contains("projects: none");
+        assertThat(shell.run("project", "list", "--page=0").err()).contains("LIMIT_INVALID");
     }
 }

@@ -172,8 +172,7 @@ class HttpEdgeTest {
     void http13TheConsolesCallsAreInTheDocumentAndNotInTheGrpcService() throws Exception {
         JsonNode paths = ok(to("/openapi.json")).path("paths");
         var service = GatewayService.description.descriptor().findServiceByName("GatewayService");
-        for (String call : List.of(
-                "ListProjects", "GetProjectStatus", "GetModelAccess", "InferRow", "ListEarnings", "ListStakes")) {
+        for (String call : List.of("GetProjectStatus", "GetModelAccess", "InferRow", "ListEarnings", "ListStakes")) {
             assertThat(paths.has("/v1/" + call)).as(call).isTrue();
             assertThat(service.findMethodByName(call)).as(call).isNull();
         }

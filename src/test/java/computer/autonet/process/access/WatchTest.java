@@ -24,6 +24,7 @@ import computer.autonet.testkit.People;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -206,5 +207,24 @@ class WatchTest {
     private static Amount balance(TestNode node, ProcessId id) {
         return HostFixture.account(await(node.processes.query(id, Question.STATE)))
                 .balance();
+    }
+
+    /** The process has room for one subscriber, and no renewal comes to help. */
+    @Test
+    void host12TwoHundredWatchersShareOneSubscription() {
+        try (var node = new TestNode(directory, CLOCK, "autonet.process { max-subscribers = 1, watch-renewal = 1h }")) {
+            transfers(node, 1, 1);
+            List<SinkQueueWithCancel<Bytes>> watches = new ArrayList<>();
+            for (int i = 0; i < 200; i++) {
+                watches.add(node.processes.watch(account(ALICE), 0).runWith(Sink.queue(1), node.system));
+            }
+            assertThat(watches).allMatch(watch -> next(watch).draft().slot() == 0);
+            transfers(node, 2, 2);
+            assertThat(watches).allMatch(watch -> next(watch).draft().slot() == 1);
+
+            watches.subList(0, 199).forEach(SinkQueueWithCancel::cancel);
+            transfers(node, 3, 3);
+            assertThat(next(watches.get(199)).draft().slot()).isEqualTo(2);
+        }
     }
 }

@@ -74,9 +74,11 @@ export const processId = id => `${kinds.get(id.kind) ?? id.kind}:${hex(id.hash)}
 
 export const brief = id => id.replace(/([0-9a-f]{8})[0-9a-f]{56}$/, '$1');
 
-export async function processes() {
-  await kindNames();
-  return (await all('ListProcesses')).filter(each => each.process).map(each => processId(each.process));
+/** The ids of one kind, or of all if it is empty, that pass further filters of ListProcesses. */
+export async function processes(kind, filters = {}) {
+  const numbers = [...await kindNames()].filter(([, label]) => label === kind).map(([number]) => number);
+  if (kind && !numbers.length) return [];
+  return (await all('ListProcesses', { kinds: numbers, ...filters })).filter(each => each.process).map(each => processId(each.process));
 }
 
 /** The state of a process, as its only variant if it has several. */

@@ -45,13 +45,14 @@ function progress(id, state, { key, value }) {
 export async function bridge(id) {
   const state = await read(id);
   const { contracts } = state.terms;
-  const count = wanted => String(state.checkpoints.filter(checkpoint => is(checkpoint, wanted)).length);
+  const count = wanted => state.checkpoints.filter(checkpoint => is(checkpoint, wanted)).length;
+  const pruned = Number(state.pruned?.epochs ?? 0);
   const withdrawals = state.withdrawals.filter(({ value }, at, all) => !value.claimed || at >= all.length - RECENT);
   return [
     facts([['status', status(state)], ['owner', person(state.owner)], ['chain', String(contracts.chainId)],
       ['contract', address(contracts.anchor)], ['reserve', `${atn(state.reserve)} ATN`],
-      ['last checkpoint', String(state.checkpoints.length)], ['last final checkpoint', count('FINAL')],
-      ['open challenges', count('CHALLENGED')], ['next checkpoint due', state.closed ? '' : time(state.dueMillis)]]),
+      ['last checkpoint', String(pruned + state.checkpoints.length)], ['last final checkpoint', String(pruned + count('FINAL'))],
+      ['open challenges', String(count('CHALLENGED'))], ['next checkpoint due', state.closed ? '' : time(state.dueMillis)]]),
     section('Withdrawals', table('Withdrawals', ['#number', 'from', 'to', '#ATN', 'status', 'next'], withdrawals.map(row =>
       [String(row.key), person(row.value.payer), address(row.value.recipient), atn(row.value.amount), ...progress(id, state, row)]))),
     section('Deposits', table('Deposits', ['#number', 'to', '#ATN', 'status'], state.deposits.slice(1).slice(-RECENT).map(({ key, value }) =>

@@ -41,7 +41,7 @@ export async function deployment(id) {
 }
 
 export async function cloud() {
-  const ids = (await processes()).filter(id => id.startsWith('deployment:'));
+  const ids = await processes('deployment');
   const read = await Promise.all(ids.slice(0, MAX_DEPLOYMENTS).map(async id => ({ id, ...await process(id, MAX_ROWS) })));
   const founded = read.filter(({ state }) => state.circle);
   return {

@@ -176,7 +176,7 @@ export async function market(id) {
 
 /** @returns {Promise<import('./widgets.js').Page>} */
 export async function markets() {
-  const ids = /** @type {string[]} */ (await processes()).filter(id => id.startsWith('market:'));
+  const ids = /** @type {string[]} */ (await processes('market'));
   /** @type {{ id: string, state: Market }[]} */
   const read = await Promise.all(ids.slice(0, MAX_MARKETS).map(async id => ({ id, ...await process(id, PROVIDER_ROWS) })));
   const founded = read.filter(({ state }) => state.terms);

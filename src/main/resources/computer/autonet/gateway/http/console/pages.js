@@ -1,6 +1,6 @@
 // One function for each page: it reads the API and gives a title and what stands below it.
 
-import { KEPT, atn, brief, get, hex, log, process, processes, processId, size, time, words } from './api.js';
+import { KEPT, atn, brief, get, hex, kindNames, log, process, processes, processId, size, time, words } from './api.js';
 import { bridge } from './bridge.js';
 import { cloud, deployment } from './deployment.js';
 import { identityTree } from './identity.js';
@@ -15,7 +15,8 @@ import { worker } from './worker.js';
 const SHOWN = 50;
 const MOST_SHOWN = 500;
 
-const of = (ids, kind) => ids.filter(id => id.startsWith(`${kind}:`));
+/** The most ids in a list of processes. */
+const MAX_IDS = 500;
 
 /** Processes of one kind that a table asks for, each with a request of its own. */
 const MOST_ASKED = 100;
@@ -23,8 +24,8 @@ const MOST_ASKED = 100;
 const states = ids => Promise.all(ids.map(async id => ({ id, ...await process(id) })));
 
 /** A table of the processes of a kind, which says so where there are more than it shows. */
-async function listed(all, kind, tableOf) {
-  const ids = of(all, kind);
+async function listed(kind, tableOf) {
+  const ids = await processes(kind);
   const more = el('p', {}, `The first ${MOST_ASKED} of ${ids.length}. `, el('a', { href: `#/processes/${kind}` }, 'Show more'));
   return [ids.length > MOST_ASKED ? more : undefined, tableOf(await states(ids.slice(0, MOST_ASKED)))];
 }
@@ -48,7 +49,7 @@ const organisationTable = found => table('Organisations', ['name', '#members', '
 
 const courtTable = found => table('Courts', ['name', '#jurors', '#trials', '#bond in ATN'],
   found.filter(each => each.state.name).map(({ id, state }) => [
-    link(id, state.name), String(state.jurors.length), String(state.trials.length), atn(state.terms.bond)]));
+    link(id, state.name), String(state.jurors.length), String(state.trials.at(-1)?.key ?? 0), atn(state.terms.bond)]));
 
 const problemTable = found => table('Problems', ['title', '#pieces', '#solved', '#teams', 'stage'],
   found.filter(each => each.state.plan).map(({ id, state }) => [
@@ -77,13 +78,12 @@ async function network() {
 }
 
 async function organisations() {
-  const ids = await processes();
   return {
     title: 'Organisations',
     body: [
-      await listed(ids, 'dao', organisationTable),
-      section('Courts', await listed(ids, 'court', courtTable)),
-      section('Problems', await listed(ids, 'problem', problemTable)),
+      await listed('dao', organisationTable),
+      section('Courts', await listed('court', courtTable)),
+      section('Problems', await listed('problem', problemTable)),
     ],
   };
 }
@@ -104,8 +104,7 @@ const certificate = ({ certificate: { number, entries, logRoot, stateRoot }, atM
 async function nodes() {
   const [{ members: cluster = [] }, overlay] = await Promise.all([get('ListMembers'), get('GetOverlay')]);
   const asked = cluster.find(({ disk }) => disk);
-  const ids = await processes();
-  const [committee] = await states(of(ids, 'committee'));
+  const [committee] = await states(await processes('committee'));
   const certified = committee?.state.certification?.last;
   const row = (node, self) => [node.address || 'this node', person(node.identity), node.zone,
     self ? 'this node' : `${(Number(node.roundTripMicros) / 1000).toFixed(1)} ms`];
@@ -131,31 +130,32 @@ async function nodes() {
 }
 
 async function list(kind) {
-  const ids = (await processes()).filter(id => !kind || id.startsWith(`${kind}:`));
-  const counts = new Map();
-  ids.forEach(id => counts.set(id.split(':')[0], (counts.get(id.split(':')[0]) ?? 0) + 1));
+  const ids = await processes(kind, { max_rows: MAX_IDS + 1 });
+  const kinds = [...(await kindNames()).values()].sort();
   return {
     title: kind ? `Processes of kind ${kind}` : 'Processes',
     body: [
-      kind ? undefined : el('p', {}, [...counts].sort().map(([name, count], at) =>
-        [at ? ', ' : '', el('a', { href: `#/processes/${name}` }, name), `\u00a0(${count})`])),
-      ids.length > 500 ? el('p', {}, `The first 500 of ${ids.length}.`) : undefined,
-      table('Processes', ['kind', 'id'], ids.slice(0, 500).map(id => [id.split(':')[0], link(id, id.split(':')[1])])),
+      kind ? undefined : el('p', {}, kinds.map((name, at) =>
+        [at ? ', ' : '', el('a', { href: `#/processes/${name}` }, name)])),
+      ids.length > MAX_IDS ? el('p', {}, `The first ${MAX_IDS}. Search for the first digits of an id to find another.`) : undefined,
+      table('Processes', ['kind', 'id'], ids.slice(0, MAX_IDS).map(id => [id.split(':')[0], link(id, id.split(':')[1])])),
     ],
   };
 }
 
 async function find(text) {
   if (/^[0-9a-f]{64}$/.test(text)) {
-    const same = (await processes()).filter(id => id.endsWith(text));
+    const same = await processes('', { id_prefix: text });
     location.replace(same.length ? `#/process/${same[0]}` : `#/identity/${text}`);
     return { title: 'Found', body: [] };
   }
-  const found = (await processes()).filter(id => id.startsWith(text) || id.split(':')[1].startsWith(text));
+  const isKind = [...(await kindNames()).values()].includes(text);
+  const [valid, kind, digits] = /^(?:([^:]+):)?([0-9a-f]{0,64})$/.exec(isKind ? `${text}:` : text) ?? [];
+  const found = valid ? await processes(kind, { id_prefix: digits, max_rows: MAX_IDS }) : [];
   if (found.length === 1) location.replace(`#/process/${found[0]}`);
   return {
     title: `Ids matching ${text}`,
-    body: [found.length ? table('Processes', ['id'], found.slice(0, 500).map(id => [link(id, id)]))
+    body: [found.length ? table('Processes', ['id'], found.map(id => [link(id, id)]))
       : el('p', {}, 'No process matches. Enter the first digits of a process id, or all 64 digits of an address.')],
   };
 }

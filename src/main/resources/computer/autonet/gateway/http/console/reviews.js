@@ -1,7 +1,7 @@
 // @ts-check
 // Courts' verdicts on a project's language models (TRIAL-17).
 
-import { get, hex, process, processId, processes } from './api.js';
+import { all, get, hex, process, processId, processes } from './api.js';
 import { el, link, person, section, table } from './view.js';
 
 /** @typedef {{ trial: string, court: string, asker: string, round: number, model: string, verdict: string }} Review */
@@ -25,6 +25,29 @@ const FAMILIES = ['llama', 'llama-grpo'];
 /** @type {Search | undefined} */
 let last;
 
+/** @typedef {{ question: string, trial: object }} Docket */
+/** @type {Map<string, { next: number, dockets: Docket[] }>} */
+const logs = new Map();
+
+/**
+ * All trials of a court that has archived some (COURT-10). Reading goes on where the last search stopped.
+ * @param {string} court
+ * @param {number} end the length of its log
+ * @param {Search} run
+ */
+async function logged(court, end, run) {
+  let known = logs.get(court) ?? { next: 0, dockets: [] };
+  while (known.next < end && !run.stopped) {
+    /** @type {{ decoded: { events: { events: { body?: { docket?: Docket } }[] } } }[]} */
+    const entries = await all('ReadEntries', { process: court, from_slot: known.next, max_entries: PAGE_ROWS });
+    if (!entries.length) throw new Error(`the log of ${court} ends before its state`);
+    const opened = entries.flatMap(entry => entry.decoded.events.events).flatMap(event => event.body?.docket ?? []);
+    known = { next: known.next + entries.length, dockets: [...known.dockets, ...opened] };
+    logs.set(court, known);
+  }
+  return known.dockets;
+}
+
 /**
  * The trials of a court that ask this question.
  * @param {string} court
@@ -36,8 +59,12 @@ async function trials(court, question, run) {
   const found = [];
   for (let from = 0, more = true; more && !run.stopped; from += PAGE_ROWS) {
     const page = await get('GetProcess', { process: court, from_row: from, max_rows: PAGE_ROWS });
-    /** @type {{ value: { question: string, trial: object } }[]} */
+    /** @type {{ key: string, value: Docket }[]} */
     const rows = page.decoded?.founded?.trials ?? [];
+    if (rows.some((row, at) => Number(row.key) !== from + at + 1)) {
+      const dockets = await logged(court, Number(page.head.nextSlot), run);
+      return dockets.filter(docket => docket.question === question).map(docket => processId(docket.trial));
+    }
     found.push(...rows.filter(row => row.value.question === question).map(row => processId(row.value.trial)));
     more = rows.length === PAGE_ROWS;
   }
@@ -50,7 +77,7 @@ async function trials(court, question, run) {
  */
 async function search(run) {
   const hash = run.project.split(':')[1];
-  for (const court of /** @type {string[]} */ (await processes()).filter(id => id.startsWith('court:'))) {
+  for (const court of /** @type {string[]} */ (await processes('court'))) {
     for (const trial of await trials(court, `Does ${hash} meet its description?`, run)) {
       if (run.stopped) return;
       const { matter, stage, ruling } = (await process(trial)).state;
