@@ -53,8 +53,8 @@ public final class FinishedProjects {
     private final Genesis genesis = network.kernels.genesis;
     private final Map<ProcessId, List<Event>> template = new TreeMap<>();
 
-    /** The logs of the last four checkpoints, which a restart may read again. */
-    private final Map<ProcessId, Bytes> newest = new LruMap<>(800);
+    /** The logs of the last ten checkpoints, which a restart may read again. */
+    private final Map<ProcessId, Bytes> newest = new LruMap<>(2_000);
 
     private CertifiedHeads heads = CertifiedHeads.NONE;
 
@@ -125,7 +125,7 @@ public final class FinishedProjects {
                                     0,
                                     1,
                                     now,
-                                    Optional.empty(),
+                                    Optional.of(genesis.law()),
                                     new Input.Tick(now),
                                     events,
                                     Optional.empty(),
