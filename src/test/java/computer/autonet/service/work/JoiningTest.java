@@ -42,6 +42,7 @@ import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.ScalingTerms;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.testkit.InMemoryNetwork;
 import computer.autonet.testkit.Local;
@@ -56,6 +57,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,6 +78,8 @@ class JoiningTest {
     private static final List<SigningKey> SEATS = Stream.of("a", "b", "c")
             .<SigningKey>map(name -> Ed25519Key.ofSeed(Hash.digest(name).toArray()))
             .toList();
+    private static final List<SigningKey> CROWD =
+            List.of(OWNER, Ed25519Key.ofSeed(Hash.digest("d").toArray()));
     private static final long MINUTE = 60_000;
     private static final Keys KEYS = new Keys() {
         @Override
@@ -119,6 +123,7 @@ class JoiningTest {
     private void start(long timeDivisor) {
         var funds =
                 new TreeMap<>(Map.of(OWNER.identity(), Amount.ofTokens(10_000), ME.identity(), Amount.ofTokens(1_000)));
+        CROWD.forEach(other -> funds.putIfAbsent(other.identity(), Amount.ofTokens(1_000)));
         SEATS.forEach(seat -> funds.put(seat.identity(), Amount.ofTokens(1_000)));
         network = new InMemoryNetwork(
                 new Genesis(
@@ -163,6 +168,10 @@ class JoiningTest {
     }
 
     private ProcessId project(long reward, long funds, int firstExample) {
+        return project(reward, funds, firstExample, UnaryOperator.identity());
+    }
+
+    private ProcessId project(long reward, long funds, int firstExample, UnaryOperator<OwnerData> options) {
         BlobId shard = Local.await(
                 client.putBlob(
                         OWNER,
@@ -184,7 +193,7 @@ class JoiningTest {
                 3,
                 PhaseTimes.each(MINUTE),
                 0,
-                new OwnerData(List.of(shard), shard, Optional.empty(), false, false));
+                options.apply(new OwnerData(List.of(shard), shard, Optional.empty(), false, false)));
         ProcessId account = Local.await(client.network(), 10)
                 .owned(Kind.ACCOUNT, OWNER.identity().address());
         return Local.await(
@@ -414,6 +423,46 @@ class JoiningTest {
                 10);
         joiner.scan(110 * MINUTE);
         awaitMember(project);
+    }
+
+    @Test
+    void join12ACrowdedProjectIsJoinedOnlyWithAWinningTicket() {
+        List<ProcessId> projects =
+                Stream.generate(() -> project(100, 100)).limit(9).toList();
+        projects.forEach(project ->
+                Stream.concat(SEATS.stream(), CROWD.stream()).forEach(other -> stake(other, project, Role.SOLVER)));
+        List<ProcessId> won = projects.stream()
+                .filter(project -> RosterTicket.of(ME, project, Role.SOLVER).value() < 1.0 / 3)
+                .toList();
+        assertThat(won).hasSizeBetween(1, 8);
+
+        joiner("0", "").scan(0);
+
+        Patience.await(
+                "its stakes",
+                30,
+                () -> won.stream().allMatch(project -> state(project).roster().size() == 6));
+        assertThat(projects)
+                .filteredOn(
+                        project -> !printed.toString().contains(project.hash().brief() + ": enough others"))
+                .isEqualTo(won);
+    }
+
+    @Test
+    void join12LosingTicketsTakeTurnsDuringTheJoiningTime() {
+        useRealLockTimes();
+        ProjectState.Founded project =
+                state(project(100, 100, 0, data -> data.with(ScalingTerms.NONE.withJoiningTime(10 * MINUTE))));
+        long created = project.stage().deadlineMillis() - 10 * MINUTE;
+        List<RosterTicket> tickets = Stream.of(0.3, 0.5, 0.99)
+                .map(value -> new RosterTicket(Role.SOLVER, value))
+                .toList();
+
+        assertThat(List.of(0, 3, 5))
+                .map(minutes -> tickets.stream()
+                        .filter(ticket -> ticket.isDue(project, created + minutes * MINUTE, 1))
+                        .count())
+                .containsExactly(1L, 2L, 3L);
     }
 
     private void awaitMember(ProcessId project) {
