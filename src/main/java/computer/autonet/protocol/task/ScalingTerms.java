@@ -2,7 +2,6 @@ package computer.autonet.protocol.task;
 
 import computer.autonet.protocol.learning.Optimization;
 import java.time.Duration;
-import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
@@ -67,7 +66,7 @@ public record ScalingTerms(
 
     /** The joining time on a network with this time divisor, rounded down to whole seconds. */
     public Duration joiningTime(long timeDivisor) {
-        return Duration.ofMillis(joiningMillis / timeDivisor).truncatedTo(ChronoUnit.SECONDS);
+        return Duration.ofSeconds(Duration.ofMillis(joiningMillis / timeDivisor).toSeconds());
     }
 
     public Optimization optimization() {
