@@ -68,7 +68,7 @@ public final class CassandraLogIndex implements LogIndex {
         this.system = system;
         this.journal = journal;
         this.clock = clock;
-        this.profile = settings.getString("write-profile");
+        this.profile = system.settings().config().getString("pekko.persistence.cassandra.write-profile");
         this.logs = new KeyspaceTable(
                 journal.session()::underlying,
                 keyspace,
