@@ -1,6 +1,5 @@
 package computer.autonet.service.train;
 
-import computer.autonet.audit.Exporter;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.CodedException;
 import computer.autonet.base.ProcessId;
@@ -11,7 +10,6 @@ import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.report.ModelEvaluation;
-import computer.autonet.port.file.Folders;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelDefinition;
@@ -27,7 +25,6 @@ import computer.autonet.support.UserError;
 import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.terminal.Session;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -142,10 +139,7 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
         listener.status("writing the model");
         ModelFolder.write(out, model, result.card(inputs.data()));
         listener.status("the model is saved; exporting the project's logs");
-        if (Files.exists(export)) {
-            Folders.delete(export);
-        }
-        var unused = new Exporter(new GatewayLogSource(session), note -> {}).writeProjects(export, exported);
+        new ProjectExport(new GatewayLogSource(session), export).write(exported);
         listener.endStatus();
         return result;
     }

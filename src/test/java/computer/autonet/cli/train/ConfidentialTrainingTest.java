@@ -474,4 +474,25 @@ class ConfidentialTrainingTest {
             }
         });
     }
+
+    @Test
+    void retain08ARepeatedTrainingKeepsTheExportedBlobsThatTheNetworkNoLongerHas() throws Exception {
+        onNode(KnownVersions.latest(), node -> {
+            var runs = new TrainRuns(folder);
+            List<Object> job = order(TrainRuns.PENGUINS, "--label=species", "--rounds=1");
+            JsonNode run = runs.train("model", job);
+            var state = (ProjectState.Founded) Town.get(node.client()
+                            .project(ProcessId.parse(run.get("project").asText())))
+                    .state();
+            String shard =
+                    state.terms().ownerData().orElseThrow().shards().get(0).toString();
+            Files.delete(
+                    folder.resolve("node/blobs").resolve(shard.substring(0, 2)).resolve(shard));
+
+            String export = runs.train("model", job).get("export").asText();
+
+            assertThat(Path.of(export, "blobs", shard)).isNotEmptyFile();
+            assertThat(Main.run("verify", export)).isZero();
+        });
+    }
 }

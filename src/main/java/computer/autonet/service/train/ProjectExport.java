@@ -1,0 +1,57 @@
+package computer.autonet.service.train;
+
+import computer.autonet.audit.ExportException;
+import computer.autonet.audit.Exporter;
+import computer.autonet.audit.LogSource;
+import computer.autonet.base.BlobId;
+import computer.autonet.base.ProcessId;
+import computer.autonet.port.file.Folders;
+import computer.autonet.port.file.WholeFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Optional;
+
+/** Replaces the export of a training. It reuses the earlier export's blobs, which the network may have pruned since (RETAIN-08). */
+record ProjectExport(LogSource source, Path folder) {
+    void write(List<ProcessId> projects) throws IOException {
+        if (Files.exists(folder)) {
+            // After an interruption, the blobs that were set aside are the complete ones.
+            if (!Files.exists(earlier()) && Files.isDirectory(folder.resolve("blobs"))) {
+                Files.move(folder.resolve("blobs"), earlier(), StandardCopyOption.ATOMIC_MOVE);
+            }
+            Folders.delete(folder);
+        }
+        var unused = new Exporter(source, note -> {}, this::copy).writeProjects(folder, projects);
+        if (Files.exists(earlier())) {
+            // A half-deleted folder must not keep that name.
+            Folders.delete(Files.move(earlier(), folder.resolve("discarded"), StandardCopyOption.ATOMIC_MOVE));
+        }
+    }
+
+    private Path earlier() {
+        return folder.resolveSibling("blobs-of-" + folder.getFileName());
+    }
+
+    private boolean copy(BlobId id, Path file) {
+        try {
+            Path saved = earlier().resolve(id.toString());
+            Optional<byte[]> kept =
+                    Files.isRegularFile(saved) ? Optional.of(Files.readAllBytes(saved)) : Optional.empty();
+            if (kept.filter(bytes -> BlobId.of(bytes).equals(id)).isPresent()) {
+                WholeFile.replace(file, ByteBuffer.wrap(kept.get()));
+                return true;
+            }
+            Optional<byte[]> fetched = source.blob(id);
+            if (fetched.isPresent()) {
+                Files.write(file, fetched.get());
+            }
+            return fetched.isPresent();
+        } catch (IOException e) {
+            throw ExportException.unwritable(file, e);
+        }
+    }
+}
