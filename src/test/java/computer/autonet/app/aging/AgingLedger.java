@@ -1,0 +1,105 @@
+package computer.autonet.app.aging;
+
+import computer.autonet.app.bench.sim.SimulatedLedger;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.codec.KindCodec;
+import computer.autonet.port.journal.SnapshotStore;
+import computer.autonet.protocol.account.AccountEvent;
+import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.committee.CommitteeState;
+import computer.autonet.protocol.constitution.ConstitutionGuard;
+import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.process.Draft;
+import computer.autonet.protocol.process.Event;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** The node of an {@link AgingNetwork}: it hosts all processes and blobs, and never fails. */
+final class AgingLedger extends SimulatedLedger<MappedProcess<?, ?, ?>> {
+    final Map<Hash, byte[]> blobs = new ConcurrentHashMap<>();
+    final ByteArena journal;
+    final LedgerAudit audit = new LedgerAudit(this);
+
+    /** The disks of the running validators, which stand for those of a cluster's nodes. */
+    final List<SnapshotStore> stateSources = new ArrayList<>();
+
+    /** Created, and not yet seen to their end. */
+    final List<ProcessId> openProjects = new ArrayList<>();
+
+    private final ConstitutionGuard guard = new ConstitutionGuard();
+    private final Map<ProcessId, Set<Runnable>> watchers = new HashMap<>();
+    private final Set<MachineClock> sleepers = new LinkedHashSet<>();
+    private long lastEntryMillis;
+
+    AgingLedger(long seed, Genesis genesis, Path file) {
+        super(seed, genesis);
+        journal = new ByteArena(file);
+    }
+
+    @Override
+    protected MappedProcess<?, ?, ?> open(ProcessId id) {
+        return new MappedProcess<>(id, KindCodec.of(id.kind()).kernel(genesis, guard), journal);
+    }
+
+    @Override
+    protected boolean write(MappedProcess<?, ?, ?> host, Draft draft) {
+        Object before = host.domain();
+        host.apply(persist(host, draft));
+        audit.recorded(host.id, before, draft, host.domain());
+        for (Event event : draft.events()) {
+            if (event instanceof AccountEvent.Created created) {
+                openProjects.add(created.process());
+            }
+        }
+        lastEntryMillis = nowMillis();
+        watchers.getOrDefault(host.id, Set.of()).forEach(Runnable::run);
+        sleepers.forEach(MachineClock::wake);
+        sleepers.clear();
+        return true;
+    }
+
+    /** The listener runs after each entry of the process, and may only schedule work. */
+    void watch(ProcessId process, Runnable listener) {
+        watchers.computeIfAbsent(process, id -> new LinkedHashSet<>()).add(listener);
+    }
+
+    void unwatch(ProcessId process, Runnable listener) {
+        watchers.computeIfPresent(process, (id, all) -> all.remove(listener) && all.isEmpty() ? null : all);
+    }
+
+    int watches() {
+        return watchers.values().stream().mapToInt(Set::size).sum();
+    }
+
+    void wakeAtNextEntry(MachineClock machine) {
+        sleepers.add(machine);
+    }
+
+    long lastEntryMillis() {
+        return lastEntryMillis;
+    }
+
+    CommitteeState validators() {
+        return (CommitteeState) host(committee()).domain();
+    }
+
+    AccountState accountOf(Identity owner) {
+        return (AccountState) host(account(owner)).domain();
+    }
+
+    long checkpoints() {
+        return validators().certification().number() - 1;
+    }
+
+    long blobBytes() {
+        return blobs.values().stream().mapToLong(blob -> blob.length).sum();
+    }
+}

@@ -1,0 +1,222 @@
+package computer.autonet.app.aging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.Witness;
+import computer.autonet.codec.KnownVersions;
+import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.port.training.BlobSource;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.Lock;
+import computer.autonet.protocol.committee.CommitteeCommand;
+import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.protocol.crypto.SignatureScheme;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.process.Command;
+import computer.autonet.protocol.project.MemberKey;
+import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.service.train.TinyOrders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+
+/**
+ * One owner and changing {@code --auto} workers, with the real rules and engines on virtual time. Protocol parameters have their defaults
+ * and lock times are undivided. A worker gets one grant when it arrives, and afterwards only what it earns.
+ */
+final class AgingNetwork implements AutoCloseable {
+    static final SigningKey OWNER = Ed25519Key.ofSeed(Hash.digest("aging/owner").toArray());
+
+    /** A solver gets an invitation's default. Without reuse, none of these covers the stakes of two days. */
+    private static final Map<Role, Long> GRANTS =
+            Map.of(Role.SOLVER, 600L, Role.COORDINATOR, 3_000L, Role.AGGREGATOR, 2_500L);
+
+    /** Enough to lose any one of them: a round needs two solvers, their checkers, three coordinators and an aggregator. */
+    private static final Map<Role, Integer> STAFF = Map.of(Role.SOLVER, 4, Role.COORDINATOR, 4, Role.AGGREGATOR, 2);
+
+    static final List<Role> ROLES = List.of(Role.COORDINATOR, Role.SOLVER, Role.AGGREGATOR);
+    private static final Duration STALL = Duration.ofHours(6);
+    private static final int MAX_VIOLATIONS = 20;
+
+    final AgingLedger ledger;
+    final Path folder;
+
+    /** In the order of their arrival. */
+    final List<WorkerMachine> workers = new ArrayList<>();
+
+    private final List<WorkerMachine> everybody = new ArrayList<>();
+
+    private final DispatchingTrainer trainer = DispatchingTrainer.withLazyPyTorch(1);
+    private final NetworkClient terminal;
+    private int finished;
+    private int reported;
+
+    AgingNetwork(long seed, Path parent) throws IOException {
+        SignatureScheme.hasten();
+        folder = Files.createTempDirectory(parent, "network");
+        var genesis = new Genesis(
+                "aging-" + seed,
+                KnownVersions.latest(),
+                1,
+                new TreeMap<>(Map.of(OWNER.identity(), Amount.ofTokens(100_000_000))),
+                Tables.empty(),
+                new Identity(Hash.digest("aging/treasury")),
+                List.of(OWNER.identity()));
+        ledger = new AgingLedger(seed, genesis, folder.resolve("journal"));
+        var clock = new MachineClock(ledger);
+        terminal = new NetworkClient(new InstantGateway(ledger, clock).api(), Witness.NONE, clock);
+        for (Role role : ROLES) {
+            for (int i = 0; i < Tables.at(STAFF, role); i++) {
+                invite(role).start();
+            }
+        }
+    }
+
+    /** Funds a new worker, which is not started yet. */
+    WorkerMachine invite(Role role) {
+        BlobSource blobs = blob -> CompletableFuture.completedFuture(
+                Tables.at(ledger.blobs, blob.id().hash()));
+        var worker = new WorkerMachine(ledger, role, everybody.size(), trainer.withBlobs(blobs));
+        Identity identity = worker.key.identity();
+        workers.add(worker);
+        everybody.add(worker);
+        ledger.audit.addWorker(identity);
+        submit(
+                OWNER,
+                ledger.account(OWNER.identity()),
+                new AccountCommand.Transfer(identity.address(), Amount.ofTokens(Tables.at(GRANTS, role))));
+        until("a grant", () -> !ledger.accountOf(identity).balance().isZero());
+        return worker;
+    }
+
+    /** Stops a worker for good, and sends the commands that it prints for getting its stakes back. */
+    void retire(WorkerMachine worker) {
+        until(worker.name + " to finish its duties", worker.program().leave()::isDone);
+        worker.stop();
+        pass(Duration.ofSeconds(1));
+        var member = new MemberKey(worker.role, worker.key.identity());
+        for (Lock lock : ledger.accountOf(member.identity()).locks().values()) {
+            ledger.read(lock.holder(), ProjectState.Founded.class)
+                    .map(project -> project.roster().get(member))
+                    .filter(standing -> !standing.leaving())
+                    .ifPresent(standing -> submit(worker.key, lock.holder(), new ProjectCommand.Leave(worker.role)));
+        }
+        if (ledger.validators().members().containsKey(member.identity())) {
+            submit(worker.key, ledger.committee(), new CommitteeCommand.Leave());
+        }
+        workers.remove(worker);
+        worker.replaceDisk();
+    }
+
+    void submit(SigningKey key, ProcessId target, Command command) {
+        terminal.timer().await(terminal.submit(key, target, command).toCompletableFuture());
+    }
+
+    void launch(int rounds) throws IOException {
+        TinyOrders.launch(TinyOrders.settings(folder, ledger.random.nextLong(), rounds), terminal, OWNER, trainer);
+    }
+
+    /** Runs until every open project has published and settled all its rounds, and has returned the rest of its budget. */
+    void finishProjects() {
+        for (ProcessId project : ledger.openProjects) {
+            until(
+                    "the end of " + project,
+                    () -> ledger.read(project, ProjectState.Founded.class)
+                            .filter(state -> state.stage() instanceof Stage.Complete)
+                            .isPresent());
+            until(
+                    "the refund of " + project,
+                    () -> ledger.accountOf(new Identity(project.hash())).total().isZero());
+            ProjectState.Founded state =
+                    ledger.read(project, ProjectState.Founded.class).orElseThrow();
+            assertThat(state.countedRounds())
+                    .as("rounds of %s", project)
+                    .isEqualTo(state.terms().rounds());
+            finished++;
+        }
+        ledger.openProjects.clear();
+    }
+
+    /** Runs until workers have left their projects and a checkpoint covers that. */
+    void settle() {
+        pass(Duration.ofMinutes(1));
+        until("a checkpoint of all logs", ledger.audit::isSettled);
+    }
+
+    void pass(Duration time) {
+        long end = ledger.nowMillis() + time.toMillis();
+        while (ledger.step(end)) {
+            reportViolations();
+        }
+        ledger.skip(Math.max(0, end - ledger.nowMillis()));
+    }
+
+    void until(String what, BooleanSupplier reached) {
+        long end = ledger.nowMillis() + STALL.toMillis();
+        while (!reached.getAsBoolean()) {
+            if (!ledger.step(end)) {
+                throw new AssertionError(report("stalled: waited " + STALL.toHours() + " hours for " + what));
+            }
+            reportViolations();
+        }
+    }
+
+    /** A long run goes on after a few violations, so that it finds the others too. {@link #close} then fails. */
+    private void reportViolations() {
+        List<String> violations = ledger.audit.violations();
+        if (violations.size() > reported) {
+            String text = report(violations.get(reported));
+            reported = violations.size();
+            if (reported >= MAX_VIOLATIONS) {
+                throw new AssertionError(text);
+            }
+        }
+    }
+
+    private String report(String problem) {
+        String text =
+                "after " + finished + " projects, at " + Instant.ofEpochMilli(ledger.nowMillis()) + ": " + problem;
+        ("FAILED " + text + "\n" + diagnosis()).lines().forEach(line -> System.out.println("autonet.soak " + line));
+        return text;
+    }
+
+    String diagnosis() {
+        return new NetworkDiagnosis(ledger).describe(ledger.openProjects, workers);
+    }
+
+    int finished() {
+        return finished;
+    }
+
+    /** The traffic of all workers, past and present, in this role. */
+    long bytes(Role role) {
+        return everybody.stream()
+                .filter(worker -> worker.role == role)
+                .mapToLong(WorkerMachine::bytes)
+                .sum();
+    }
+
+    @Override
+    public void close() {
+        trainer.shutDown();
+        assertThat(ledger.audit.violations()).as("violations").isEmpty();
+    }
+}

@@ -1,0 +1,54 @@
+package computer.autonet.app.aging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import computer.autonet.protocol.role.Role;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A short {@link YearSoak}, and proof that its checks can fail. */
+@Tag("faults")
+@Tag("computing")
+class AgingNetworkTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void workersFinishProjectAfterProjectOnOneGrantThroughEveryIncident() throws IOException {
+        assertThat(new Workload(6, 36, 2).verify(1, folder, 4))
+                .startsWith("6 days, 36 projects")
+                .contains("new validators");
+    }
+
+    @Test
+    void stakesAreRenewedOverAYearWithIdleMonths() throws IOException {
+        assertThat(new Workload(400, 4, 2).verify(1, folder, 1)).contains("renewed stakes");
+    }
+
+    @Test
+    void aStallIsReportedWithItsCause() throws IOException {
+        try (var network = new AgingNetwork(1, folder)) {
+            network.workers.stream()
+                    .filter(worker -> worker.role == Role.SOLVER)
+                    .forEach(WorkerMachine::stop);
+            network.launch(1);
+            assertThatThrownBy(network::finishProjects).hasMessageContaining("stalled");
+            assertThat(network.diagnosis()).containsPattern("round 1: .*solver");
+        }
+    }
+
+    @Test
+    void aPenaltyWithoutAKnownOutageIsAViolation() throws IOException {
+        var network = new AgingNetwork(1, folder);
+        network.launch(1);
+        network.finishProjects();
+        network.workers.get(0).stop();
+        network.launch(1);
+        network.finishProjects();
+        assertThatThrownBy(network::close).hasMessageContaining("without an outage");
+    }
+}

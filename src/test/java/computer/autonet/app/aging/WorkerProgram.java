@@ -1,0 +1,95 @@
+package computer.autonet.app.aging;
+
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.engine.governance.CertifiedPast;
+import computer.autonet.engine.governance.CertifiedPastSteps;
+import computer.autonet.engine.governance.Certifier;
+import computer.autonet.engine.work.Stake;
+import computer.autonet.engine.work.WorkEngine;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.service.work.AutoJoiner;
+import computer.autonet.service.work.Console;
+import computer.autonet.service.work.JoinPolicy;
+import computer.autonet.service.work.JoinerSteps;
+import computer.autonet.service.work.ParticipantConfig;
+import computer.autonet.service.work.ProjectWork;
+import computer.autonet.terminal.OutputOptions;
+import java.io.PrintWriter;
+import java.io.Writer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine;
+
+/** One run of {@code worker --auto}: the same parts and polling periods, on virtual time. */
+final class WorkerProgram {
+    final MachineClock clock;
+    final InstantGateway gateway;
+
+    private final WorkEngine engine;
+    private final Certifier certifier;
+    private boolean leaving;
+
+    WorkerProgram(AgingLedger ledger, WorkerMachine machine, Trainer trainer) {
+        clock = new MachineClock(ledger);
+        gateway = new InstantGateway(ledger, clock);
+        var past = new CertifiedPast(machine.trusted(), clock::millis, machine);
+        var client = new NetworkClient(gateway.api(), past.witness(), clock);
+        engine = new WorkEngine(
+                client,
+                VirtualTrainer.of(trainer, clock),
+                machine.disk().work(),
+                clock,
+                () -> true,
+                (who, role, event) -> machine.heard(event));
+        certifier = new Certifier(
+                        client, engine::members, () -> true, machine.disk().snapshots())
+                .sharing(engine.committee());
+        var jobs = List.of(new ParticipantConfig(machine.role, machine.name, Stake.USUAL, Optional.empty()));
+        Console console = console(machine);
+        var work = new ProjectWork(client, engine, machine, jobs, clock, console);
+        var joiner = new AutoJoiner(client, work, machine, jobs, JoinPolicy.parse("0", ""), console);
+        clock.execute(() -> {
+            Runnable compare = CertifiedPastSteps.begin(past, client, engine.committee());
+            compare.run();
+            clock.poll(Duration.ofSeconds(2), compare);
+            clock.poll(Duration.ofMillis(500), certifier::turn);
+            clock.poll(Duration.ofSeconds(2), () -> {
+                if (!leaving) {
+                    JoinerSteps.scan(joiner, clock.millis());
+                }
+            });
+        });
+    }
+
+    private static Console console(WorkerMachine machine) {
+        var output = new OutputOptions();
+        new CommandLine(output.command).setOut(new PrintWriter(Writer.nullWriter()) {
+            @Override
+            public void println(String line) {
+                machine.log(line);
+            }
+        });
+        return new Console(output);
+    }
+
+    /** Becomes a validator without waiting for a project. */
+    void enrol(SigningKey key, ProcessId committee) {
+        clock.execute(() -> engine.validator(key, committee));
+    }
+
+    /** As after SIGTERM; completes when it owes nothing more. */
+    CompletableFuture<Void> leave() {
+        leaving = true;
+        return engine.leave().toCompletableFuture();
+    }
+
+    void kill() {
+        clock.stop();
+        gateway.disconnect();
+        certifier.close();
+    }
+}

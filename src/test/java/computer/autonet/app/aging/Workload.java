@@ -1,0 +1,68 @@
+package computer.autonet.app.aging;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/**
+ * Spreads small projects over a number of days. Some run at once, and some have two rounds. A twelfth of the time, in the middle, is
+ * idle: a month of a year.
+ *
+ * @param incidentEvery one in this many arrivals of projects meets an incident; at least 2
+ */
+record Workload(int days, int projects, int incidentEvery) {
+    static final int USUAL_INCIDENTS = Integer.getInteger("autonet.soak.incident-every", 8);
+
+    /** Returns the churn that it caused. {@code progress} runs whenever projects have ended and are certified. */
+    Churn run(AgingNetwork network, Runnable progress) throws IOException {
+        AgingLedger ledger = network.ledger;
+        var churn = new Churn(network);
+        long start = ledger.nowMillis();
+        for (int arrival = 1; network.finished() < projects; arrival++) {
+            if ((arrival + 1) % incidentEvery == 0) {
+                // One project earlier, so that a returning validator is active before the next one fails.
+                churn.recover();
+            }
+            int together = Math.min(projects - network.finished(), arrival % 7 == 0 ? 2 : 1);
+            for (int i = 0; i < together; i++) {
+                network.launch(arrival % 5 == 0 ? 2 : 1);
+            }
+            if (arrival % incidentEvery == 0) {
+                churn.strike();
+            }
+            network.finishProjects();
+            network.settle();
+            network.pass(Duration.ofMillis(start + dueMillis(network.finished()) - ledger.nowMillis()));
+            progress.run();
+        }
+        churn.recover();
+        network.settle();
+        return churn;
+    }
+
+    private long dueMillis(int project) {
+        long all = Duration.ofDays(days).toMillis();
+        long idle = all / 12;
+        return (all - idle) * project / projects + (2 * project >= projects ? idle : 0);
+    }
+
+    /** Runs on a new network, checks all invariants, and returns a summary. */
+    String verify(long seed, Path folder, int reports) throws IOException {
+        try (var network = new AgingNetwork(seed, folder)) {
+            var growth = new GrowthReport(network);
+            Churn churn = run(network, () -> {
+                if ((long) growth.unreported() * reports >= projects) {
+                    network.settle();
+                    network.ledger.audit.assertLedgerSums();
+                    growth.print();
+                }
+            });
+            String summary = growth.summary();
+            System.out.println("autonet.soak " + summary);
+            churn.withdrawDeparted();
+            network.settle();
+            network.ledger.audit.assertLedgerSums();
+            return summary;
+        }
+    }
+}
