@@ -64,7 +64,7 @@ class NodeReplacementTest {
             step("round 1 is published", begun);
 
             for (int node = 0; node < NODES; node++) {
-                awaitNothingAtRisk(cluster);
+                cluster.awaitNothingAtRisk();
                 if (node == KILLED) {
                     cluster.nodes.get(node).kill();
                 } else {
@@ -127,17 +127,6 @@ class NodeReplacementTest {
                 "--password-file=" + cluster.network("owner.password"),
                 gateway(cluster));
         return file;
-    }
-
-    /** BLOB-14: the operator's signal to take the next node. */
-    private static void awaitNothingAtRisk(ThreeNodes cluster) throws IOException, InterruptedException {
-        cluster.whole();
-        long deadline = Patience.until(SECONDS);
-        for (int node = 0; node < NODES; node++) {
-            while (!cluster.metrics(node).contains("autonet_blobs_at_risk 0.0")) {
-                Patience.pauseBefore(deadline, "no blob depends on node " + ThreeNodes.NAMES.get(node));
-            }
-        }
     }
 
     private static ProjectState.Founded state(NetworkClient client, ProcessId project) {

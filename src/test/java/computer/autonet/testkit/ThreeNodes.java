@@ -24,6 +24,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /** Three forked nodes on one Cassandra, each with a proposer, an aggregator, two solvers and two coordinators. */
 public final class ThreeNodes implements AutoCloseable {
@@ -59,12 +61,12 @@ public final class ThreeNodes implements AutoCloseable {
     public final List<Integer> gateways = new ArrayList<>();
     public final List<Integer> clusterPorts = new ArrayList<>();
     private final List<Place> places;
-    private final boolean working;
+    private final IntFunction<String> work;
 
-    private ThreeNodes(Path folder, List<Place> places, boolean working) {
+    private ThreeNodes(Path folder, List<Place> places, IntFunction<String> work) {
         this.folder = folder;
         this.places = places;
-        this.working = working;
+        this.work = work;
     }
 
     /**
@@ -91,15 +93,29 @@ public final class ThreeNodes implements AutoCloseable {
     public static ThreeNodes start(
             Path folder, String cassandra, String keyspace, List<Place> places, boolean working, String... law)
             throws Exception {
-        var cluster = new ThreeNodes(folder, places, working);
+        List<String> flags =
+                Stream.of(law).map(parameter -> "--law=" + parameter).toList();
+        return start(
+                new ThreeNodes(folder, places, i -> "work = [" + (working ? work(i) : "") + "]"),
+                cassandra,
+                keyspace,
+                flags);
+    }
+
+    /** Lenient nodes with {@code --auto}, on a network whose lock times are undivided. */
+    public static ThreeNodes automatic(Path folder, CassandraServer cassandra, String keyspace) throws Exception {
+        var cluster = new ThreeNodes(folder, Collections.nCopies(NAMES.size(), Place.LENIENT), i -> "auto = true");
+        return start(cluster, "127.0.0.1:" + cassandra.port(), keyspace, List.of("--time-divisor=1"));
+    }
+
+    /** @param flags of {@code network create} */
+    private static ThreeNodes start(ThreeNodes cluster, String cassandra, String keyspace, List<String> flags)
+            throws Exception {
         var create =
                 new ArrayList<>(List.of("network", "create", "--out", cluster.network("") + "", "--name", keyspace));
         // Tests kill members of the committee, and do not wait a minute for them.
         create.add("--law=beacon-time=20s");
-        for (String parameter : law) {
-            create.add("--law");
-            create.add(parameter);
-        }
+        create.addAll(flags);
         int made = Main.run(create.toArray(String[]::new));
         if (made != 0) {
             throw new AssertionError("no network: " + made);
@@ -165,6 +181,17 @@ public final class ThreeNodes implements AutoCloseable {
             never.await(100, TimeUnit.MILLISECONDS);
         }
         whole();
+    }
+
+    /** BLOB-14: the operator's signal to take the next node. */
+    public void awaitNothingAtRisk() throws IOException, InterruptedException {
+        whole();
+        long deadline = Patience.until(LEAVE_SECONDS);
+        for (int node = 0; node < nodes.size(); node++) {
+            while (!metrics(node).contains("autonet_blobs_at_risk 0.0")) {
+                Patience.pauseBefore(deadline, "no blob depends on node " + NAMES.get(node));
+            }
+        }
     }
 
     /** All that the nodes have printed, which includes their participants' errors, and their threads. */
@@ -338,7 +365,7 @@ public final class ThreeNodes implements AutoCloseable {
               operator.port = %d
               metrics { host = "%s", port = 0 }
               keystore { file = "%s", password-file = "%s" }
-              work = [%s]
+              %s
               %s
             }
             """.formatted(
@@ -358,7 +385,7 @@ public final class ThreeNodes implements AutoCloseable {
                         places.get(i).host(),
                         network(name + ".p12"),
                         network(name + ".password"),
-                        working ? work(i) : "",
+                        work.apply(i),
                         places.get(i).lenient() ? "cluster.stable-after = 15s" : ""));
     }
 
