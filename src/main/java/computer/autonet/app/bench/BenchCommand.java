@@ -47,6 +47,8 @@ import picocli.CommandLine.Parameters;
             "serve        SmolLM2-135M through serve beside llama.cpp; downloads it, so only if named",
             "federation   secure sums on Adult beside Flower's SecAgg+; needs the data, so only if named",
             "python       predict and cross_val_score from Python; needs a checkout, so only if named",
+            "history      restart, joining, checkpoint, train and backup after 50 and 500 simulated projects;",
+            "             needs a checkout, so only if named",
             "scale        simulated speedup of 4 to 16 solvers and of a search; 4 minutes, so only if named",
             "inference    CPU time of paid and free inference; heap over 10,000 requests per --seconds",
             "             if named, otherwise 500",
@@ -90,6 +92,7 @@ public final class BenchCommand implements Callable<Integer> {
                 new SettlementBenchmark(),
                 new ServingBenchmark(),
                 new PythonBenchmark(Optional.ofNullable(baseline)),
+                new HistoryBenchmark(Path.of(System.getProperty("autonet.home", ""))),
                 new Overhead(phase()),
                 new FederationBenchmark(partsOf.apply("federation")),
                 new ScaleBenchmark(partsOf.apply("scale"), chart),
@@ -107,7 +110,8 @@ public final class BenchCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "NAME",
             arity = "0..*",
-            description = "What to measure; default: all but cloud, federation, python, scale, serve and settle.")
+            description =
+                    "What to measure; default: all but cloud, federation, history, python, scale, serve and settle.")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -226,6 +230,7 @@ public final class BenchCommand implements Callable<Integer> {
                     .filter(benchmark -> !(benchmark instanceof CloudBenchmark
                             || benchmark instanceof ScaleBenchmark
                             || benchmark instanceof FederationBenchmark
+                            || benchmark instanceof HistoryBenchmark
                             || benchmark instanceof PythonBenchmark
                             || benchmark instanceof ServingBenchmark
                             || benchmark instanceof SettlementBenchmark))

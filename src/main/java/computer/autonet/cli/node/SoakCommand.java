@@ -2,7 +2,9 @@ package computer.autonet.cli.node;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -36,6 +38,12 @@ public final class SoakCommand implements Callable<Integer> {
     @Nullable
     Long seed;
 
+    @Option(
+            names = "-D",
+            paramLabel = "NAME=VALUE",
+            description = "A campaign's property, such as -Dautonet.soak.projects=100.")
+    Map<String, String> properties = new LinkedHashMap<>();
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>();
@@ -45,6 +53,7 @@ public final class SoakCommand implements Callable<Integer> {
         if (seed != null) {
             arguments.addAll(List.of("--seed", seed + ""));
         }
+        properties.forEach((property, value) -> arguments.add("-D" + property + "=" + value));
         return TestCommand.run("soak", arguments);
     }
 }
