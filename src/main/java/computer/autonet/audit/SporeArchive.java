@@ -22,6 +22,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -103,11 +104,11 @@ public final class SporeArchive implements AutoCloseable {
      * Its other blobs, such as models, that are {@link #absentFrom} a later export. Snapshots of programs do not count,
      * because nodes delete them (PROG-18).
      */
-    public Set<BlobId> wholeBlobsAmong(Set<String> absent) throws IOException {
+    public Set<BlobId> wholeBlobsAmong(Predicate<String> absent) throws IOException {
         Set<BlobId> missing = new HashSet<>();
         for (ZipEntry entry : Collections.list(zip.entries())) {
             String id = entry.getName().replace("blobs/", "");
-            if (absent.contains(id) && zip.getEntry("claims/" + id) == null && !isSnapshot(entry)) {
+            if (absent.test(id) && zip.getEntry("claims/" + id) == null && !isSnapshot(entry)) {
                 missing.add(BlobId.ofHex(id));
             }
         }

@@ -143,6 +143,18 @@ class FalseClockTest {
     }
 
     @Test
+    void audit21AnIncrementMayNameTheMarksOfEarlierParts() throws Exception {
+        Path folder = temp.resolve("series");
+        try (var series = BackupSeries.open(folder)) {
+            for (long pause : new long[] {DAYS, 1, DAYS}) {
+                payAfter(pause);
+                series.add(network, line -> {}, (part, stored) -> {});
+            }
+        }
+        assertThat(new Verifier(new ExportFolder(folder)).verify().problem()).isEmpty();
+    }
+
+    @Test
     void audit02AnExportOfOneLogBringsTheMarksThatItNames() {
         payAfter(DAYS);
         Path folder = temp.resolve("one");

@@ -59,6 +59,27 @@ class LawInExportsTest {
     }
 
     @Test
+    void audit21IncrementsAndProjectsAreJudgedByTheChangedLaw() throws Exception {
+        Path folder = temp.resolve("series");
+        try (var series = BackupSeries.open(folder)) {
+            series.add(network, line -> {}, (part, stored) -> {});
+            changeAndPay();
+            series.add(network, line -> {}, (part, stored) -> {});
+            network.settle();
+            assertThat(series.add(network, line -> {}, (part, stored) -> {})
+                            .exported()
+                            .entries())
+                    .isPositive();
+        }
+        assertThat(verify(folder).problem()).isEmpty();
+
+        Path project = temp.resolve("project");
+        new Exporter(network, line -> {}).writeProjects(project, List.of(scene.project));
+        assertThat(new ExportFolder(project).processes()).contains(constitution);
+        assertThat(verify(project).problem()).isEmpty();
+    }
+
+    @Test
     void audit09OneProcessIsExportedWithWhatItReceivedAndWithTheLaw() throws Exception {
         changeAndPay();
         Path folder = temp.resolve("one");

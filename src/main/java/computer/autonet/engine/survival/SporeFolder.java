@@ -192,7 +192,13 @@ public final class SporeFolder {
         publish(packed, path(name));
         Map<BlobId, Boolean> claimed = new HashMap<>();
         packed.leftOut().absent().forEach(id -> claimed.put(id, true));
-        lastWarnings = prune(name, older, export, id -> claimed.computeIfAbsent(id, source::isClaimed));
+        Set<String> absent = SporeArchive.absentFrom(export);
+        lastWarnings = prune(
+                name,
+                older,
+                export,
+                id -> absent.contains(id) && !source.isPruned(BlobId.ofHex(id)),
+                id -> claimed.computeIfAbsent(id, source::isClaimed));
         index.delete();
         if (chain.isLarge(incrementsFrom)) {
             addToIndex(packed, export);
@@ -218,13 +224,14 @@ public final class SporeFolder {
     /**
      * Returns warnings: the new spore counts even if old ones cannot be deleted.
      *
+     * @param absent whether the new spore lacks a whole blob that retention has not deleted
      * @param wanted whether a file that the new spore lacks still has an owner
      */
-    private List<String> prune(SporeName written, List<SporeName> older, Path export, Predicate<BlobId> wanted) {
+    private List<String> prune(
+            SporeName written, List<SporeName> older, Path export, Predicate<String> absent, Predicate<BlobId> wanted) {
         List<String> warnings = new ArrayList<>();
         Map<SporeName, Condition> conditions = new HashMap<>(Map.of(written, Condition.GOOD));
         Map<SporeName, Set<BlobId>> lost = new HashMap<>();
-        Set<String> absent = SporeArchive.absentFrom(export);
         for (SporeName name : older) {
             Comparison found = compare(path(name), export, absent, wanted);
             conditions.put(name, found.condition());
@@ -274,7 +281,7 @@ public final class SporeFolder {
     }
 
     /** A spore with its increments has the worst condition of any of them. */
-    private static Comparison compare(Path whole, Path export, Set<String> absent, Predicate<BlobId> wanted) {
+    private static Comparison compare(Path whole, Path export, Predicate<String> absent, Predicate<BlobId> wanted) {
         Set<BlobId> lost = new HashSet<>();
         Set<String> compared = new HashSet<>();
         var worst = new Comparison(Condition.GOOD, lost, Optional.empty());
@@ -290,7 +297,7 @@ public final class SporeFolder {
     }
 
     private static Comparison comparePart(
-            Path file, Path export, Set<String> absent, Predicate<BlobId> wanted, Set<String> compared) {
+            Path file, Path export, Predicate<String> absent, Predicate<BlobId> wanted, Set<String> compared) {
         Set<BlobId> lost = new HashSet<>();
         try (var archive = new SporeArchive(file)) {
             if (!archive.isContinuedBy(export, compared)) {

@@ -28,6 +28,9 @@ public interface SporeSource {
     /** Whether an owner still wants this file stored, under a claim that allows {@link #zone}. Its fragments may be lost. */
     boolean isClaimed(BlobId id);
 
+    /** Whether retention has deleted a blob that {@link #open} did not find. */
+    boolean isPruned(BlobId id);
+
     /**
      * Opens a blob.
      *

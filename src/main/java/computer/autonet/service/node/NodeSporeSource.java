@@ -78,6 +78,11 @@ record NodeSporeSource(Config config, Node node, NodeStorage storage, Storage fi
     }
 
     @Override
+    public boolean isPruned(BlobId id) {
+        return await(storage.replicated().isPruned(id));
+    }
+
+    @Override
     public InputStream open(BlobId id, boolean fragments) throws IOException {
         Blobs blobs = fragments ? storage.blobs() : storage.replicated();
         try {

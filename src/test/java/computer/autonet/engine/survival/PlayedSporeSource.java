@@ -35,6 +35,7 @@ final class PlayedSporeSource implements SporeSource {
 
     final KernelNetwork network = new KernelNetwork(List.of(OWNER));
     final Map<BlobId, byte[]> deliverable = new HashMap<>();
+    final Set<BlobId> pruned = new HashSet<>();
     final Set<BlobId> requested = new HashSet<>();
     private final List<SpreadBlob> forms = new ArrayList<>();
     private final Set<BlobId> unlisted = new HashSet<>();
@@ -110,6 +111,11 @@ final class PlayedSporeSource implements SporeSource {
 
     private static BlobId idOf(SpreadBlob form) {
         return new BlobId(Ids.hash(form.getId()));
+    }
+
+    @Override
+    public boolean isPruned(BlobId id) {
+        return pruned.contains(id);
     }
 
     @Override

@@ -280,6 +280,20 @@ class SporeKeeperTest {
     }
 
     @Test
+    void audit16ABlobThatRetentionDeletedKeepsNoSpore() throws IOException {
+        BlobId model = source.found(new byte[] {1, 2, 3});
+        SporeKeeper keeper = keeper("own", 1, 0);
+        pass(keeper, 1);
+        source.deliverable.remove(model);
+        source.pruned.add(model);
+        pass(keeper, 1);
+
+        assertThat(numbers()).containsExactly(2L);
+        assertThat(keeper.warnings()).isEmpty();
+        assertThat(grown(files().get(0)).blobs()).isZero();
+    }
+
+    @Test
     void audit16ALostModelKeepsOnlyTheNewestSporeThatHasIt() throws IOException {
         BlobId model = source.found(new byte[] {1, 2, 3});
         SporeKeeper keeper = keeper("own", 2, 0);
