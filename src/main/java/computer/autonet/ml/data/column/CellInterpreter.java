@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.column;
 
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.DecimalMark;
@@ -40,7 +41,7 @@ public final class CellInterpreter {
     private final ColumnNotes notes;
     private final OptionalDouble usualSize;
     private final List<String> wordsOfName;
-    private final boolean current;
+    private final ReaderRevision revision;
     private final DurationReader durations;
     private final DurationReader unreported;
 
@@ -53,7 +54,7 @@ public final class CellInterpreter {
         this.usualSize = usualSize;
         this.unreported =
                 new DurationReader(table.columns().get(index), index, format, new ColumnNotes(table, index), usualSize);
-        this.current = table.revision().isCurrent();
+        this.revision = table.revision();
         this.durations = new DurationReader(table.columns().get(index), index, format, notes, usualSize);
         this.wordsOfName =
                 List.of(Cells.columnKey(Cells.plain(table.columns().get(index))).split("[_()\\[\\]]", -1));
@@ -133,7 +134,7 @@ public final class CellInterpreter {
                 || (dates.timeOnly()
                         && Objects.requireNonNullElse(dates.offsets(), List.<Integer>of()).stream()
                                 .allMatch(offset -> offset == 0));
-        return current && applies ? reader.read(row) : Optional.empty();
+        return revision.isCurrent() && applies ? reader.read(row) : Optional.empty();
     }
 
     private double readDate(TableRow row, String cell, ColumnFormat.Dates dates) {
@@ -198,7 +199,7 @@ public final class CellInterpreter {
     }
 
     private double readNumber(TableRow row, String cell) {
-        Optional<Quantity> number = Quantity.of(cell, row.type(index));
+        Optional<Quantity> number = Quantity.of(cell, row.type(index), revision);
         double value = number.isEmpty() ? Double.NaN : rescaled(number.get()).value(format.mark());
         if (!Double.isNaN(value)) {
             checkUnit(row, number.orElseThrow(), value);
@@ -270,7 +271,7 @@ public final class CellInterpreter {
                 throw refusal(row, "has no unit of time, unlike other rows", "write it like 1:05:30");
             }
             notes.add("without a unit of time, read as seconds", row);
-        } else if (current
+        } else if (revision.isCurrent()
                 && usualSize.isPresent()
                 && DurationText.unit(format.unit()).isPresent()) {
             notes.add("without a unit, read in " + Cells.quote(format.unit()), row);
@@ -289,7 +290,7 @@ public final class CellInterpreter {
 
     private boolean isMissingWord(String cell) {
         return MissingWords.contains(cell)
-                || (current && MissingWords.isInfinity(cell))
+                || (revision.isCurrent() && MissingWords.isInfinity(cell))
                 || format.missingWords().contains(cell.toLowerCase(Locale.ROOT));
     }
 

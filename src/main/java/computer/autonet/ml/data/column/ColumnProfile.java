@@ -109,7 +109,7 @@ public final class ColumnProfile {
 
     private void classify(long line, String cell, CellType type) {
         boolean duration = revision.isCurrent() && durations.add(cell, type);
-        Optional<Quantity> number = Quantity.of(cell, type);
+        Optional<Quantity> number = Quantity.of(cell, type, revision);
         if (number.isPresent() && number.get().isPlain() && numbers.add(line, cell, number.get())) {
             // Numbers such as 20240131 are dates only if all are.
             if (compactDates == numbers.plain() - 1) {

@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.column;
 
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.DecimalMark;
@@ -138,7 +139,7 @@ record DurationText(Form form, BigDecimal seconds) {
 
     /** A single capital, as in the seat 12D, is no unit. */
     private static Optional<DurationText> oneUnit(String cell, DecimalMark mark) {
-        return Quantity.of(cell, CellType.UNTYPED)
+        return Quantity.of(cell, CellType.UNTYPED, ReaderRevision.THIRD)
                 .filter(number -> !number.bound()
                         && Math.abs(number.value(mark)) < 1e30
                         && (number.unit().length() > 1 || cell.endsWith(number.unit())))

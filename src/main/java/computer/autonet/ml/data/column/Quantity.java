@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.column;
 
 import com.fasterxml.jackson.core.io.NumberOutput;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.DecimalMark;
@@ -41,6 +42,9 @@ record Quantity(String digits, int exponent, String unit, boolean bound, boolean
     private static final Pattern ESCAPED = Pattern.compile("^'|^=\"(.*)\"$");
 
     private static final Pattern ACCOUNTING_ZERO = Pattern.compile("\\p{Sc}\\h*-|-\\h*\\p{Sc}");
+    /** Unicode's compatibility forms would turn 10² into 102. */
+    private static final Pattern RAISED_DIGIT = Pattern.compile("\\p{No}(?<!\\p{L}.)");
+
     private static final Pattern MONTH = Pattern.compile("(?i)jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec");
     private static final Set<String> ORDINALS = Set.of("st", "nd", "rd", "th");
     private static final Map<String, String> SYNONYMS = Map.of(
@@ -75,6 +79,14 @@ record Quantity(String digits, int exponent, String unit, boolean bound, boolean
         return type.isNumber() || (bare && commas < 2)
                 ? Optional.of(new Quantity(cell, 0, "", false, type.isNumber()))
                 : parse(cell);
+    }
+
+    /** From the third revision on, a power or a footnote mark is no digit. */
+    static Optional<Quantity> of(String cell, CellType type, ReaderRevision revision) {
+        return of(cell, type)
+                .filter(number -> number.digits.equals(cell)
+                        || !revision.isCurrent()
+                        || !RAISED_DIGIT.matcher(cell).find());
     }
 
     private static Optional<Quantity> parse(String cell) {

@@ -172,4 +172,11 @@ class UnitsAndZonesTest {
                     .containsExactly(2710.0, 3930.0);
         }
     }
+
+    @Test
+    void aSuperscriptIsNoDigit() throws IOException {
+        assertThatThrownBy(() -> feature(i -> i == 3 ? "10²" : i)).hasMessageContainingAll("line 5", "'10²'");
+        assertThatThrownBy(() -> value(feature(i -> i), "12¹")).hasMessageContaining("'12¹'");
+        assertThat(value(feature(i -> i + " m²"), "10 m²")).isCloseTo(10, within(0.01));
+    }
 }
