@@ -77,8 +77,9 @@ public final class CellInterpreter {
     }
 
     /** A finite number as it is written beside any currency or percent sign, so that 50% is 50. */
-    public static Optional<BigDecimal> number(String cell, CellType type, DecimalMark mark) {
-        return plainNumber(SIGNS.matcher(Cells.plain(cell)).replaceAll("").strip(), type, mark);
+    public static Optional<BigDecimal> number(String cell, CellType type, DecimalMark mark, ReaderRevision revision) {
+        return plainNumber(SIGNS.matcher(Cells.plain(cell)).replaceAll("").strip(), type, mark)
+                .filter(number -> Quantity.hasOrdinaryDigits(cell, revision));
     }
 
     /** A number without any unit; NaN if it is none, and infinite if it overflows. */
@@ -103,6 +104,13 @@ public final class CellInterpreter {
     /** The value of a number in whatever unit it has; NaN for any other cell. */
     public static double magnitude(String cell, CellType type, DecimalMark mark) {
         return Quantity.of(cell, type).map(number -> number.value(mark)).orElse(Double.NaN);
+    }
+
+    /** What a cell adds to its column's total: a duration's seconds, or else its {@link #magnitude}. */
+    public static double summand(String cell, CellType type, DecimalMark mark) {
+        return DurationText.of(cell, type, mark)
+                .map(duration -> duration.seconds(false).doubleValue())
+                .orElseGet(() -> magnitude(cell, type, mark));
     }
 
     /** A number, or a date as seconds since 1970; NaN if it is missing. */

@@ -83,10 +83,11 @@ record Quantity(String digits, int exponent, String unit, boolean bound, boolean
 
     /** From the third revision on, a power or a footnote mark is no digit. */
     static Optional<Quantity> of(String cell, CellType type, ReaderRevision revision) {
-        return of(cell, type)
-                .filter(number -> number.digits.equals(cell)
-                        || !revision.isCurrent()
-                        || !RAISED_DIGIT.matcher(cell).find());
+        return of(cell, type).filter(number -> number.digits.equals(cell) || hasOrdinaryDigits(cell, revision));
+    }
+
+    static boolean hasOrdinaryDigits(String cell, ReaderRevision revision) {
+        return !revision.isCurrent() || !RAISED_DIGIT.matcher(cell).find();
     }
 
     private static Optional<Quantity> parse(String cell) {

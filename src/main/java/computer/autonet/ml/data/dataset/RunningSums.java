@@ -50,7 +50,7 @@ final class RunningSums {
         double[] values = new double[2 * width];
         Arrays.setAll(
                 values,
-                i -> CellInterpreter.magnitude(
+                i -> CellInterpreter.summand(
                         row.cell(i / 2), row.type(i / 2), i % 2 == 0 ? DecimalMark.POINT : DecimalMark.COMMA));
         return values;
     }

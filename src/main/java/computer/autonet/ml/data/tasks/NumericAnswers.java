@@ -50,9 +50,12 @@ final class NumericAnswers {
     }
 
     /** Worked solutions, as in GSM8K, put their result after four hashes. */
-    private static Optional<BigDecimal> number(TaskText question, CellType type, DecimalMark mark) {
+    private Optional<BigDecimal> number(TaskText question, CellType type, DecimalMark mark) {
         String truth = question.truth();
         return CellInterpreter.number(
-                truth.substring(truth.contains("####") ? truth.lastIndexOf("####") + 4 : 0), type, mark);
+                truth.substring(truth.contains("####") ? truth.lastIndexOf("####") + 4 : 0),
+                type,
+                mark,
+                options.revision());
     }
 }

@@ -113,6 +113,12 @@ class TableLayoutTest {
     }
 
     @Test
+    void aTotalOfDurationsIsLeftOut() throws IOException {
+        assertThat(train(utf8("name,y\nAnn,30:45\nBo,37:30\nTotal,68:15\n")).description)
+                .contains("2 rows", "1 row of totals");
+    }
+
+    @Test
     void testDataAndMembersLoseTheirTotalsToo() throws IOException {
         Path file = Files.write(temp.resolve("shops"), text(shops("# Total")));
         try (var importer = new DataImporter(ReadOptions.labelled("y"), notes::add)) {

@@ -9,6 +9,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.column.CellInterpreter;
+import computer.autonet.ml.data.table.CellType;
+import computer.autonet.ml.data.table.DecimalMark;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -175,6 +178,8 @@ class UnitsAndZonesTest {
 
     @Test
     void aSuperscriptIsNoDigit() throws IOException {
+        assertThat(CellInterpreter.number("10²", CellType.STRING, DecimalMark.POINT, ReaderRevision.THIRD))
+                .isEmpty();
         assertThatThrownBy(() -> feature(i -> i == 3 ? "10²" : i)).hasMessageContainingAll("line 5", "'10²'");
         assertThatThrownBy(() -> value(feature(i -> i), "12¹")).hasMessageContaining("'12¹'");
         assertThat(value(feature(i -> i + " m²"), "10 m²")).isCloseTo(10, within(0.01));
