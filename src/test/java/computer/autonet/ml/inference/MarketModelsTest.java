@@ -264,7 +264,7 @@ class MarketModelsTest {
     @Test
     void anAnswerNeverDependsOnTheRulesOfATimeZone() throws IOException {
         Path table = Files.writeString(
-                folder.resolve("t.csv"), "x,y\n" + "2024-03-05 10:00,a\n2024-03-05 15:00,b\n".repeat(10));
+                folder.resolve("t.csv"), "x,y\n" + "2024-03-05 10:00Z,a\n2024-03-05 15:00Z,b\n".repeat(10));
         MarketModel model = open(train(table, Optional.of("y")));
         assertInvalid(model, 1, "{'rows':[{'x':'2024-03-05 14:30 Europe/Berlin'}]}");
         assertThat(ask(model, "{'rows':[{'x':'2024-03-05T14:30+01:00[Europe/Berlin]'}]}", 1))

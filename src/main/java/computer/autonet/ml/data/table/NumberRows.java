@@ -124,7 +124,7 @@ public final class NumberRows {
             Matcher column = NUMBERED.matcher(names.get(i));
             if (column.matches()) {
                 byPrefix.computeIfAbsent(column.group(1), prefix -> new TreeMap<>())
-                        .put(Integer.valueOf(column.group(2)), i);
+                        .put((int) number(column.group(2)), i);
             }
         }
         numbered = byPrefix.values().stream()
