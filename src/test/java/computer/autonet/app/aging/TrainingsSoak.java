@@ -78,12 +78,6 @@ class TrainingsSoak {
                 trainUntil(PROJECTS / 2);
                 train(true);
                 trainUntil(PROJECTS);
-                System.out.println("autonet.soak the replaced node "
-                        + (Files.readString(cluster.data(REPLACED).resolve("node.log"))
-                                        .contains(" states of checkpoint ")
-                                ? "logged"
-                                : "did not log")
-                        + " a download of certified states");
                 assertThat(hasSigned(newcomer))
                         .as("the new validator has signed a checkpoint:%n%s", validator.text())
                         .isTrue();
