@@ -154,17 +154,18 @@ class _Estimator(BaseEstimator):  # type: ignore[misc]  # scikit-learn has no ty
         progress = listener(self.progress)
         with temporary_folder(find_program(self.program), progress) as folder:
             try:
-                return train(
+                model: TrainedModel = train(
                     table,
                     out=Path(folder, "model"),
                     progress=progress,
                     program=self.program,
                     **{"data_dir": Path(folder, "run"), **options},
-                ).in_memory()
+                )
             except AutonetError as error:
                 if error.code in DATA_CODES:
                     raise _DataError(error.code, f"{error.detail} (n_samples={len(table)})") from None
                 raise
+            return model.in_memory()
 
 
 def _threads(n_jobs: object) -> int:
