@@ -1,5 +1,9 @@
 package computer.autonet.ml.federation;
 
+import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.column.ColumnFormat;
+import computer.autonet.ml.data.dataset.MemberTable;
+import computer.autonet.ml.data.dataset.ParsedColumn.CellKind;
 import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.dataset.Preprocessing.CorpusInput;
 import computer.autonet.ml.data.dataset.Preprocessing.ImageInput;
@@ -42,7 +46,8 @@ record PretrainedStart(ModelManifest manifest, Map<String, byte[]> frozen, Map<S
 
     private static final String LANGUAGE_MODEL = "HuggingFaceTB/SmolLM2-135M-Instruct";
 
-    static PretrainedStart forText(StudySettings study, TargetEncoding target, Consumer<String> progress) {
+    static PretrainedStart forText(
+            StudySettings study, TargetEncoding target, ReaderRevision revision, Consumer<String> progress) {
         Path folder = PretrainedModel.fetch(named(study).orElse(PretrainedModel.DEFAULT), progress);
         var encoder = new PretrainedModel(folder);
         var input = new TextInput(
@@ -50,7 +55,13 @@ record PretrainedStart(ModelManifest manifest, Map<String, byte[]> frozen, Map<S
                 encoder.vocabulary(),
                 Math.min(TEXT_TOKENS, encoder.maxTokens()));
         Map<String, byte[]> files = new HashMap<>(encoder.textFiles());
-        files.put(Preprocessing.FILE, new Preprocessing(input, target, new TreeMap<>(), null).toBytes());
+        var formats = new TreeMap<String, ColumnFormat>();
+        if (target instanceof Preprocessing.NumberTarget && revision.isCurrent()) {
+            formats.put(target.column(), MemberTable.jointFormat(CellKind.NUMBER, false, revision));
+        }
+        files.put(
+                Preprocessing.FILE,
+                new Preprocessing(input, target, formats, null).readBy(revision).toBytes());
         return design("bert", folder, files, study.loraRank());
     }
 
@@ -98,7 +109,7 @@ record PretrainedStart(ModelManifest manifest, Map<String, byte[]> frozen, Map<S
     /** The trained model, with the target on which the members agreed. */
     SavedModel finish(TargetEncoding target, float[] parameters) {
         Preprocessing start = preprocessing();
-        var agreed = new Preprocessing(start.input(), target, start.conventions(), start.encoding());
+        var agreed = new Preprocessing(start.input(), target, start.conventions(), start.encoding(), start.reader());
         Map<String, byte[]> finalFiles = new HashMap<>(files);
         finalFiles.put(Preprocessing.FILE, agreed.toBytes());
         var finalManifest = new ModelManifest(

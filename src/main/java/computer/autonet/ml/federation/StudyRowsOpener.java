@@ -43,7 +43,8 @@ record StudyRowsOpener(StudySettings study, Path data, DataImporter importer, in
         TargetEncoding target = target(Cells.columnKey(study.label().get()));
         if (study.text().isPresent()) {
             StudyChecks.checkPretrained(study, study.loraRank() != 0);
-            return withExamples(PretrainedStart.forText(study, target, lines), study.loraRank() != 0);
+            return withExamples(
+                    PretrainedStart.forText(study, target, options.revision(), lines), study.loraRank() != 0);
         }
         StudyChecks.checkTable(study);
         MemberTable table = MemberTable.read(data, options, study.columns(), target, lines);

@@ -42,7 +42,8 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
                         order -> launcher.isLaunched(order, offer))
                 .orElseGet(() -> workflow.currentOrPrevious(
                         reading -> prepare(reading, launcher, offer),
-                        new OwnerPayments(session, owner.identity()).hasProjects(),
+                        new OwnerPayments(session, owner.identity()).hasProjects()
+                                && workflow.dependsOnReaders(data, settings),
                         order -> launcher.isLaunched(order, offer)));
         List<ProcessId> projects =
                 launcher.launch(plain.order(), offer, settings.title(), settings.has(TrainOption.WAIT_FOR_WORKERS));

@@ -163,6 +163,11 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
                 : previousRun(preparation, isStarted).orElse(current);
     }
 
+    /** Images and generated tasks are encoded alike by today's readers and the previous ones. */
+    boolean dependsOnReaders(Path path, TrainSettings settings) {
+        return !settings.has(TrainOption.ENVIRONMENT) && !importer.hasImages(path);
+    }
+
     private Optional<Prepared> previousRun(
             Function<TrainWorkflow, Prepared> preparation, Predicate<TrainingOrder> isStarted) {
         listener.status("looking for an earlier run");
@@ -227,7 +232,8 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
         Prepared prepared = earlierRun(path, planner, LegacyRuns.inFolders(locations.dataDir()), this::hasJournal)
                 .orElseGet(() -> currentOrPrevious(
                         workflow -> workflow.prepare(path, planner, JobPlanner.Scaling.ON),
-                        LegacyRuns.hasSecondRevisionRun(locations.dataDir()),
+                        LegacyRuns.hasSecondRevisionRun(locations.dataDir())
+                                && dependsOnReaders(path, planner.settings()),
                         this::hasJournal));
         Path folder = locations.runFolder(prepared.order().fingerprint());
         listener.info("network    embedded, paid in test tokens; journal in " + folder);

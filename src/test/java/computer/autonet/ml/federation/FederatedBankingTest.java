@@ -44,7 +44,8 @@ class FederatedBankingTest {
                         .add("\"" + row.cell(0).replace("\"", "\"\"") + "\"," + row.cell(1)));
         List<String> intents = List.copyOf(byIntent.keySet());
         StudySettings study = Studies.of("text=text", "label=category", "classes=" + String.join(",", intents));
-        var start = PretrainedStart.forText(study, new ClassTarget("category", intents), line -> {});
+        var start = PretrainedStart.forText(
+                study, new ClassTarget("category", intents), ReadOptions.DEFAULTS.revision(), line -> {});
         var model = (CpuModel) start.open(Runtime.getRuntime().availableProcessors());
 
         try (var importer = new DataImporter(ReadOptions.DEFAULTS, line -> {})) {

@@ -135,4 +135,16 @@ class FederatedPretrainedTest {
             assertThat(StudyResult.score(model, file)).isLessThan(0.9 * StudyResult.score(untrained, file));
         }
     }
+
+    @Test
+    void fedl01AStudyOfTextsReadsDurationsAndTotals() throws IOException {
+        StudySettings study = Studies.of("model=" + encoder("bert", 1), "text=note", "label=amount");
+        Path plain = Files.writeString(folder.resolve("plain"), "note,amount\na,90\nb,3600\n");
+        Path sheet =
+                Files.writeString(folder.resolve("sheet"), "note,amount\na,PT90S\nb,1:00:00\nTotal,1:01:30\nc,inf\n");
+        try (var first = FederatedLearner.open(study, plain, ReadOptions.DEFAULTS, folder, 1, line -> {});
+                var second = FederatedLearner.open(study, sheet, ReadOptions.DEFAULTS, folder, 1, line -> {})) {
+            assertThat(second.fingerprint()).isEqualTo(first.fingerprint());
+        }
+    }
 }

@@ -6,6 +6,8 @@ import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.cli.train.TrainRuns;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.testkit.LocalModels;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -45,5 +47,18 @@ class PreviousReadingTest {
         List.of(earlier, fresh).forEach(folder -> folder.save("secret", new byte[32]));
         assertThat(FederatedTraining.revision(earlier)).isEqualTo(ReaderRevision.SECOND);
         assertThat(FederatedTraining.revision(fresh)).isEqualTo(ReaderRevision.THIRD);
+    }
+
+    @Test
+    void imagesAreNotReadTwice() throws IOException {
+        try (var orders = new PenguinOrders()) {
+            TrainWorkflow workflow =
+                    orders.workflow(TrainingListener.NONE, DispatchingTrainer.withThreads(1), temp, Optional.empty());
+            TrainSettings settings = PenguinOrders.flags("--model=auto").settings();
+            assertThat(workflow.dependsOnReaders(Path.of(TrainRuns.PENGUINS), settings))
+                    .isTrue();
+            assertThat(workflow.dependsOnReaders(LocalModels.images(temp.resolve("images")), settings))
+                    .isFalse();
+        }
     }
 }

@@ -60,11 +60,13 @@ public final class CellInterpreter {
                 List.of(Cells.columnKey(Cells.plain(table.columns().get(index))).split("[_()\\[\\]]", -1));
     }
 
-    /** The cell as a text file would have it: a typed number is in plain digits, without trailing zeros. */
+    /** The cell as a text file would have it: a typed number is in plain digits, without trailing zeros, and a duration in seconds. */
     public static String text(TableRow row, int column) {
         String cell = row.cell(column);
         return row.type(column).isNumber()
-                ? plainNumber(cell, row.type(column), DecimalMark.POINT)
+                ? DurationText.of(cell, row.type(column), DecimalMark.POINT)
+                        .map(duration -> duration.seconds(false))
+                        .or(() -> plainNumber(cell, row.type(column), DecimalMark.POINT))
                         .map(number -> number.stripTrailingZeros().toPlainString())
                         .orElse(cell)
                 : cell;

@@ -3,7 +3,6 @@ package computer.autonet.ml.data.dataset;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.column.CategoryHash;
 import computer.autonet.ml.data.column.CellInterpreter;
-import computer.autonet.ml.data.column.ClockForm;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnNotes;
 import computer.autonet.ml.data.column.ColumnProfile;
@@ -64,7 +63,7 @@ final class CellParser {
                 : reader.apply(number);
         this.zoned = !cells.dates().offsets(date.order()).isEmpty();
         this.dates = reader.apply(date);
-        this.times = reader.apply(MemberTable.format(CellKind.TIME, false).withClock(ClockForm.HOURS_MINUTES));
+        this.times = reader.apply(MemberTable.jointFormat(CellKind.TIME, false, table.revision()));
     }
 
     void add(TableRow row) {

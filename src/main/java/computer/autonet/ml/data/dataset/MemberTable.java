@@ -232,11 +232,19 @@ public record MemberTable(List<ParsedColumn> inputs, ParsedColumn label, String 
 
     /** The same with what this member's revision adds: durations among numbers, and a note on times without a zone. */
     public ColumnFormat jointFormat(CellKind kind, boolean optional) {
+        return jointFormat(kind, optional, revision);
+    }
+
+    public static ColumnFormat jointFormat(CellKind kind, boolean optional, ReaderRevision revision) {
         ColumnFormat format = format(kind, optional);
         if (!revision.isCurrent()) {
             return format;
         }
-        return kind == CellKind.NUMBER ? format.withClock(ClockForm.UNSEEN) : format.withOffsets(List.of(0));
+        return switch (kind) {
+            case NUMBER -> format.withClock(ClockForm.UNSEEN);
+            case TIME -> format.withClock(ClockForm.HOURS_MINUTES).withOffsets(List.of(0));
+            default -> format.withOffsets(List.of(0));
+        };
     }
 
     public int rows() {

@@ -151,7 +151,7 @@ final class TotalRows {
                 .forEach(column ->
                         sums.put(column, new RunningSums(table.columns().size())));
         var position = new AtomicInteger();
-        table.forEach(row -> {
+        Consumer<TableRow> compare = row -> {
             double[] values = RunningSums.values(row, table.columns().size());
             boolean total = false;
             for (var column : sums.entrySet()) {
@@ -171,7 +171,8 @@ final class TotalRows {
                 each.add(values, total);
             }
             position.incrementAndGet();
-        });
+        };
+        table.forEach(compare, compare);
         return found;
     }
 }

@@ -110,6 +110,11 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
 
     /** Streams the data rows, of which there is at least one. Each has a cell for every column. */
     public final void forEach(Consumer<TableRow> rows) {
+        forEach(rows, row -> {});
+    }
+
+    /** Also streams the rows of weight 0, which a total includes. */
+    public final void forEach(Consumer<TableRow> rows, Consumer<TableRow> weightlessRows) {
         var count = new AtomicLong();
         var found = new AtomicLong();
         skipped.clear();
@@ -120,10 +125,11 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
                 }
                 if (row.usedWidth() == 0) {
                     skip(SkippedRows.Cause.EMPTY, row.line());
-                } else if (weightless.test(row)) {
-                    skip(SkippedRows.Cause.WEIGHTLESS, row.line());
                 } else if (totals.get((int) found.getAndIncrement())) {
                     skip(SkippedRows.Cause.TOTAL, row.line());
+                } else if (weightless.test(row)) {
+                    skip(SkippedRows.Cause.WEIGHTLESS, row.line());
+                    weightlessRows.accept(row);
                 } else {
                     rows.accept(row);
                 }

@@ -176,6 +176,7 @@ public final class QuestionFile {
         if (unspelled.isEmpty()
                 && (type == CellType.BOOLEAN
                         || type == CellType.TIME
+                        || type.unitNanos() > 0
                         || (type.isNumber() && row.cell(answer).contains(".")))) {
             unspelled = Optional.of(question);
         }

@@ -120,4 +120,12 @@ class RowWeightsTest {
                     .hasMessageContaining("weight");
         }
     }
+
+    @Test
+    void aTotalThatIncludesRowsOfWeightZeroIsLeftOut() throws IOException {
+        String rows = ColumnFixture.table("shop,x,y,w", 40, i -> "k" + i % 2 + "," + 2 * i + "," + 3 * i + "," + i % 4);
+
+        assertThat(split(rows + "Shops Total,1560,2340,1\n").analysis.summary().overview())
+                .contains("30 rows", "10 rows of weight 0", "1 row of totals");
+    }
 }

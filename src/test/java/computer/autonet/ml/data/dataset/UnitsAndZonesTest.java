@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
+import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.table.CellType;
@@ -18,7 +19,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -183,5 +186,30 @@ class UnitsAndZonesTest {
         assertThatThrownBy(() -> feature(i -> i == 3 ? "10²" : i)).hasMessageContainingAll("line 5", "'10²'");
         assertThatThrownBy(() -> value(feature(i -> i), "12¹")).hasMessageContaining("'12¹'");
         assertThat(value(feature(i -> i + " m²"), "10 m²")).isCloseTo(10, within(0.01));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1:30,5400", "20:00:00-08:00,14400", "01:00:00+02:00,82800"})
+    void fedl01AJointModelReadsATimeOfDayAsItsMembersDid(String cell, double seconds) throws IOException {
+        MemberTable member = MemberTable.read(
+                Files.writeString(temp.resolve("m"), "x,y\n" + cell + ",1\n"),
+                ReadOptions.DEFAULTS,
+                List.of(),
+                new Preprocessing.NumberTarget("y", 0, 1, null),
+                line -> {});
+        ColumnFixture joint = feature(i -> LocalTime.of(1, i));
+        Objects.requireNonNull(joint.model.conventions())
+                .put("x", member.jointFormat(ParsedColumn.CellKind.TIME, false));
+
+        assertThat(member.inputs().get(0).value(0, ParsedColumn.CellKind.TIME)).isEqualTo(seconds);
+        assertThat(value(joint, cell)).isCloseTo(seconds, within(0.1));
+    }
+
+    @Test
+    void aStoredDurationAsTextIsItsSeconds() throws IOException {
+        List<String> texts = new ArrayList<>();
+        Path book = Files.write(temp.resolve("book"), xlsx(List.of(List.of("x"), List.of(Duration.ofSeconds(2_710)))));
+        SampleFiles.read(DataFile.of(book), row -> texts.add(CellInterpreter.text(row, 0)));
+        assertThat(texts).containsExactly("2710");
     }
 }
