@@ -484,6 +484,7 @@ class KubernetesTest {
         Files.writeString(folder.resolve("password"), "secret");
         Files.copy(network("authority/ca.crt"), folder.resolve("ca.crt"));
         guide.does("secret generic autonet-database");
+        assertThat(guide.does("secret generic --dry-run")).contains("name: autonet-tls", "tls.crt");
         kubernetes.does("kubectl", "create", "namespace", "autonet");
         guide.does("kustomize", "--dry-run=server");
         assertThat(guide.left()).isEmpty();

@@ -23,8 +23,8 @@ class OperateTest {
     private static final long SECONDS = 120;
     private static final String OURS = "./autonet ";
 
-    /** What the page says of these: they need a real cluster. KubernetesTest has one. */
-    private static final Set<String> ELSEWHERE = Set.of("kubectl", "helm", "deploy/image/build");
+    /** These need a real cluster. KubernetesTest runs them, except for Cassandra's tools. */
+    private static final Set<String> ELSEWHERE = Set.of("kubectl", "helm", "deploy/image/build", "nodetool", "cqlsh");
 
     /** These need a Cassandra cluster and its spores. SporeClusterTest runs them. */
     private static final Pattern NEEDS_CLUSTER_SPORE = Pattern.compile("--from-spore|spore grow");

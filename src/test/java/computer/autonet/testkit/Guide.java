@@ -14,8 +14,16 @@ import java.util.regex.Pattern;
 /** Runs the Kubernetes commands of the pages in docs/operate, and tracks those not yet run. */
 public final class Guide {
     /** In the order in which their commands build on each other. */
-    private static final List<String> PAGES =
-            List.of("kubernetes.md", "servers.md", "capacity.md", "keys.md", "monitoring.md", "rules.md", "backup.md");
+    private static final List<String> PAGES = List.of(
+            "kubernetes.md",
+            "servers.md",
+            "capacity.md",
+            "keys.md",
+            "monitoring.md",
+            "rules.md",
+            "retention.md",
+            "cassandra.md",
+            "backup.md");
 
     private final Kubernetes kubernetes;
     private final String namespace;
@@ -62,11 +70,12 @@ public final class Guide {
      * @param more arguments after those of the page
      */
     public Kubernetes.Ran tries(String part, String... more) throws IOException, InterruptedException {
-        List<String> found = all.stream().filter(line -> line.contains(part)).toList();
+        List<String> found =
+                all.stream().filter(line -> withoutOutput(line).contains(part)).toList();
         assertThat(found).as("docs/operate on %s", part).hasSize(1);
         String line = found.get(0);
         left.remove(line);
-        String named = line.replaceFirst(" [|>] .*", "");
+        String named = withoutOutput(line);
         for (Map.Entry<String, String> name : names.entrySet()) {
             named = named.replace(name.getKey(), name.getValue());
         }
@@ -75,6 +84,10 @@ public final class Guide {
         words.add(0, "--namespace=" + namespace);
         words.addAll(List.of(more));
         return kubernetes.tryTo(program, words.toArray(String[]::new));
+    }
+
+    private static String withoutOutput(String line) {
+        return line.replaceFirst(" [|>] .*", "");
     }
 
     /** The same, which must succeed; returns what it prints. */

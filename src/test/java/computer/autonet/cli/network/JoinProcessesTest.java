@@ -124,6 +124,9 @@ class JoinProcessesTest {
             assertThat(invited.get("tls").asBoolean()).isTrue();
 
             finished(0, List.of(), "network", "join", invitation);
+            var store = new ProfileStore(bobsProfiles());
+            Hash checkpoint = Hash.ofHex(invited.get("checkpoint").asText());
+            assertThat(store.read("bob").checkpoint()).contains(checkpoint);
             try (Forked worker = asBob(List.of(), "worker", "--auto")) {
                 worker.await("auto", 60);
                 // The node has three solvers. This budget raises the stake to the most that train asks for.
@@ -133,11 +136,12 @@ class JoinProcessesTest {
                 JsonNode account = ok(bobsProfiles(), "account", "show", "bob");
                 assertThat(Amount.parseTokens(account.get("total").asText())).isGreaterThan(Amount.ofTokens(600));
                 assertThat(worker.text()).doesNotContain("NODE_UNRELIABLE", "unchecked");
+                deadline = Patience.until(60);
+                while (store.read("bob").checkpoint().orElseThrow().equals(checkpoint)) {
+                    Patience.pauseBefore(deadline, "SYNC-09: a newer checkpoint in the profile");
+                }
             }
 
-            var store = new ProfileStore(bobsProfiles());
-            String checkpoint = invited.get("checkpoint").asText();
-            assertThat(store.read("bob").checkpoint()).contains(Hash.ofHex(checkpoint));
             assertThat(store.read("bob").workDir().orElseThrow()).isNotEmptyDirectory();
         }
     }
