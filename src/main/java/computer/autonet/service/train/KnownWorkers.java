@@ -18,8 +18,11 @@ import computer.autonet.support.UserError;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -34,24 +37,57 @@ record KnownWorkers(List<Amount> solvers, List<Amount> coordinators, Optional<Kn
     /** Without reuse, a warning comes when stakes cover fewer further projects than this. */
     private static final int SPARE_PROJECTS = 3;
 
+    private static final int FIRST_SAMPLE = 8;
+
     KnownWorkers(List<Amount> solvers, List<Amount> coordinators) {
         this(solvers, coordinators, Optional.empty());
     }
 
-    static KnownWorkers on(Session session) {
+    /** Reads workers until they suffice, because a network remembers all that ever announced themselves. */
+    static KnownWorkers on(Session session, Law law, Predicate<KnownWorkers> suffice) {
+        return sample(
+                accounts(
+                        session,
+                        Kind.SOLVER,
+                        id -> session.await(session.client().state(id, SolverState.class))
+                                .flatMap(SolverState::owner)),
+                accounts(
+                        session,
+                        Kind.COORDINATOR,
+                        id -> session.await(session.client().state(id, CoordinatorState.class))
+                                .flatMap(CoordinatorState::owner)),
+                law,
+                suffice);
+    }
+
+    private static Iterator<AccountState> accounts(
+            Session session, Kind kind, Function<ProcessId, Optional<Identity>> owner) {
+        return session.await(session.client().processes(kind)).stream()
+                .map(owner)
+                .flatMap(Optional::stream)
+                .map(each -> account(session, each))
+                .iterator();
+    }
+
+    static KnownWorkers sample(
+            Iterator<AccountState> allSolvers,
+            Iterator<AccountState> allCoordinators,
+            Law law,
+            Predicate<KnownWorkers> suffice) {
         List<AccountState> solvers = new ArrayList<>();
         List<AccountState> coordinators = new ArrayList<>();
-        for (ProcessId id : session.await(session.client().processes(Kind.SOLVER))) {
-            session.await(session.client().state(id, SolverState.class))
-                    .flatMap(SolverState::owner)
-                    .ifPresent(owner -> solvers.add(account(session, owner)));
+        for (int size = FIRST_SAMPLE; ; size *= 2) {
+            while (solvers.size() < size && allSolvers.hasNext()) {
+                solvers.add(allSolvers.next());
+            }
+            while (coordinators.size() < size && allCoordinators.hasNext()) {
+                coordinators.add(allCoordinators.next());
+            }
+            KnownWorkers known = of(solvers, coordinators, law);
+            if ((!allSolvers.hasNext() && !allCoordinators.hasNext()) || suffice.test(known)) {
+                return known;
+            }
         }
-        for (ProcessId id : session.await(session.client().processes(Kind.COORDINATOR))) {
-            session.await(session.client().state(id, CoordinatorState.class))
-                    .flatMap(CoordinatorState::owner)
-                    .ifPresent(owner -> coordinators.add(account(session, owner)));
-        }
-        return of(solvers, coordinators, session.await(session.client().law()));
     }
 
     static KnownWorkers of(List<AccountState> solvers, List<AccountState> coordinators, Law law) {

@@ -143,7 +143,9 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
                         Optional.of(plan -> speed.step()),
                         session.flatMap(this::challenges),
                         settings.has(TrainOption.CONFIDENTIAL)),
-                session.map(KnownWorkers::on).orElse(KnownWorkers.NONE),
+                // The estimate reports how many solvers there are, so it reads them all.
+                session.map(network -> KnownWorkers.on(network, law, known -> false))
+                        .orElse(KnownWorkers.NONE),
                 law);
         return new TrainingEstimate(quote, speed)
                 .report(

@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
+import java.util.function.Predicate;
 
 /** Uploads an order and creates its funded projects, exactly once. The trials of a search are funded for their first rung. */
 record ProjectLauncher(Session session, SigningKey owner, TrainingListener listener) {
@@ -82,13 +83,14 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
     /** A starting node announces its workers one by one, so a shortage is recounted until their number stops growing. */
     private TrainingQuote quote(TrainingOrder order, TrainingOffer offer, boolean acceptsShortage) {
         Law law = session.await(session.client().law());
-        var quote =
-                new TrainingQuote(order, offer, offer.isLocal() ? KnownWorkers.NONE : KnownWorkers.on(session), law);
+        Predicate<KnownWorkers> suffice = known -> new TrainingQuote(order, offer, known, law).hasAmpleWorkers();
+        var quote = new TrainingQuote(
+                order, offer, offer.isLocal() ? KnownWorkers.NONE : KnownWorkers.on(session, law, suffice), law);
         int counted = 0;
         while (!acceptsShortage && quote.workers().count() > counted && quote.lacksOnlyWorkers()) {
             counted = quote.workers().count();
             sleep(RECOUNT_MILLIS);
-            quote = new TrainingQuote(order, offer, KnownWorkers.on(session), law);
+            quote = new TrainingQuote(order, offer, KnownWorkers.on(session, law, suffice), law);
         }
         return quote;
     }

@@ -99,6 +99,16 @@ record TrainingQuote(TrainingOrder order, TrainingOffer offer, KnownWorkers work
                         : workers.shortage(terms, order.jobs().size(), law));
     }
 
+    /** Whether further workers would change neither the terms, nor a refusal or warning. */
+    boolean hasAmpleWorkers() {
+        return refusal(true).isPresent()
+                || (workers.sharing(order) == 1
+                        && refusal(false).isEmpty()
+                        && workers.stakeWarning(
+                                        draft(order.first()), order.jobs().size(), law)
+                                .isEmpty());
+    }
+
     boolean lacksOnlyWorkers() {
         return refusal(false).isPresent() && refusal(true).isEmpty();
     }

@@ -9,6 +9,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.cli.train.TrainRuns;
+import computer.autonet.codec.KnownVersions;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.protocol.account.AccountState;
@@ -24,6 +25,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -196,6 +198,33 @@ class TrainingQuoteTest {
                     .isEmpty();
             assertThat(refusal("0.13", KnownWorkers.NONE, "--rounds=4", flag + "=" + (fit + 1)))
                     .startsWith("BUDGET_TOO_SMALL");
+        }
+    }
+
+    @Test
+    void workersAreReadOnlyUntilEnoughOfThemCanStake() {
+        Law law = KnownVersions.latest();
+        TrainingOrder order = penguins.order();
+        for (int penniless : List.of(0, 20)) {
+            List<AccountState> accounts = IntStream.range(0, 10_000)
+                    .mapToObj(i -> new AccountState(
+                            Optional.empty(),
+                            Amount.ofTokens(i < penniless ? 0 : 20_000),
+                            Tables.empty(),
+                            0,
+                            Tables.empty(),
+                            1,
+                            Tables.empty(),
+                            Tables.empty()))
+                    .toList();
+
+            KnownWorkers read = KnownWorkers.sample(
+                    accounts.iterator(),
+                    accounts.iterator(),
+                    law,
+                    known -> new TrainingQuote(order, PenguinOrders.offer("50"), known, law).hasAmpleWorkers());
+
+            assertThat(read.solvers()).hasSize(penniless == 0 ? 8 : 32);
         }
     }
 }
