@@ -106,16 +106,19 @@ public final class StoredBlobs {
     }
 
     /**
-     * After all claims were written: marks the baseline's other files as released.
+     * After all claims were written: marks the baseline's other files as released, and returns their number.
      *
      * @param wanted whether a file has an owner although the network did not list it
      */
-    public void releaseOthers(Predicate<BlobId> wanted) throws IOException {
+    public int releaseOthers(Predicate<BlobId> wanted) throws IOException {
+        int released = 0;
         for (BlobId id : baseline.files()) {
             if (!current.contains(id) && !wanted.test(id)) {
                 Files.writeString(Files.createDirectories(claims).resolve(id.toString()), RELEASED);
+                released++;
             }
         }
+        return released;
     }
 
     private long size(BlobId id) throws IOException {

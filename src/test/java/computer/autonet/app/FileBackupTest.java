@@ -126,7 +126,8 @@ class FileBackupTest {
                 assertThat(Main.run(command)).isZero();
             }
             pin(first, BOB, wish(early, Policy.TWO_COPIES, 30));
-            assertThat(Printed.by(command)).contains("\"part\":3", "\"files\":2", "\"messages\":0");
+            assertThat(Printed.by(command))
+                    .contains("\"part\":3", "\"files\":2", "\"messages\":0", "\"droppedFiles\":0");
             before = listed(first, ALICE);
         }
         assertThat(backup.resolve("000003/claims").toFile().list())
@@ -143,6 +144,16 @@ class FileBackupTest {
                             .balance())
                     .isEqualTo(Amount.ofTokens(8));
         }
+
+        Folders.delete(folder.resolve("first/shards"));
+        Folders.delete(folder.resolve("first/shard-records"));
+        try (Node damaged = node("first")) {
+            String gateway =
+                    "--gateway=127.0.0.1:" + damaged.gateway().orElseThrow().getPort();
+            assertThat(Printed.by("backup", "--incremental", "--json", "--out=" + backup, gateway))
+                    .contains("\"droppedFiles\":2");
+        }
+        assertThat(backup.resolve("000001/stored/" + BlobId.of(early))).hasBinaryContent(early);
     }
 
     private Node node(String name) {

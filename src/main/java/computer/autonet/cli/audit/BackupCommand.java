@@ -121,7 +121,13 @@ public final class BackupCommand implements Callable<Integer> {
                 keepKeys(part.resolve("keys"));
             });
             warn(output, added.notCovered());
+            if (added.droppedFiles() > 0) {
+                output.progress("warning: a restore now leaves out " + Report.count(added.droppedFiles(), "file")
+                        + " that the network no longer lists for this zone; to recover a lost file, restore only the parts before "
+                        + added.number());
+            }
             output.print(report(added.exported(), Objects.requireNonNull(files.get()))
+                    .with("dropped files", added.droppedFiles())
                     .with("part", added.number()));
             return 0;
         } catch (HistoryDiffersException e) {
