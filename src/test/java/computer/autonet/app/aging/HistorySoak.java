@@ -32,8 +32,9 @@ class HistorySoak {
     @Test
     void everyActionSucceedsAtOneAndTenTimesTheHistory(@TempDir Path folder) throws Exception {
         Campaign.run("history", seed -> {
-            try (var young = new AgingNetwork(seed, folder);
-                    var old = new AgingNetwork(seed, folder)) {
+            // With one seed they would have one id, and overwrite each other's entry in the account cache of train.
+try (var young = new AgingNetwork(seed, folder);
+                    var old = new AgingNetwork(seed + 1, folder)) {
                 age(young, PROJECTS);
                 age(old, 10 * PROJECTS);
                 SortedMap<String, Double> figures = compare(young, old);
