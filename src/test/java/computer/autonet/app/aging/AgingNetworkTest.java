@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import computer.autonet.protocol.role.Role;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,6 +29,19 @@ class AgingNetworkTest {
     @Test
     void stakesAreRenewedOverAYearWithIdleMonths() throws IOException {
         assertThat(new Workload(400, 4, 2).verify(1, folder, 1)).contains("renewed stakes");
+    }
+
+    @Test
+    void theTrafficOfTrainDoesNotGrowWithEarlierProjects() throws IOException, InterruptedException {
+        try (var network = new AgingNetwork(1, folder)) {
+            var owner = new OwnerActions(network, false);
+            List<Long> bytes = new ArrayList<>();
+            for (int project = 0; project < 10; project++) {
+                bytes.add(owner.train().bytes());
+            }
+            // By the fifth, the owner's log is long enough to be cached.
+            assertThat((double) bytes.get(9)).as("%s", bytes).isLessThan(1.05 * bytes.get(4));
+        }
     }
 
     @Test

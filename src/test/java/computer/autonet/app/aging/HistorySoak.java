@@ -33,7 +33,7 @@ class HistorySoak {
     void everyActionSucceedsAtOneAndTenTimesTheHistory(@TempDir Path folder) throws Exception {
         Campaign.run("history", seed -> {
             // With one seed they would have one id, and overwrite each other's entry in the account cache of train.
-try (var young = new AgingNetwork(seed, folder);
+            try (var young = new AgingNetwork(seed, folder);
                     var old = new AgingNetwork(seed + 1, folder)) {
                 age(young, PROJECTS);
                 age(old, 10 * PROJECTS);
