@@ -527,6 +527,12 @@ class Estimators(InFolder):
         numeric = config(fitted.model_.save("saved"))["preprocessing"]["input"]["numeric"]
         self.assertEqual([each["column"] for each in numeric if "adjustment" not in each], ["code", "id", "x"])
 
+    def test_a_row_of_totals_is_left_out_with_a_warning(self):
+        sold = np.arange(100) * 7 % 31
+        X = pd.DataFrame({"shop": ["north", "south"] * 50 + ["Total"], "sold": [*sold, sold.sum()]})
+        with self.assertWarnsRegex(AutonetWarning, "1 row of totals"):
+            AutonetRegressor(rounds=1, solvers=1).fit(X, X["sold"].to_numpy() * 2.5)
+
     def test_sample_weights_decide_the_probabilities(self):
         X, y = np.arange(600).reshape(-1, 1) % 2, np.tile(["a", "b", "c"], 200)
         fitted = AutonetClassifier(rounds=1, solvers=1).fit(X, y, sample_weight=np.tile([1, 0, 4], 200))

@@ -1,6 +1,7 @@
 """Estimators for scikit-learn."""
 
 import os
+import re
 from numbers import Integral
 from pathlib import Path
 from typing import Any, Self
@@ -19,7 +20,7 @@ from .command import PathLike, as_list, find_program, temporary_folder
 from .errors import AutonetError, warn
 from .frames import MAX_COLUMNS
 from .labels import survive
-from .progress import Listener, listener
+from .progress import Listener, Progress, listener
 from .trained import TrainedModel
 from .training import FIXING_OPTIONS, column_list, train
 
@@ -30,6 +31,9 @@ RESERVED_OPTIONS = ("detach", "estimate", "federation", "label", "out", "resume"
 DATA_CODES = ("DATASET_MALFORMED", "DATASET_TOO_SMALL")
 
 MAX_THREADS = 64
+
+# How the program counts the rows that only sum up others.
+TOTALS = re.compile(r"(\d+ rows?) of totals left out")
 
 
 class _DataError(AutonetError, ValueError):
@@ -151,7 +155,13 @@ class _Estimator(BaseEstimator):  # type: ignore[misc]  # scikit-learn has no ty
             )
 
     def _train(self, table: pd.DataFrame, options: dict[str, Any]) -> TrainedModel:
-        progress = listener(self.progress)
+        show = listener(self.progress)
+
+        def progress(event: Progress) -> None:
+            show(event)
+            if totals := TOTALS.search(event.text):
+                warn(f"fit leaves out {totals[1]} of totals in X")
+
         with temporary_folder(find_program(self.program), progress) as folder:
             try:
                 model: TrainedModel = train(
