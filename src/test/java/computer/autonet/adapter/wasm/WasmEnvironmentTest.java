@@ -235,6 +235,10 @@ class WasmEnvironmentTest {
                 10/5 |  | 2 5
                 1/0 |  | 0
                 x/2 |  | 2
+                2/x |  | 2
+                2^n |  | 2
+                2x |  | 2
+                $5/hour | 5 | 1
                 \\frac{x}{2} |  | 2
                 \\frac{2}{x} |  | 2
                 2^3 |  | 3 8

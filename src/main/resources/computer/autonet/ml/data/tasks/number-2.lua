@@ -107,7 +107,7 @@ function score(answer, truth)
   local after = text:sub(#text - at + 2)
   -- The bytes are those of superscripts and of fractions such as one half.
   if not value or is_operand(back, before) or after:find('^ ?\194[\178\179\185\188-\190]') or after:find('^ ?\226\133')
-    or after:find('^\226\129[\176-\191]') or after:find('^ *\\?pi%f[%A]') or after:find('^}{') then
+    or after:find('^\226\129[\176-\191]') or after:find('^ *\\?pi%f[%A]') or after:find('^}{') or after:find('^%^{?%a') or after:find('^/?[xyzn]%f[%A]') then
     return 0
   end
   local signed = back:match('^%$?%-()', before)
