@@ -32,7 +32,7 @@ public final class WorkFolder implements WorkStore {
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9-]{1,200}");
     private static final String SUFFIX = ".work";
 
-    private static final String DRAFT_SUFFIX = ".tmp";
+    private static final String DRAFT_SUFFIX = ".work-draft";
 
     /** Participants leave 1 GiB free of copies, so a smaller limit would hold no data. */
     private static final long MIN_BYTES = 2L << 30;
@@ -225,7 +225,7 @@ public final class WorkFolder implements WorkStore {
     private List<WorkFile> files() throws IOException {
         List<WorkFile> files = new ArrayList<>();
         try (DirectoryStream<Path> paths =
-                Files.newDirectoryStream(folder, "{*" + SUFFIX + ",*[0-9]" + DRAFT_SUFFIX + "}")) {
+                Files.newDirectoryStream(folder, "{*" + SUFFIX + ",*" + DRAFT_SUFFIX + "}")) {
             for (Path path : paths) {
                 String name = String.valueOf(path.getFileName());
                 try {

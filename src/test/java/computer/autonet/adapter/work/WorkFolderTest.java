@@ -96,12 +96,13 @@ class WorkFolderTest {
         var store = new WorkFolder(empty);
         store.forProject(project("a")).save("update", new byte[1]);
         store.forProject(project("a")).save("blob-shared", new byte[1]);
-        Files.writeString(empty.resolve("update.123.tmp"), "left by a crash");
+        Files.writeString(empty.resolve("update.123.work-draft"), "left by a crash");
+        Files.writeString(empty.resolve("update.1.tmp"), "the user's own");
         assertThat(store.forProject(project("b")).load("blob-shared")).isPresent();
 
         new WorkFolder(empty).erase(project("a"));
-        assertThat(empty.toFile().list()).containsOnly("projects", "blob-shared.work");
+        assertThat(empty.toFile().list()).containsOnly("projects", "blob-shared.work", "update.1.tmp");
         store.erase(project("b"));
-        assertThat(empty.toFile().list()).containsOnly("projects");
+        assertThat(empty.toFile().list()).containsOnly("projects", "update.1.tmp");
     }
 }
