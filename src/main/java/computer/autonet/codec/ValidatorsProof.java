@@ -31,19 +31,9 @@ public record ValidatorsProof(long number, ProcessState<?> state, Hash stateRoot
 
     /** An {@code autonet.v1.CertifiedValidators}. The heads must include the committee. */
     public static Bytes encode(long number, ProcessState<?> committee, CertifiedHeads heads) {
-        var bare = new ProcessState<>(
-                committee.id(),
-                committee.law(),
-                committee.nextSlot(),
-                committee.epoch(),
-                committee.timestampMillis(),
-                committee.head(),
-                new Nonces(Tables.empty(), Tables.empty(), committee.nonces().sinceMillis()),
-                Receipts.of(new TreeMap<>()),
-                Tables.empty(),
-                Tables.empty(),
-                committee.domain());
-        var proto = CertifiedValidators.newBuilder().setNumber(number).setState(Ids.bytes(StateCodec.encode(bare)));
+        var proto = CertifiedValidators.newBuilder()
+                .setNumber(number)
+                .setState(Ids.bytes(StateCodec.encode(bare(committee))));
         StateProof.of(committee)
                 .tables()
                 .subList(0, OMITTED_TABLES)
@@ -74,7 +64,23 @@ public record ValidatorsProof(long number, ProcessState<?> state, Hash stateRoot
                 Tables.keyBytes(committee),
                 Bytes.of(root.toArray()),
                 proto.getPathList().stream().map(StateProof::step).toList());
-        return new ValidatorsProof(proto.getNumber(), state, row.root());
+        return new ValidatorsProof(proto.getNumber(), bare(state), row.root());
+    }
+
+    /** Without the omitted tables, whose rows the proof does not certify. */
+    private static ProcessState<?> bare(ProcessState<?> committee) {
+        return new ProcessState<>(
+                committee.id(),
+                committee.law(),
+                committee.nextSlot(),
+                committee.epoch(),
+                committee.timestampMillis(),
+                committee.head(),
+                new Nonces(Tables.empty(), Tables.empty(), committee.nonces().sinceMillis()),
+                Receipts.of(new TreeMap<>()),
+                Tables.empty(),
+                Tables.empty(),
+                committee.domain());
     }
 
     private static CertifiedValidators parse(Bytes bytes) {
