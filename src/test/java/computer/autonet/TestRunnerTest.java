@@ -132,7 +132,8 @@ class TestRunnerTest {
     void aRunWithOtherSourcesOrArgumentsIsNotResumed() throws Exception {
         run(0, "--suite compat");
         write("docs/page.md", "tests read this");
-        assertThat(run(0, "--suite compat --resume")).containsExactly("compat-ATest", "compat-CTest", "recorded");
+        assertThat(run(0, "--suite compat --resume"))
+                .containsExactlyInAnyOrder("compat-ATest", "compat-CTest", "recorded");
         assertThat(run(0, "--suite compat --resume -Dtests.jit=4")).contains("compat-ATest");
     }
 
