@@ -121,6 +121,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.apache.pekko.NotUsed;
+import org.apache.pekko.grpc.GrpcServiceException;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.javadsl.Source;
 
@@ -544,7 +545,7 @@ public final class InMemoryNetwork implements GatewayService {
     /** It has no project index, like the gRPC gateway of an earlier release. */
     @Override
     public CompletionStage<ListProjectsResponse> listProjects(ListProjectsRequest request) {
-        return CompletableFuture.failedFuture(Status.UNIMPLEMENTED.asRuntimeException());
+        return CompletableFuture.failedFuture(new GrpcServiceException(Status.UNIMPLEMENTED));
     }
 
     @Override
