@@ -98,7 +98,8 @@ class InFolder(unittest.TestCase):
         warnings.simplefilter("ignore", AutonetWarning)
 
     def tearDown(self):
-        self.assertEqual(list(self.temporary.iterdir()), [])
+        # scikit-learn deletes the folders of its own checks only at exit.
+        self.assertEqual([each for each in self.temporary.iterdir() if not each.match("sklearn_testing_*")], [])
 
     def refusal(self, code, call, *arguments, **options):
         with self.assertRaises(AutonetError) as raised:
