@@ -44,10 +44,25 @@ public record LogsSnapshot(long number, List<ProcessState<?>> states, List<Under
 
     /** @throws CodecException if the bytes are damaged */
     public static LogsSnapshot ofManifest(byte[] bytes) {
+        return of(parse(bytes), List.of());
+    }
+
+    /**
+     * Reads the file of earlier releases: a manifest that includes all states.
+     *
+     * @throws CodecException if the bytes are damaged
+     */
+    public static LogsSnapshot ofLegacyFile(byte[] bytes) {
         CertifiedSnapshot proto = parse(bytes);
+        return of(proto, proto.getStatesList().stream()
+                        .<ProcessState<?>>map(state -> StateCodec.decode(Ids.bytes(state)))
+                        .toList());
+    }
+
+    private static LogsSnapshot of(CertifiedSnapshot proto, List<ProcessState<?>> states) {
         return new LogsSnapshot(
                 proto.getNumber(),
-                List.of(),
+                states,
                 proto.getUnderWayList().stream()
                         .map(way -> new UnderWay(
                                 Ids.fromProto(way.getSource()),

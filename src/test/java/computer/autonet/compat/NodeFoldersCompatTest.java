@@ -10,6 +10,7 @@ import computer.autonet.audit.Exporter;
 import computer.autonet.audit.LogSource;
 import computer.autonet.audit.Verifier;
 import computer.autonet.base.Amount;
+import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.ProcessId;
@@ -17,6 +18,9 @@ import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RemoteGateway;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.GenesisCodec;
+import computer.autonet.codec.LogsSnapshot;
+import computer.autonet.engine.governance.Certifier;
+import computer.autonet.engine.sync.SnapshotKeys;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
@@ -34,6 +38,7 @@ import computer.autonet.service.settings.Settings;
 import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Local;
+import computer.autonet.testkit.MemorySnapshot;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Printed;
 import computer.autonet.testkit.TinyProject;
@@ -42,8 +47,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -181,8 +188,31 @@ class NodeFoldersCompatTest {
                 new Exporter(logs, progress -> {}).write(export);
                 assertThat(new Verifier(new ExportFolder(export)).verify().problem())
                         .isEmpty();
+                assertImportsItsSnapshot(node);
             }
         }
+    }
+
+    /** CERT-19. A replay would save checkpoint 1 first. */
+    private void assertImportsItsSnapshot(Node node) throws IOException {
+        byte[] file = Files.readAllBytes(folder.resolve("data/certified.snapshot"));
+        List<Long> saved = new ArrayList<>();
+        var disk = new MemorySnapshot() {
+            @Override
+            public Optional<byte[]> legacyFile() {
+                return Optional.of(file);
+            }
+
+            @Override
+            public synchronized void write(Map<Bytes, Bytes> rows) {
+                super.write(rows);
+                get(SnapshotKeys.COMMITTED).map(SnapshotKeys::number).ifPresent(saved::add);
+            }
+        };
+        try (var certifier = new Certifier(node.client(), List::of, () -> true, disk).servingWhile(() -> true)) {
+            certifier.turn();
+        }
+        assertThat(saved).startsWith(LogsSnapshot.ofLegacyFile(file).number()).doesNotContain(1L);
     }
 
     /** The recorded settings have relative paths and default ports. */

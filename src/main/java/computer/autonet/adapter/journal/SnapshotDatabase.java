@@ -31,15 +31,24 @@ public final class SnapshotDatabase implements SnapshotStore {
     private static final long LOG_BYTES = 1 << 20;
     private static final int OPEN_FILES = 64;
 
+    /** The file is in memory several times while it is decoded. Earlier releases wrote at most a sixteenth of the heap. */
+    private static final long MAX_LEGACY_BYTES = Math.min(Runtime.getRuntime().maxMemory() / 8, 1 << 30);
+
     private record Open(Options options, RocksDB db) {}
 
     private final Path folder;
     private final Path data;
+    private final Path legacyFile;
     private @Nullable OwnedFile lock;
     private @Nullable Open open;
     private boolean closed;
 
     public SnapshotDatabase(Path folder) {
+        this(folder, folder.resolveSibling(folder.getFileName() + ".snapshot"));
+    }
+
+    public SnapshotDatabase(Path folder, Path legacyFile) {
+        this.legacyFile = legacyFile;
         this.folder = folder;
         this.data = folder.resolve("rows");
     }
@@ -143,6 +152,21 @@ public final class SnapshotDatabase implements SnapshotStore {
             }
         } catch (IOException | RocksDBException e) {
             throw failure(e);
+        }
+    }
+
+    @Override
+    public Optional<byte[]> legacyFile() {
+        if (!Files.exists(legacyFile)) {
+            return Optional.empty();
+        }
+        try {
+            if (Files.size(legacyFile) > MAX_LEGACY_BYTES) {
+                throw new IOException("it is too large for this heap (AUTONET_HEAP)");
+            }
+            return Optional.of(Files.readAllBytes(legacyFile));
+        } catch (IOException e) {
+            throw new UncheckedIOException(legacyFile + " cannot be read: " + e.getMessage(), e);
         }
     }
 

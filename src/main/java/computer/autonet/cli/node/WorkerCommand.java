@@ -216,7 +216,7 @@ public final class WorkerCommand implements Callable<Integer> {
             ending.throwIfFailed();
             // Workers may share the folder.
             var snapshot = new SnapshotDatabase(
-                    workDir.resolve(keys.signer(job.identity()).identity() + ".certified"));
+                    workDir.resolve(key.identity() + ".certified"), workDir.resolve(key.identity() + ".snapshot"));
             try (var certifier = new Certifier(client, engine::members, outside::serving, snapshot)
                             .sharing(engine.committee())
                             .start();

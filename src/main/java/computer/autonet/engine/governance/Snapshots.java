@@ -88,9 +88,11 @@ final class Snapshots {
     private Optional<SnapshotUpdate.Verified> load(Genesis genesis, PendingLogs pending) {
         var stored = new SnapshotUpdate(store);
         if (stored.committed() == 0) {
+            Optional<SnapshotUpdate.Verified> imported =
+                    store.legacyFile().map(LogsSnapshot::ofLegacyFile).map(legacy -> importLegacy(legacy, genesis));
             // Nothing is known about the origin of its other rows.
-            discarded = true;
-            return Optional.empty();
+            discarded = imported.isEmpty();
+            return imported;
         }
         SnapshotUpdate.Verified verified = stored.verify(
                 LogsSnapshot.ofManifest(
@@ -108,6 +110,17 @@ final class Snapshots {
                     pending.resume(cursor, logs);
                 });
         return Optional.of(verified);
+    }
+
+    /** Without this, all validators of an upgraded network would replay its whole history at once. */
+    private SnapshotUpdate.Verified importLegacy(LogsSnapshot legacy, Genesis genesis) {
+        store.clear();
+        var update = new SnapshotUpdate(store);
+        legacy.states().forEach(state -> update.add(legacy.number(), state));
+        SnapshotUpdate.Verified verified = update.verify(legacy, network, genesis);
+        update.commit(legacy);
+        LOG.info("imported {} states of checkpoint {}", update.addedStates(), legacy.number());
+        return verified;
     }
 
     /** Logs that were restored before must not be used afterwards. */

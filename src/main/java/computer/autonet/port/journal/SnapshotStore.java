@@ -17,7 +17,12 @@ public interface SnapshotStore extends AutoCloseable {
     /** Writes all rows or none; an empty value deletes its row. A power cut may lose the latest writes, but keeps their order. */
     void write(Map<Bytes, Bytes> rows);
 
-    /** Deletes everything, also from a damaged store. */
+    /** The single file in which earlier releases kept the snapshot, if it exists. It is never changed, so a rollback can use it. */
+    default Optional<byte[]> legacyFile() {
+        return Optional.empty();
+    }
+
+    /** Deletes all rows, also from a damaged store. */
     void clear();
 
     @Override

@@ -31,6 +31,7 @@ import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.LawSchedule;
 import computer.autonet.protocol.process.TimeMark;
 import computer.autonet.testkit.MemorySnapshot;
+import computer.autonet.v1.CertifiedSnapshot;
 import computer.autonet.v1.GetCertifiedStateRequest;
 import computer.autonet.v1.GetCertifiedStateResponse;
 import java.io.IOException;
@@ -219,6 +220,49 @@ class StateSyncTest {
         }
         try (var reopened = new SnapshotDatabase(folder)) {
             assertThat(committed(reopened)).isEqualTo(committed(early));
+        }
+    }
+
+    private static byte[] asLegacyFile(MemorySnapshot disk) throws IOException {
+        byte[] manifest = SnapshotRecord.manifest(committed(disk)).read(disk);
+        var proto = CertifiedSnapshot.newBuilder().mergeFrom(manifest, Hash.SIZE, manifest.length - Hash.SIZE);
+        disk.rows().tailMap(SnapshotKeys.RECORDS).keySet().stream()
+                .map(SnapshotRecord::of)
+                .distinct()
+                .filter(record -> record.process().isPresent())
+                .forEach(record -> proto.addStates(ByteString.copyFrom(record.read(disk))));
+        byte[] content = proto.build().toByteArray();
+        return Bytes.join(Bytes.of(Hash.digest(content).toArray()), Bytes.of(content)).toArray();
+    }
+
+    @Test
+    void cert19TheFileOfAnEarlierReleaseIsImportedOnce(@TempDir Path folder) throws IOException {
+        Path file = Files.write(folder.resolve("certified.snapshot"), asLegacyFile(network.disk));
+        assertSignsWithoutReplay(network.gateway(), new SnapshotDatabase(folder.resolve("certified")));
+        assertThat(file).as("kept for a rollback").exists();
+        Files.writeString(file, "not read again");
+        assertSignsWithoutReplay(network.gateway(), new SnapshotDatabase(folder.resolve("certified")));
+    }
+
+    @Test
+    void cert19ADamagedOrForeignFileOfAnEarlierReleaseIsRefused() throws IOException {
+        Map<String, MemorySnapshot> bad = badSnapshots();
+        List<byte[]> files = new ArrayList<>(List.of(new byte[0], flip(asLegacyFile(network.disk))));
+        for (String what : List.of("a changed state", "a missing message", "another network")) {
+            files.add(asLegacyFile(Tables.at(bad, what)));
+        }
+        for (byte[] file : files) {
+            var disk = new MemorySnapshot() {
+                @Override
+                public Optional<byte[]> legacyFile() {
+                    return Optional.of(file);
+                }
+            };
+            var logs = new CertifiedLogs(network.kernels.genesis, network.kernels, new TimeMarks(), 1);
+            assertThat(new Snapshots(network.gateway().client(), disk).restore(network.kernels.genesis, logs))
+                    .isEmpty();
+            assertThat(disk.get(SnapshotKeys.COMMITTED)).isEmpty();
+            assertSignsWithoutReplay(network.gateway(network.disk), disk);
         }
     }
 
