@@ -30,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -160,6 +161,9 @@ public final class CertifiedPast implements AutoCloseable {
     /** A certificate whose batch is still to be read. */
     private record Unread(Certificate certificate, Standing standing) {}
 
+    /** A known checkpoint that was older than the validators' lock when the connection began. */
+    private record Expired(Batch batch, Predicate<CommitteeState> validatorsDiffer) {}
+
     /** Reads the committee's log, and does not pass a batch that it cannot read: that may be the one that gives the node away. */
     private final class Reader {
         private final NetworkClient network;
@@ -173,8 +177,14 @@ public final class CertifiedPast implements AutoCloseable {
         /** The newest certified state when the connection began, until it is used. */
         private Optional<CommitteeStart> shortcut;
 
-        /** The committee when the connection began, until the known checkpoint has been compared with it. */
+        /** The gateway's unverified committee when the connection began, until the known checkpoint has been compared with it. */
         private Optional<CommitteeState> current;
+
+        /** The committee at the log's last checkpoint from before the connection, as far as it has been read. */
+        private Optional<CommitteeState> logged = Optional.empty();
+
+        /** Until it is reported. */
+        private @Nullable Expired expired;
 
         /** Of the last trusted batch. Before that the node's genesis counts only where all else is believed, too. */
         private Law law;
@@ -218,6 +228,7 @@ public final class CertifiedPast implements AutoCloseable {
                 }
                 tell();
             }
+            logged.ifPresent(this::reportIfStale);
         }
 
         /** Returns whether there may be more to read now. */
@@ -291,6 +302,12 @@ public final class CertifiedPast implements AutoCloseable {
             var state = (CommitteeState) committee.state();
             SignedCertificate made = state.certification().last().orElseThrow();
             recent |= made.atMillis() >= beganMillis;
+            if (recent) {
+                // Before a new checkpoint can replace the known one.
+                logged.ifPresent(this::reportIfStale);
+            } else {
+                logged = Optional.of(state);
+            }
             Standing standing = continuity.judge(state, recent);
             unproven = standing == Standing.UNPROVEN;
             if (standing != Standing.USELESS) {
@@ -322,7 +339,7 @@ public final class CertifiedPast implements AutoCloseable {
                 boolean learnt =
                         continuity.learn(Optional.ofNullable(batch.logs().get(id)));
                 law = batch.law();
-                current.filter(state -> learnt).ifPresent(state -> reportIfStale(batch, state));
+                current.filter(state -> learnt).ifPresent(state -> checkAge(batch, state));
                 current = Optional.empty();
                 logs.trusted();
                 if (learnt && !over && recent && logs.problem().isEmpty()) {
@@ -333,14 +350,24 @@ public final class CertifiedPast implements AutoCloseable {
         }
 
         /** SYNC-10. The lock is not divided, or a test network would ask after two minutes. */
-        private void reportIfStale(Batch trusted, CommitteeState now) {
-            long age = clock.getAsLong() - trusted.atMillis();
-            Certification newest = now.certification();
-            if (age <= trusted.law().get(Parameter.COMMITTEE_LOCK)
-                    || newest.number() <= trusted.number() + 1
-                    || !continuity.validatorsDiffer(now)) {
+        private void checkAge(Batch trusted, CommitteeState claimed) {
+            if (clock.getAsLong() - trusted.atMillis() > trusted.law().get(Parameter.COMMITTEE_LOCK)) {
+                expired = new Expired(trusted, continuity.validatorsDiffer());
+                reportIfStale(claimed);
+            }
+        }
+
+        private void reportIfStale(CommitteeState later) {
+            Certification newest = later.certification();
+            if (over
+                    || expired == null
+                    || newest.number() <= expired.batch().number() + 1
+                    || !expired.validatorsDiffer().test(later)) {
                 return;
             }
+            Batch trusted = expired.batch();
+            expired = null;
+            long age = clock.getAsLong() - trusted.atMillis();
             over = RulesFeature.CONFIRMED_CHECKPOINTS.isEnacted(trusted.law())
                     || RulesFeature.CONFIRMED_CHECKPOINTS.isEnacted(lawInForce);
             findings.stale(

@@ -117,9 +117,10 @@ final class LightClient {
         return trusted != null;
     }
 
-    /** Whether validators have joined or left since the trusted checkpoint. Absences and stakes do not count. */
-    boolean validatorsDiffer(CommitteeState state) {
-        return !validators.equals(chainKeys(state.members()));
+    /** Tests whether validators have joined or left since the checkpoint that is trusted now. Absences and stakes do not count. */
+    Predicate<CommitteeState> validatorsDiffer() {
+        Set<Bytes> now = validators;
+        return state -> !now.equals(chainKeys(state.members()));
     }
 
     private static Set<Bytes> chainKeys(SortedMap<Identity, Member> members) {

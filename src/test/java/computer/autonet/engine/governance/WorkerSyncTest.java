@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.StateCodec;
@@ -20,8 +21,11 @@ import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.protocol.committee.CommitteeCommand;
 import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.testkit.MemorySnapshot;
+import computer.autonet.v1.CertifiedValidators;
 import computer.autonet.v1.GetCertifiedStateRequest;
 import computer.autonet.v1.GetCertifiedStateResponse;
+import computer.autonet.v1.StateSnapshot;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -89,6 +93,29 @@ class WorkerSyncTest {
                     .orElseThrow();
             assertThat(StateCodec.encode(start.state())).as("byte %d", at).isEqualTo(StateCodec.encode(certified));
         }
+    }
+
+    @Test
+    void sync06RowsOfTheOmittedTablesDoNotEnterTheProvenState() throws IOException {
+        network.grow(2);
+        ByteString real = new StateServer(List.of(network.disk))
+                .answer(GetCertifiedStateRequest.getDefaultInstance())
+                .getValidators();
+        var full = StateSnapshot.parseFrom(StateCodec.encode(network.kernels.process(network.committee)).toArray());
+        var padded = CertifiedValidators.newBuilder().mergeFrom(real);
+        padded.setState(StateSnapshot.newBuilder()
+                .mergeFrom(padded.getState())
+                .addNonces(full.getNonces(0))
+                .addOlderNonces(full.getNonces(1))
+                .addApplied(full.getApplied(0))
+                .addReceived(full.getReceived(0))
+                .addSent(full.getReceived(0))
+                .build()
+                .toByteString());
+
+        var proof = ValidatorsProof.decode(network.committee, Ids.bytes(padded.build().toByteString()));
+
+        assertThat(StateCodec.encode(proof.state())).isEqualTo(Ids.bytes(CertifiedValidators.parseFrom(real).getState()));
     }
 
     @Test
@@ -162,6 +189,38 @@ class WorkerSyncTest {
                 .contains("15 days old", "--certificate", newest.toString());
         assertThat(late.trustsNextCheckpoint()).isEqualTo(version == 3);
         assertThat(confirmed.trustsNextCheckpoint()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void sync10TheLogShowsAStaleCheckpointThatTheGatewaysAnswerHides(boolean servesProofs) {
+        Optional<Hash> old = Optional.of(network.grow(1).id());
+        ProcessState<?> unchanged = network.kernels.process(network.committee);
+        network.enrol(GUEST);
+        network.grow(3);
+        network.kernels.elapse(MONTH_MILLIS);
+        var hiding = new MeteredGateway(network.kernels, network.blobs) {
+            @Override
+            protected Optional<ProcessState<?>> state(ProcessId process) {
+                return process.equals(unchanged.id()) ? Optional.of(unchanged) : super.state(process);
+            }
+        };
+        hiding.serveStates(new StateServer(servesProofs ? List.of(network.disk) : List.of())::answer);
+
+        var worker = network.new Worker(hiding, old);
+
+        assertThat(worker.errors).singleElement().asString().contains("31 days old");
+        assertThat(worker.trustsNextCheckpoint()).isFalse();
+    }
+
+    @Test
+    void sync10AValidatorThatJoinsAfterTheConnectionMakesNoCheckpointStale() {
+        Optional<Hash> last = Optional.of(network.grow(2).id());
+        network.kernels.elapse(MONTH_MILLIS);
+        var worker = network.new Worker(network.gateway(network.disk), last);
+        network.enrol(GUEST);
+        assertThat(worker.trustsNextCheckpoint()).isTrue();
+        assertThat(worker.errors).isEmpty();
     }
 
     @Test
