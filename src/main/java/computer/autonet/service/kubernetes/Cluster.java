@@ -39,7 +39,7 @@ record Cluster(int wanted, int quorum, int replicas, int available, List<Node> n
      * @param number its place: the highest is removed first
      * @param updated whether it runs what the StatefulSet says now
      * @param lawful whether its program has the rules of every enacted law (LAW-07); empty while it does not tell
-     * @param replicated whether other nodes are known to have all its blobs (BLOB-14)
+     * @param replicated whether other nodes are known to have all its blobs (BLOB-14), or the administrator accepts the risk
      */
     record Node(
             String name, int number, Health health, boolean updated, Optional<Boolean> lawful, boolean replicated) {}

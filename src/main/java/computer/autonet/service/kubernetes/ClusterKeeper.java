@@ -38,6 +38,9 @@ public final class ClusterKeeper {
     private static final int DISRUPTS = 429;
     private static final Pattern PLACE = Pattern.compile("0|[1-9][0-9]{0,8}");
 
+    /** KUBE-07. An annotation needs no newer resource type, and Helm's upgrades leave it alone. */
+    private static final String IGNORE_RISK = "autonet.computer/ignore-blobs-at-risk";
+
     private final KubernetesApi api;
     private final HttpClient http = HttpClient.newHttpClient();
     private final String namespace;
@@ -66,11 +69,18 @@ public final class ClusterKeeper {
         String selector = selector(set);
         List<JsonNode> pods = pods(selector);
         List<NodeFigures> figures = figures(pods);
+        List<String> exempt = exemptPods(wanted);
         List<Node> nodes = new ArrayList<>();
         for (int i = 0; i < pods.size(); i++) {
-            nodes.add(node(pods.get(i), set, figures.get(i)));
+            nodes.add(node(pods.get(i), set, figures.get(i), exempt));
         }
         ReconcileDecision decision = decide(wanted, set, nodes);
+        if (!exempt.isEmpty()) {
+            decision = new ReconcileDecision(
+                    decision.phase(),
+                    decision.why() + "; ignores blobs at risk on " + String.join(", ", exempt),
+                    decision.step());
+        }
         ObjectNode status = status(decision, wanted, nodes, figures);
         status.put("replicas", set.path("spec").path("replicas").asInt()).put("selector", selector);
         if (decision.step().isPresent() || decision.phase() == Phase.HELD) {
@@ -158,7 +168,13 @@ public final class ClusterKeeper {
         return Integer.parseInt(name(pod).replaceFirst("^.*-", ""));
     }
 
-    private static Node node(JsonNode pod, JsonNode set, NodeFigures figures) {
+    /** The pods whose blobs the administrator has chosen not to wait for. */
+    static List<String> exemptPods(JsonNode cluster) {
+        String names = cluster.path("metadata").path("annotations").path(IGNORE_RISK).asText();
+        return Stream.of(names.split("[,\\s]+")).filter(pod -> !pod.isEmpty()).toList();
+    }
+
+    static Node node(JsonNode pod, JsonNode set, NodeFigures figures, List<String> exempt) {
         boolean ready = StreamSupport.stream(
                         pod.path("status").path("conditions").spliterator(), false)
                 .anyMatch(condition -> condition.path("type").asText().equals("Ready")
@@ -174,7 +190,7 @@ public final class ClusterKeeper {
                 leaving ? Health.LEAVING : ready ? Health.READY : Health.NOT_READY,
                 runs.equals(set.path("status").path("updateRevision").asText()),
                 figures.lawful(),
-                figures.replicated());
+                figures.replicated() || exempt.contains(name(pod)));
     }
 
     private List<NodeFigures> figures(List<JsonNode> pods) {

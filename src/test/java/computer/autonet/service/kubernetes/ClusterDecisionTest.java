@@ -1,12 +1,15 @@
 package computer.autonet.service.kubernetes;
 
+import static computer.autonet.support.JsonMappers.JSON;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.service.kubernetes.Cluster.Health;
 import computer.autonet.service.kubernetes.Cluster.Node;
 import computer.autonet.service.kubernetes.ReconcileDecision.Phase;
 import computer.autonet.service.kubernetes.ReconcileDecision.Replace;
 import computer.autonet.service.kubernetes.ReconcileDecision.Resize;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -210,5 +213,29 @@ class ClusterDecisionTest {
                 .noneMatch(text -> NodeFigures.parse(text).replicated());
         assertThat(List.of("autonet_blobs_at_risk 0.0", "autonet_law_ready 1.0"))
                 .allMatch(text -> NodeFigures.parse(text).replicated());
+    }
+
+    /** The next step of an update, while the first pod has a blob at risk and the second is silent. */
+    private static ReconcileDecision ignoring(String pods) throws IOException {
+        List<String> exempt = ClusterKeeper.exemptPods(JSON.readTree("""
+                {"metadata": {"annotations": {"autonet.computer/ignore-blobs-at-risk": "%s"}}}
+                """.formatted(pods)));
+        JsonNode set = JSON.readTree("{\"status\": {\"updateRevision\": \"next\"}}");
+        List<Node> nodes = new ArrayList<>();
+        for (String metrics : List.of("autonet_blobs_at_risk 1.0", "")) {
+            JsonNode pod = JSON.readTree("""
+                    {"metadata": {"name": "autonet-%d"}, "status": {"conditions": [{"type": "Ready", "status": "True"}]}}
+                    """.formatted(nodes.size()));
+            nodes.add(ClusterKeeper.node(pod, set, NodeFigures.parse(metrics), exempt));
+        }
+        return next(3, nodes.get(0), nodes.get(1), old(2));
+    }
+
+    @Test
+    void kube07AnAnnotationEndsTheWaitForTheNamedPodsOnly() throws IOException {
+        assertThat(ClusterKeeper.exemptPods(JSON.createObjectNode())).isEmpty();
+        assertThat(ignoring("").why()).endsWith("to be 0 on autonet-1, autonet-0");
+        assertThat(ignoring("autonet-0,autonet-10").why()).endsWith("to be 0 on autonet-1");
+        assertThat(ignoring("autonet-1, autonet-0").step()).contains(new Replace(old(2)));
     }
 }
