@@ -137,7 +137,7 @@ record CloudDemo(Path folder, Screen screen) {
         screen.line("farm1 (%s) is killed", identity("farm1").brief());
         cloud.kill("farm1");
         var watcher = new DeploymentWatcher(
-                cloud.client(), LocalCloud.key("bot"), id, 0, line -> screen.line("    watcher: %s", line));
+                cloud.client(), LocalCloud.key("bot"), id, 0, true, line -> screen.line("    watcher: %s", line));
         LocalCloud.await(
                 "the free place",
                 () -> watcher.turn() && !cloud.client().state(id).leases().containsKey(identity("farm1")));

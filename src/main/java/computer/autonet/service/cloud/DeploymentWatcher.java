@@ -16,10 +16,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /** Probes a deployment's replicas, reports those that are down, and scales with the load. For one thread. */
 public final class DeploymentWatcher {
@@ -50,7 +52,7 @@ public final class DeploymentWatcher {
         this(cloud, key, id, ratePerReplica, false, events);
     }
 
-    /** @param trustsProbes whether replicas are reported even if most of them cannot be reached */
+    /** @param trustsProbes whether replicas are reported even if half or more cannot be reached */
     public DeploymentWatcher(
             CloudClient cloud,
             SigningKey key,
@@ -94,7 +96,12 @@ public final class DeploymentWatcher {
                 missed.put(lease, provider);
             }
         });
-        outages.observe(missed.keySet(), up.size()).forEach(lease -> reportDown(Tables.at(missed, lease), lease));
+        long period = state.active().get().period();
+        Set<Long> silent = state.leases().values().stream()
+                .filter(lease -> lease.heardPeriod() < period - 1)
+                .map(ReplicaLease::number)
+                .collect(Collectors.toSet());
+        outages.observe(missed.keySet(), up.size(), silent).forEach(lease -> reportDown(Tables.at(missed, lease), lease));
         windowHasGaps |= up.isEmpty() || up.size() < probes.size();
         List<Long> current =
                 state.leases().values().stream().map(ReplicaLease::number).toList();

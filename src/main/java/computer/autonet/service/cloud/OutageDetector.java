@@ -1,5 +1,6 @@
 package computer.autonet.service.cloud;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,10 +22,16 @@ final class OutageDetector {
         this.trustsProbes = trustsProbes;
     }
 
-    /** Takes the leases that missed this round and the number that answered. Returns those to report. */
-    List<Long> observe(Set<Long> missed, int answered) {
-        cutOff = !trustsProbes && missed.size() > answered;
-        if (cutOff) {
+    /**
+     * Takes the leases that missed this round and the number that answered. Returns those to report.
+     *
+     * @param silent the leases without a heartbeat in the last whole period or since; the log thus breaks a tie
+     */
+    List<Long> observe(Set<Long> missed, int answered, Set<Long> silent) {
+        boolean tied = missed.size() == answered && !missed.isEmpty();
+        boolean outnumbered = missed.size() > answered;
+        cutOff = !trustsProbes && (outnumbered || (tied && Collections.disjoint(missed, silent)));
+        if (cutOff && outnumbered) {
             misses.clear();
             return List.of();
         }
@@ -32,10 +39,11 @@ final class OutageDetector {
         missed.forEach(lease -> misses.merge(lease, 1, Integer::sum));
         return missed.stream()
                 .filter(lease -> misses.getOrDefault(lease, 0) >= MAX_MISSES)
+                .filter(lease -> trustsProbes || !tied || silent.contains(lease))
                 .toList();
     }
 
-    /** Whether most replicas missed the last round, which a failure of the watcher's own links would explain. */
+    /** Whether a failure of the watcher's own links would explain the last round, so that it reported nothing. */
     boolean mayBeCutOff() {
         return cutOff;
     }
