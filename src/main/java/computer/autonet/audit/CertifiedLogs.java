@@ -1,5 +1,8 @@
 package computer.autonet.audit;
 
+import computer.autonet.audit.ReadAhead.Note;
+import computer.autonet.audit.ReadAhead.Stretch;
+import computer.autonet.audit.ReadAhead.Way;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.LruMap;
@@ -29,12 +32,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -49,61 +49,8 @@ public final class CertifiedLogs {
     /** Each proposal can bring as many as there are members. */
     private static final int MOST_DOUBTED = 1_024;
 
-    private record Way(ProcessId source, ProcessId receiver) {}
-
     /** A message that a log says it received, in which entry. */
     private record Received(Hash message, long slot) {}
-
-    /** How far a log was read from the last certificate on. */
-    private static final class Stretch {
-        /** What was read of it in earlier parts, if it was read in several. */
-        private final @Nullable Stretch before;
-
-        private final List<Note> notes;
-        private final ProcessState<?> state;
-
-        /** Whether all entries were judged, and not only followed. */
-        private final boolean judged;
-
-        private @Nullable LogHead head;
-
-        Stretch(@Nullable Stretch before, List<Note> notes, ProcessState<?> state, boolean judged) {
-            this.before = before;
-            this.notes = notes;
-            this.state = state;
-            this.judged = judged && (before == null || before.judged);
-        }
-
-        Stretch longer(Stretch other) {
-            return state.nextSlot() >= other.state.nextSlot() ? this : other;
-        }
-
-        /** The root of a state is computed once. */
-        LogHead head() {
-            LogHead known = head;
-            if (known == null) {
-                known = headOf(state);
-                head = known;
-            }
-            return known;
-        }
-
-        /** From the first entry on. */
-        void forEachNote(Consumer<Note> what) {
-            Deque<Stretch> all = new ArrayDeque<>();
-            for (Stretch one = this; one != null; one = one.before) {
-                all.push(one);
-            }
-            all.forEach(one -> one.notes.forEach(what));
-        }
-    }
-
-    /**
-     * That an entry sent or received a message.
-     *
-     * @param slot of the entry that received it; empty for one that was sent
-     */
-    private record Note(Way way, Hash message, OptionalLong slot) {}
 
     /** An entry that does not hold, in itself or for want of what it says that it received. */
     private record Break(ProcessId process, long slot) {
@@ -137,12 +84,8 @@ public final class CertifiedLogs {
         throw new IllegalStateException("the state of " + process + " was never saved");
     });
     private final Map<Way, Deque<Hash>> underWay = new HashMap<>();
-    private final Map<ProcessId, Stretch> read = new HashMap<>();
-    private final Map<ProcessId, Stretch> judged = new HashMap<>();
+    private final ReadAhead ahead = new ReadAhead();
     private final PendingLogs pending;
-
-    /** Of what was read beyond the last certificate. Thousands of messages go the same way, and each has ids of its own. */
-    private final Map<Way, Way> ways = new ConcurrentHashMap<>();
 
     /** Logs that did not hold here, or that a member objected to. */
     private final Set<ProcessId> doubted = Collections.newSetFromMap(new LruMap<>(MOST_DOUBTED));
@@ -253,7 +196,7 @@ public final class CertifiedLogs {
 
         /** Where {@link #read} begins. */
         private LogSource.Place begin(ProcessId process, long entries, long atMillis) {
-            Stretch known = known(process, entries, atMillis, judged.test(process));
+            Stretch known = ahead.known(process, entries, atMillis, judged.test(process));
             return new LogSource.Place(process, lengthOf(process, known));
         }
 
@@ -265,7 +208,7 @@ public final class CertifiedLogs {
         private Reading read(ProcessId process, long entries, long atMillis) {
             boolean mine = judged.test(process);
             Stretch here = after.get(process);
-            Stretch known = here != null ? here : known(process, entries, atMillis, mine);
+            Stretch known = here != null ? here : ahead.known(process, entries, atMillis, mine);
             long from = lengthOf(process, known);
             List<Bytes> first = from < entries ? source.entries(process, from) : List.of();
             if (first.isEmpty()) {
@@ -307,7 +250,7 @@ public final class CertifiedLogs {
                             log.requireChained(entry);
                             log.follow(entry);
                         }
-                        note(entry, notes);
+                        ahead.note(entry, notes);
                     }
                 }
             } catch (Replay.Broken e) {
@@ -329,31 +272,15 @@ public final class CertifiedLogs {
             if (read != null) {
                 read.notes.forEach(this::count);
                 after.put(process, read);
-                CertifiedLogs.this.read.merge(process, read, Stretch::longer);
-                if (read.judged) {
-                    CertifiedLogs.this.judged.merge(process, read, Stretch::longer);
-                }
+                ahead.add(process, read);
             }
             if (process.equals(constitution)) {
                 laws = laws(state(process));
             }
             if (reading.broken() != null) {
-                forget(process);
+                ahead.forget(process);
             }
             return Optional.ofNullable(reading.broken());
-        }
-
-        private void note(SealedEntry entry, List<Note> notes) {
-            Traffic.forEachSent(
-                    entry,
-                    (parcel, message) -> notes.add(
-                            new Note(way(entry.process(), parcel.receiver()), digest(message), OptionalLong.empty())));
-            if (entry.draft().input() instanceof Input.FromProcess message) {
-                notes.add(new Note(
-                        way(message.source(), entry.process()),
-                        digest(message),
-                        OptionalLong.of(entry.draft().slot())));
-            }
         }
 
         private void count(Note note) {
@@ -399,10 +326,6 @@ public final class CertifiedLogs {
         }
     }
 
-    private Way way(ProcessId source, ProcessId receiver) {
-        return ways.computeIfAbsent(new Way(source, receiver), way -> way);
-    }
-
     private LawSchedule laws(ProcessState<?> read) {
         return read.domain() instanceof ConstitutionState state ? state.laws() : LawSchedule.unchanged(genesis.law());
     }
@@ -410,18 +333,6 @@ public final class CertifiedLogs {
     /** The hash under which a message in flight is kept. */
     public static Hash digest(Input.FromProcess message) {
         return Hash.digest(PayloadCodec.encode(message).toArray());
-    }
-
-    /** The most that was read of a log before and with which a reading with these bounds begins. */
-    private @Nullable Stretch known(ProcessId process, long entries, long atMillis, boolean mine) {
-        for (Map<ProcessId, Stretch> all : List.of(mine ? judged : read, judged)) {
-            for (Stretch known = all.get(process); known != null; known = known.before) {
-                if (known.state.nextSlot() <= entries && known.state.timestampMillis() <= atMillis) {
-                    return known;
-                }
-            }
-        }
-        return null;
     }
 
     private long lengthOf(ProcessId process, @Nullable Stretch read) {
@@ -575,23 +486,17 @@ public final class CertifiedLogs {
     }
 
     private Checked broken(ProcessId process) {
-        forget(process);
+        ahead.forget(process);
         return Checked.broken(process);
-    }
-
-    /** What was read beyond the last certificate is read again: a log that does not hold may have been given wrongly before. */
-    private void forget(ProcessId process) {
-        read.remove(process);
-        judged.remove(process);
     }
 
     /** Goes on to a certificate whose logs were read here. */
     public void take(Batch batch, Part part) {
         heads = heads.with(batch);
-        ways.clear();
+        ahead.forgetWays();
         part.after.forEach((process, last) -> {
             states.put(last.state);
-            forget(process);
+            ahead.forget(process);
         });
         part.sent.forEach((way, messages) ->
                 underWay.computeIfAbsent(way, any -> new ArrayDeque<>()).addAll(messages));
