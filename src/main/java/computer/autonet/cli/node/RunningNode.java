@@ -104,9 +104,7 @@ final class RunningNode {
         engine.acceptCourts(courts);
         var snapshot = new SnapshotDatabase(data.resolve("certified"));
         var certifier = new Certifier(node.client(), engine::members, node.awareness()::fresh, snapshot)
-                .sharing(engine.committee())
-                .servingWhile(node.serveStates(snapshot)::isKeeper)
-                .start();
+                .sharing(engine.committee());
         node.applyBackpressure();
         var work = new ProjectWork(
                 node.client(), engine, node.keys(), jobs, threads, new CountingListener(node.metrics(), console));
@@ -118,6 +116,7 @@ final class RunningNode {
         Runtime.getRuntime().addShutdownHook(hook);
         Optional<AutoJoiner> joiner = Optional.empty();
         try {
+            certifier.servingWhile(node.serveStates(snapshot)::isKeeper).start();
             tell(node);
             joiner = policy.map(limits -> new AutoJoiner(
                     node.client(), work, node.keys(), JoinPolicy.candidates(jobs, node.keys()), limits, console));

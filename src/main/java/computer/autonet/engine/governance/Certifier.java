@@ -177,7 +177,9 @@ public final class Certifier implements AutoCloseable {
             }
         } catch (RuntimeException e) {
             long now = network.timer().millis();
-            if (!thread.isShutdown() && now - complainedMillis >= QUIET_MILLIS) {
+            // No checkpoint waits for a node without validators, and the node reports its own outages.
+            boolean harmless = mine.isEmpty() && e instanceof CompletionException;
+            if (!harmless && !thread.isShutdown() && now - complainedMillis >= QUIET_MILLIS) {
                 complainedMillis = now;
                 LOG.warn("nothing can be certified now, and is tried again: {}", String.valueOf(e.getMessage()));
             }
