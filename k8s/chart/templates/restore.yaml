@@ -37,6 +37,8 @@ spec:
     metadata:
       labels: {{ include "autonet.labels" . | nindent 8 }}
         app.kubernetes.io/component: restore
+        # POD_INDEX, which the first node's settings may use.
+        apps.kubernetes.io/pod-index: "0"
         # Network policies admit only members to the database.
         autonet.computer/member: "true"
     spec: {{ include "autonet.pod" (dict "all" . "component" "restore") | nindent 6 }}

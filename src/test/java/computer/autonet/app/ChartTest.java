@@ -131,6 +131,7 @@ class ChartTest {
                 .extracting(object -> object.path("kind").asText())
                 .doesNotContain("StatefulSet", "Deployment", "CronJob");
         JsonNode job = named(objects, "Job", "autonet-restore");
+        assertThat(job.findValuesAsText("apps.kubernetes.io/pod-index")).containsExactly("0");
         assertThat(job.findValuesAsText("claimName")).containsExactly("data-autonet-0", "backups");
         assertThat(job.findValue("args").toString()).contains("\"restore\",\"/backups/daily\"");
         assertThat(named(objects, "PersistentVolumeClaim", "data-autonet-0")

@@ -457,7 +457,10 @@ class KubernetesTest {
 
     private static void trainWhileANodeIsKilled() throws Exception {
         long begun = System.nanoTime();
-        rolledOut();
+        // Under the operator the StatefulSet has no rollout status.
+        for (int node = 0; node < NODES; node++) {
+            ready("autonet-" + node);
+        }
         String gateway = service() + ":" + GATEWAY;
         var project = PenguinProject.create(folder, network(""), gateway, ROUNDS, PHASES.commitMillis() / 1_000);
         try (var stranger = new Local()) {
