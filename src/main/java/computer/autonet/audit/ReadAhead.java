@@ -78,14 +78,15 @@ final class ReadAhead {
     private final Map<Way, Way> ways = new ConcurrentHashMap<>();
 
     void add(ProcessId process, Stretch read) {
-                this.read.merge(process, read, Stretch::longer);
-                if (read.judged) {
-                    this.judged.merge(process, read, Stretch::longer);
-                }
+        this.read.merge(process, read, Stretch::longer);
+        if (read.judged) {
+            this.judged.merge(process, read, Stretch::longer);
+        }
     }
 
     /** The most that was read of a log before and with which a reading with these bounds begins. */
-    @Nullable Stretch known(ProcessId process, long entries, long atMillis, boolean mine) {
+    @Nullable
+    Stretch known(ProcessId process, long entries, long atMillis, boolean mine) {
         for (Map<ProcessId, Stretch> all : List.of(mine ? judged : read, judged)) {
             for (Stretch known = all.get(process); known != null; known = known.before) {
                 if (known.state.nextSlot() <= entries && known.state.timestampMillis() <= atMillis) {
@@ -103,18 +104,18 @@ final class ReadAhead {
     }
 
     /** Adds the messages that an entry sent and received. Thread-safe. */
-        void note(SealedEntry entry, List<Note> notes) {
-            Traffic.forEachSent(
-                    entry,
-                    (parcel, message) -> notes.add(
-                            new Note(way(entry.process(), parcel.receiver()), CertifiedLogs.digest(message), OptionalLong.empty())));
-            if (entry.draft().input() instanceof Input.FromProcess message) {
-                notes.add(new Note(
-                        way(message.source(), entry.process()),
-                        CertifiedLogs.digest(message),
-                        OptionalLong.of(entry.draft().slot())));
-            }
+    void note(SealedEntry entry, List<Note> notes) {
+        Traffic.forEachSent(
+                entry,
+                (parcel, message) -> notes.add(new Note(
+                        way(entry.process(), parcel.receiver()), CertifiedLogs.digest(message), OptionalLong.empty())));
+        if (entry.draft().input() instanceof Input.FromProcess message) {
+            notes.add(new Note(
+                    way(message.source(), entry.process()),
+                    CertifiedLogs.digest(message),
+                    OptionalLong.of(entry.draft().slot())));
         }
+    }
 
     private Way way(ProcessId source, ProcessId receiver) {
         return ways.computeIfAbsent(new Way(source, receiver), way -> way);

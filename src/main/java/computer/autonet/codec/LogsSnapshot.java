@@ -54,7 +54,9 @@ public record LogsSnapshot(long number, List<ProcessState<?>> states, List<Under
      */
     public static LogsSnapshot ofLegacyFile(byte[] bytes) {
         CertifiedSnapshot proto = parse(bytes);
-        return of(proto, proto.getStatesList().stream()
+        return of(
+                proto,
+                proto.getStatesList().stream()
                         .<ProcessState<?>>map(state -> StateCodec.decode(Ids.bytes(state)))
                         .toList());
     }

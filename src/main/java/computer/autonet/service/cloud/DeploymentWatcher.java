@@ -101,7 +101,8 @@ public final class DeploymentWatcher {
                 .filter(lease -> lease.heardPeriod() < period - 1)
                 .map(ReplicaLease::number)
                 .collect(Collectors.toSet());
-        outages.observe(missed.keySet(), up.size(), silent).forEach(lease -> reportDown(Tables.at(missed, lease), lease));
+        outages.observe(missed.keySet(), up.size(), silent)
+                .forEach(lease -> reportDown(Tables.at(missed, lease), lease));
         windowHasGaps |= up.isEmpty() || up.size() < probes.size();
         List<Long> current =
                 state.leases().values().stream().map(ReplicaLease::number).toList();

@@ -170,7 +170,8 @@ public final class ClusterKeeper {
 
     /** The pods whose blobs the administrator has chosen not to wait for. */
     static List<String> exemptPods(JsonNode cluster) {
-        String names = cluster.path("metadata").path("annotations").path(IGNORE_RISK).asText();
+        String names =
+                cluster.path("metadata").path("annotations").path(IGNORE_RISK).asText();
         return Stream.of(names.split("[,\\s]+")).filter(pod -> !pod.isEmpty()).toList();
     }
 

@@ -232,7 +232,8 @@ class StateSyncTest {
                 .filter(record -> record.process().isPresent())
                 .forEach(record -> proto.addStates(ByteString.copyFrom(record.read(disk))));
         byte[] content = proto.build().toByteArray();
-        return Bytes.join(Bytes.of(Hash.digest(content).toArray()), Bytes.of(content)).toArray();
+        return Bytes.join(Bytes.of(Hash.digest(content).toArray()), Bytes.of(content))
+                .toArray();
     }
 
     @Test

@@ -101,7 +101,8 @@ class WorkerSyncTest {
         ByteString real = new StateServer(List.of(network.disk))
                 .answer(GetCertifiedStateRequest.getDefaultInstance())
                 .getValidators();
-        var full = StateSnapshot.parseFrom(StateCodec.encode(network.kernels.process(network.committee)).toArray());
+        var full = StateSnapshot.parseFrom(
+                StateCodec.encode(network.kernels.process(network.committee)).toArray());
         var padded = CertifiedValidators.newBuilder().mergeFrom(real);
         padded.setState(StateSnapshot.newBuilder()
                 .mergeFrom(padded.getState())
@@ -113,9 +114,11 @@ class WorkerSyncTest {
                 .build()
                 .toByteString());
 
-        var proof = ValidatorsProof.decode(network.committee, Ids.bytes(padded.build().toByteString()));
+        var proof = ValidatorsProof.decode(
+                network.committee, Ids.bytes(padded.build().toByteString()));
 
-        assertThat(StateCodec.encode(proof.state())).isEqualTo(Ids.bytes(CertifiedValidators.parseFrom(real).getState()));
+        assertThat(StateCodec.encode(proof.state()))
+                .isEqualTo(Ids.bytes(CertifiedValidators.parseFrom(real).getState()));
     }
 
     @Test
