@@ -153,7 +153,7 @@ public final class CertifiedPast implements AutoCloseable {
         return current.certification()
                 .last()
                 .map(SignedCertificate::certificate)
-                .filter(last -> known.equals(Optional.of(last.id()))
+                .filter(last -> (known.equals(Optional.of(last.id())) && start.number() <= last.number())
                         || (known.equals(Optional.of(last.parent())) && start.number() < last.number()))
                 .isPresent();
     }
