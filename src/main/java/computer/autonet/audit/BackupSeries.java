@@ -34,9 +34,8 @@ public final class BackupSeries implements AutoCloseable {
      * A new part.
      *
      * @param notCovered what lost blobs left unchecked
-     * @param droppedFiles files of the previous part that a restore now leaves out
      */
-    public record Added(int number, Exporter.Exported exported, List<String> notCovered, int droppedFiles) {}
+    public record Added(int number, Exporter.Exported exported, List<String> notCovered) {}
 
     /** @throws ExportException if the folder has something else, or another writer */
     public static BackupSeries open(Path root) throws IOException {
@@ -82,15 +81,13 @@ public final class BackupSeries implements AutoCloseable {
         try {
             var exporter = new Exporter(source, progress);
             Exporter.Exported exported = exporter.writeAfter(draft, index);
-            var stored = new StoredBlobs(new ExportFolder(draft), index);
-            completion.addTo(draft, stored);
-            int dropped = stored.releaseOthers(file -> false);
+            completion.addTo(draft, new StoredBlobs(new ExportFolder(draft), index));
             progress.accept("replaying it");
             List<String> notCovered = index.verifyNext(draft);
             Path part = ExportParts.part(root, count + 1);
             Folders.publish(draft, part);
             index.add(part, exporter.cursor(), bytes -> {});
-            return new Added(count + 1, exported, notCovered, dropped);
+            return new Added(count + 1, exported, notCovered);
         } finally {
             Folders.delete(draft);
         }

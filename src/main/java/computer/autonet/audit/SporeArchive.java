@@ -9,7 +9,9 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.protocol.program.Image;
 import computer.autonet.v1.ExportManifest;
+import computer.autonet.v1.ListBlobsResponse;
 import computer.autonet.v1.SporeNote;
+import computer.autonet.v1.SpreadBlob;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -98,6 +100,18 @@ public final class SporeArchive implements AutoCloseable {
                 .map(name -> BlobId.ofHex(name.group(1)))
                 .filter(id -> !later.has(id))
                 .collect(Collectors.toSet());
+    }
+
+    /** The saved forms of a user's file; none if it is released, or was saved without claims. */
+    public List<SpreadBlob> claims(BlobId id) throws IOException {
+        if (zip.getEntry("claims/" + id) == null) {
+            return List.of();
+        }
+        var bytes = new ByteArrayOutputStream();
+        entry("claims/" + id, bytes, ExportFolder.MAX_TEXT);
+        return bytes.toString(StandardCharsets.ISO_8859_1).equals(StoredBlobs.RELEASED)
+                ? List.of()
+                : ListBlobsResponse.parseFrom(bytes.toByteArray()).getBlobsList();
     }
 
     /**

@@ -30,7 +30,7 @@ import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +38,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -47,15 +46,15 @@ import java.util.stream.Stream;
  * each blob that has lost its owners (AUDIT-20).
  */
 public final class StoredBlobs {
-    private static final String RELEASED = "released\n";
+    static final String RELEASED = "released\n";
 
     private final ExportFolder export;
     private final Path folder;
     private final Path claims;
     private final Baseline baseline;
 
-    /** The files whose claims were given to {@link #writeClaims}. */
-    private final Set<BlobId> current = new HashSet<>();
+    /** The forms that {@link #writeClaims} has accepted. */
+    private final Map<BlobId, List<SpreadBlob>> current = new HashMap<>();
 
     /** Of an incremental backup: the newest copy of each file, and of its claims. */
     private final Map<BlobId, Path> storedInParts = new TreeMap<>();
@@ -106,19 +105,44 @@ public final class StoredBlobs {
     }
 
     /**
-     * After all claims were written: marks the baseline's other files as released, and returns their number.
+     * Counts of the baseline's files.
      *
-     * @param wanted whether a file has an owner although the network did not list it
+     * @param kept with a claim in force that the network did not list
+     * @param dropped whose claims have all ended
      */
-    public int releaseOthers(Predicate<BlobId> wanted) throws IOException {
-        int released = 0;
+    public record Unlisted(int kept, int dropped) {}
+
+    /**
+     * After all listed claims were written: keeps the baseline's other claims that are in force, and marks files without any as
+     * released (AUDIT-23).
+     *
+     * @param releases see {@link SavedClaims}
+     */
+    public Unlisted carryOver(long nowMillis, Function<BlobId, List<Bytes>> releases) throws IOException {
+        var saved = new SavedClaims(GenesisCodec.fromJson(export.genesis()).networkId(), nowMillis, releases);
+        int kept = 0;
+        int dropped = 0;
         for (BlobId id : baseline.files()) {
-            if (!current.contains(id) && !wanted.test(id)) {
+            List<SpreadBlob> listed = current.getOrDefault(id, List.of());
+            List<SpreadBlob> unlisted = saved.unlisted(baseline.claims(id).orElseThrow().getBlobsList(), listed);
+            if (!unlisted.isEmpty()) {
+                writeIfChanged(id, Stream.concat(listed.stream(), unlisted.stream()).toList());
+                kept++;
+            } else if (listed.isEmpty()) {
                 Files.writeString(Files.createDirectories(claims).resolve(id.toString()), RELEASED);
-                released++;
+                dropped++;
             }
         }
-        return released;
+        return new Unlisted(kept, dropped);
+    }
+
+    private void writeIfChanged(BlobId id, List<SpreadBlob> forms) throws IOException {
+        var listing = ListBlobsResponse.newBuilder().addAllBlobs(forms).build();
+        if (baseline.claims(id).equals(Optional.of(listing))) {
+            Files.deleteIfExists(claims.resolve(id.toString()));
+        } else {
+            Files.write(Files.createDirectories(claims).resolve(id.toString()), listing.toByteArray());
+        }
     }
 
     private long size(BlobId id) throws IOException {
@@ -180,7 +204,6 @@ public final class StoredBlobs {
 
     /** Saves a blob's claims. Returns false, and saves nothing, if an older node has listed them without signatures. */
     public boolean writeClaims(BlobId id, List<SpreadBlob> forms) throws IOException {
-        current.add(id);
         if (forms.stream()
                 .flatMap(form -> form.getClaimsList().stream())
                 .anyMatch(claim -> claim.getKeep().isEmpty())) {
@@ -190,11 +213,9 @@ public final class StoredBlobs {
         long size = size(id);
         List<SpreadBlob> matching =
                 forms.stream().filter(form -> form.getSize() == size).toList();
-        var listing = ListBlobsResponse.newBuilder().addAllBlobs(matching).build();
-        if (matching.isEmpty()) {
-            current.remove(id);
-        } else if (!baseline.claims(id).equals(Optional.of(listing))) {
-            Files.write(Files.createDirectories(claims).resolve(id.toString()), listing.toByteArray());
+        if (!matching.isEmpty()) {
+            current.put(id, matching);
+            writeIfChanged(id, matching);
         }
         return true;
     }

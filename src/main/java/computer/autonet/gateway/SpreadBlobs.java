@@ -75,8 +75,10 @@ final class SpreadBlobs {
 
     CompletionStage<StatBlobResponse> stat(StatBlobRequest request) {
         var id = new BlobId(Ids.hash(request.getId()));
+        CompletionStage<List<Bytes>> releases = request.getWithReleases() ? storage.releases(id) : CompletableFuture.completedFuture(List.of());
         return storage.stat(id)
-                .thenApply(all -> StatBlobResponse.newBuilder()
+                .thenCombine(releases, (all, signed) -> StatBlobResponse.newBuilder()
+                        .addAllReleases(signed.stream().map(Ids::bytes).toList())
                         .addAllBlobs(protos(all))
                         .setReceived(storage.received(id))
                         .build());

@@ -25,6 +25,7 @@ import computer.autonet.testkit.Printed;
 import computer.autonet.testkit.SingleNode;
 import computer.autonet.v1.ListBlobsRequest;
 import computer.autonet.v1.ProlongBlobRequest;
+import computer.autonet.v1.ReleaseBlobRequest;
 import computer.autonet.v1.SpreadBlob;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -106,6 +107,7 @@ class FileBackupTest {
     @Test
     void audit20AnIncrementalBackupRestoresTheLatestBalancesFilesAndClaims() throws Exception {
         byte[] early = "early".getBytes(StandardCharsets.UTF_8);
+        byte[] deleted = "deleted".getBytes(StandardCharsets.UTF_8);
         byte[] late = "late".getBytes(StandardCharsets.UTF_8);
         Path backup = folder.resolve("backup");
         var payment = new AccountCommand.Transfer(BOB.identity().address(), Amount.ofTokens(1));
@@ -120,19 +122,31 @@ class FileBackupTest {
                 "--out=" + backup,
                 "--gateway=127.0.0.1:" + first.gateway().orElseThrow().getPort()
             };
+            put(first, wish(deleted, Policy.TWO_COPIES, 7), deleted);
             for (byte[] file : List.of(early, late)) {
                 put(first, wish(file, Policy.TWO_COPIES, 7), file);
                 Local.await(first.client().submit(ALICE, account, payment), SECONDS);
                 assertThat(Main.run(command)).isZero();
             }
+            var release = StorageCodec.signRelease(ALICE, GENESIS.networkId(), BlobId.of(deleted), System.currentTimeMillis());
+            Local.await(first.api().releaseBlob(ReleaseBlobRequest.newBuilder().setRelease(Ids.bytes(release)).build()), SECONDS);
             pin(first, BOB, wish(early, Policy.TWO_COPIES, 30));
             assertThat(Printed.by(command))
-                    .contains("\"part\":3", "\"files\":2", "\"messages\":0", "\"droppedFiles\":0");
+                    .contains("\"part\":3", "\"files\":2", "\"messages\":0", "\"droppedFiles\":1");
             before = listed(first, ALICE);
         }
         assertThat(backup.resolve("000003/claims").toFile().list())
-                .containsExactly(BlobId.of(early).toString());
+                .containsExactlyInAnyOrder(BlobId.of(early).toString(), BlobId.of(deleted).toString());
         assertThat(backup.resolve("000003/stored")).doesNotExist();
+
+        Folders.delete(folder.resolve("first/shards"));
+        Folders.delete(folder.resolve("first/shard-records"));
+        try (Node damaged = node("first")) {
+            String gateway =
+                    "--gateway=127.0.0.1:" + damaged.gateway().orElseThrow().getPort();
+            assertThat(Printed.by("backup", "--incremental", "--json", "--out=" + backup, gateway))
+                    .contains("\"droppedFiles\":0", "\"unlistedFiles\":2");
+        }
 
         assertThat(Main.run("verify", backup + "")).isZero();
         assertThat(Main.run(restore(backup, "second"))).isZero();
@@ -144,16 +158,6 @@ class FileBackupTest {
                             .balance())
                     .isEqualTo(Amount.ofTokens(8));
         }
-
-        Folders.delete(folder.resolve("first/shards"));
-        Folders.delete(folder.resolve("first/shard-records"));
-        try (Node damaged = node("first")) {
-            String gateway =
-                    "--gateway=127.0.0.1:" + damaged.gateway().orElseThrow().getPort();
-            assertThat(Printed.by("backup", "--incremental", "--json", "--out=" + backup, gateway))
-                    .contains("\"droppedFiles\":2");
-        }
-        assertThat(backup.resolve("000001/stored/" + BlobId.of(early))).hasBinaryContent(early);
     }
 
     private Node node(String name) {

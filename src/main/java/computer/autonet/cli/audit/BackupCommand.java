@@ -121,13 +121,14 @@ public final class BackupCommand implements Callable<Integer> {
                 keepKeys(part.resolve("keys"));
             });
             warn(output, added.notCovered());
-            if (added.droppedFiles() > 0) {
-                output.progress("warning: a restore now leaves out " + Report.count(added.droppedFiles(), "file")
-                        + " that the network no longer lists for this zone; to recover a lost file, restore only the parts before "
-                        + added.number());
+            UserFiles saved = Objects.requireNonNull(files.get());
+            if (saved.earlier().kept() > 0) {
+                output.progress("warning: the backup keeps " + Report.count(saved.earlier().kept(), "file")
+                        + " that the network no longer lists for this zone; check --zone and the storage nodes before you delete this folder");
             }
-            output.print(report(added.exported(), Objects.requireNonNull(files.get()))
-                    .with("dropped files", added.droppedFiles())
+            output.print(report(added.exported(), saved)
+                    .with("unlisted files", saved.earlier().kept())
+                    .with("dropped files", saved.earlier().dropped())
                     .with("part", added.number()));
             return 0;
         } catch (HistoryDiffersException e) {

@@ -2,6 +2,7 @@ package computer.autonet.cli.audit;
 
 import computer.autonet.audit.StoredBlobs;
 import computer.autonet.base.BlobId;
+import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.cli.storage.FileTransfer;
 import computer.autonet.client.RefusedException;
@@ -13,6 +14,7 @@ import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Session;
 import computer.autonet.v1.ListBlobsRequest;
 import computer.autonet.v1.SpreadBlob;
+import computer.autonet.v1.StatBlobRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,8 +27,9 @@ import java.util.Map;
  * @param included those whose bytes the export has
  * @param absent those that the network lists and cannot deliver
  * @param confined those left out because their owners confined them to other zones (STOR-25)
+ * @param earlier those of earlier parts that the network did not list
  */
-record UserFiles(int included, int absent, int confined) {
+record UserFiles(int included, int absent, int confined, StoredBlobs.Unlisted earlier) {
     static UserFiles addTo(
             StoredBlobs stored, LocalZone zone, GatewayOptions gateway, CliContext equipment, OutputOptions output)
             throws IOException {
@@ -51,7 +54,7 @@ record UserFiles(int included, int absent, int confined) {
                     output.progress("blob " + id + " is saved without its owners; upgrade the node to include them");
                 }
             }
-            return new UserFiles(listed.size() - absent - confined, absent, confined);
+            return new UserFiles(listed.size() - absent - confined, absent, confined, stored.carryOver(System.currentTimeMillis(), id -> releases(session, id)));
         });
     }
 
@@ -65,6 +68,11 @@ record UserFiles(int included, int absent, int confined) {
             output.progress("blob " + id + " is left out: " + e.getMessage());
             return false;
         }
+    }
+
+    private static List<Bytes> releases(Session session, BlobId id) {
+        var request = StatBlobRequest.newBuilder().setId(Ids.bytes(id.hash())).setWithReleases(true).build();
+        return session.await(session.gateway().statBlob(request)).getReleasesList().stream().map(Ids::bytes).toList();
     }
 
     private static List<SpreadBlob> storedBy(Session session, Hash owner) {

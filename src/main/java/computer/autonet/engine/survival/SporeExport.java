@@ -58,7 +58,7 @@ final class SporeExport {
         this.stored = new StoredBlobs(new ExportFolder(folder), baseline);
     }
 
-    LeftOut write() throws IOException {
+    LeftOut write(long nowMillis) throws IOException {
         var exporter = new Exporter(new MeteredLogs(source.logs(), disk), line -> {}, this::copyNamed);
         exporter.writeAfter(folder, baseline);
         int confined = 0;
@@ -75,7 +75,10 @@ final class SporeExport {
                 absent.add(id);
             }
         }
-        stored.releaseOthers(source::isClaimed);
+        int kept = stored.carryOver(nowMillis, source::releases).kept();
+        if (kept > 0) {
+            LOG.warn("the spore keeps files that the network no longer lists: {}; check the storage nodes", kept);
+        }
         return new LeftOut(confined, absent, exporter.cursor());
     }
 

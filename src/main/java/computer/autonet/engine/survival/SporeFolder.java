@@ -4,9 +4,11 @@ import computer.autonet.audit.BackupIndex;
 import computer.autonet.audit.Baseline;
 import computer.autonet.audit.ExportException;
 import computer.autonet.audit.HistoryDiffersException;
+import computer.autonet.audit.SavedClaims;
 import computer.autonet.audit.Spore;
 import computer.autonet.audit.SporeArchive;
 import computer.autonet.audit.SporeChain;
+import computer.autonet.audit.StoredBlobs;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -15,6 +17,7 @@ import computer.autonet.port.file.Folders;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.v1.SporeNote;
+import computer.autonet.v1.SpreadBlob;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
@@ -43,6 +47,7 @@ public final class SporeFolder {
 
     private final Path folder;
     private final SporeName.Series series;
+    private final Hash network;
     private final int keep;
     private final long reserve;
     private final long incrementsFrom;
@@ -66,6 +71,7 @@ public final class SporeFolder {
         this.folder = folder.toAbsolutePath();
         this.series = new SporeName.Series(
                 network.toHex().substring(0, DIGITS), node.address().toHex().substring(0, DIGITS));
+        this.network = network;
         this.keep = keep;
         this.reserve = reserve;
         this.incrementsFrom = incrementsFrom;
@@ -152,12 +158,12 @@ public final class SporeFolder {
     /** Leaves the unpacked file in {@code export}. */
     private Packed pack(SporeSource source, Baseline baseline, long takenMillis, Path export) throws IOException {
         var disk = new DiskReserve(folder, reserve);
-        SporeExport.LeftOut leftOut = new SporeExport(source, export, disk, baseline).write();
+        SporeExport.LeftOut leftOut = new SporeExport(source, export, disk, baseline).write(takenMillis);
         long exportBytes = disk.taken();
         SporeNote note = source.note().toBuilder()
                 .setConfinedFiles(leftOut.confined())
                 .setAbsentFiles(leftOut.absent().size())
-                .setTakenMillis(takenMillis)
+                .setTakenMillis(baseline.id().isPresent() ? takenMillis : 0)
                 .build();
         Path draft = export.resolveSibling("draft");
         Spore.write(export, draft, note, true, disk::take);
@@ -184,7 +190,7 @@ public final class SporeFolder {
     }
 
     private Kept writeWhole(SporeSource source, Instant taken, Path export) throws IOException {
-        Packed packed = pack(source, Baseline.NONE, 0, export);
+        Packed packed = pack(source, Baseline.NONE, taken.toEpochMilli(), export);
         List<SporeName> older = own();
         var name =
                 new SporeName(series, taken, older.isEmpty() ? 1 : older.get(0).number() + 1);
@@ -193,12 +199,13 @@ public final class SporeFolder {
         Map<BlobId, Boolean> claimed = new HashMap<>();
         packed.leftOut().absent().forEach(id -> claimed.put(id, true));
         Set<String> absent = SporeArchive.absentFrom(export);
+        var saved = new SavedClaims(network, taken.toEpochMilli(), source::releases);
         lastWarnings = prune(
                 name,
                 older,
                 export,
                 id -> absent.contains(id) && !source.isPruned(BlobId.ofHex(id)),
-                id -> claimed.computeIfAbsent(id, source::isClaimed));
+                (id, forms) -> claimed.computeIfAbsent(id, source::isClaimed) || !saved.unlisted(StoredBlobs.allowedIn(source.zone(), forms), List.of()).isEmpty());
         index.delete();
         if (chain.isLarge(incrementsFrom)) {
             addToIndex(packed, export);
@@ -225,10 +232,10 @@ public final class SporeFolder {
      * Returns warnings: the new spore counts even if old ones cannot be deleted.
      *
      * @param absent whether the new spore lacks a whole blob that retention has not deleted
-     * @param wanted whether a file that the new spore lacks still has an owner
+     * @param wanted whether a file that the new spore lacks still has an owner, given its saved forms
      */
     private List<String> prune(
-            SporeName written, List<SporeName> older, Path export, Predicate<String> absent, Predicate<BlobId> wanted) {
+            SporeName written, List<SporeName> older, Path export, Predicate<String> absent, BiPredicate<BlobId, List<SpreadBlob>> wanted) {
         List<String> warnings = new ArrayList<>();
         Map<SporeName, Condition> conditions = new HashMap<>(Map.of(written, Condition.GOOD));
         Map<SporeName, Set<BlobId>> lost = new HashMap<>();
@@ -281,12 +288,15 @@ public final class SporeFolder {
     }
 
     /** A spore with its increments has the worst condition of any of them. */
-    private static Comparison compare(Path whole, Path export, Predicate<String> absent, Predicate<BlobId> wanted) {
+    private static Comparison compare(Path whole, Path export, Predicate<String> absent, BiPredicate<BlobId, List<SpreadBlob>> wanted) {
         Set<BlobId> lost = new HashSet<>();
         Set<String> compared = new HashSet<>();
+        Set<BlobId> seen = new HashSet<>();
+        // The newest part that names a file has its latest claims.
+        BiPredicate<BlobId, List<SpreadBlob>> wantedLast = (id, forms) -> seen.add(id) && wanted.test(id, forms);
         var worst = new Comparison(Condition.GOOD, lost, Optional.empty());
         for (Path file : newestFirst(whole)) {
-            Comparison found = comparePart(file, export, absent, wanted, compared);
+            Comparison found = comparePart(file, export, absent, wantedLast, compared);
             if (found.condition() == Condition.IRREPLACEABLE) {
                 return found;
             }
@@ -297,14 +307,18 @@ public final class SporeFolder {
     }
 
     private static Comparison comparePart(
-            Path file, Path export, Predicate<String> absent, Predicate<BlobId> wanted, Set<String> compared) {
+            Path file, Path export, Predicate<String> absent, BiPredicate<BlobId, List<SpreadBlob>> wanted, Set<String> compared) {
         Set<BlobId> lost = new HashSet<>();
         try (var archive = new SporeArchive(file)) {
             if (!archive.isContinuedBy(export, compared)) {
                 return Comparison.irreplaceable(
                         "it has history that this network lacks; restore it if data was lost, or else delete it");
             }
-            archive.filesMissingFrom(export).stream().filter(wanted).forEach(lost::add);
+            for (BlobId id : archive.filesMissingFrom(export)) {
+                if (wanted.test(id, archive.claims(id))) {
+                    lost.add(id);
+                }
+            }
             lost.addAll(archive.wholeBlobsAmong(absent));
             archive.checkAll();
             return new Comparison(Condition.GOOD, lost, Optional.empty());

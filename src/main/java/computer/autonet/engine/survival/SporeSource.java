@@ -2,6 +2,7 @@ package computer.autonet.engine.survival;
 
 import computer.autonet.audit.LogSource;
 import computer.autonet.base.BlobId;
+import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.v1.SporeNote;
 import computer.autonet.v1.SpreadBlob;
@@ -27,6 +28,9 @@ public interface SporeSource {
 
     /** Whether an owner still wants this file stored, under a claim that allows {@link #zone}. Its fragments may be lost. */
     boolean isClaimed(BlobId id);
+
+    /** The owners' signed releases of a file that the network still has. */
+    List<Bytes> releases(BlobId id);
 
     /** Whether retention has deleted a blob that {@link #open} did not find. */
     boolean isPruned(BlobId id);

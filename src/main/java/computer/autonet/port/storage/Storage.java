@@ -56,6 +56,9 @@ public interface Storage {
     /** Whether a reachable node knows of a claim that allows this zone, even if no holder of a fragment answers. */
     CompletionStage<Boolean> isClaimed(BlobId id, String zone);
 
+    /** The owners' signed releases of a blob that reachable nodes still have (STOR-11). */
+    CompletionStage<List<Bytes>> releases(BlobId id);
+
     /** What an identity has kept, as far as those know whom this node knows. */
     CompletionStage<List<StoredBlob>> list(Identity owner);
 

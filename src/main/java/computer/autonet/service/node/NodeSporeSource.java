@@ -3,6 +3,7 @@ package computer.autonet.service.node;
 import com.typesafe.config.Config;
 import computer.autonet.audit.LogSource;
 import computer.autonet.base.BlobId;
+import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.codec.Ids;
@@ -75,6 +76,11 @@ record NodeSporeSource(Config config, Node node, NodeStorage storage, Storage fi
     @Override
     public boolean isClaimed(BlobId id) {
         return await(files.isClaimed(id, zone()));
+    }
+
+    @Override
+    public List<Bytes> releases(BlobId id) {
+        return await(files.releases(id));
     }
 
     @Override

@@ -5,6 +5,7 @@ import computer.autonet.audit.LogSource;
 import computer.autonet.audit.StoredBlobs;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
+import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.StorageCodec;
@@ -39,6 +40,7 @@ final class PlayedSporeSource implements SporeSource {
     final Set<BlobId> requested = new HashSet<>();
     private final List<SpreadBlob> forms = new ArrayList<>();
     private final Set<BlobId> unlisted = new HashSet<>();
+    private final Map<BlobId, List<Bytes>> releases = new HashMap<>();
 
     /** Runs before each blob is opened. */
     Runnable beforeOpen = () -> {};
@@ -97,8 +99,14 @@ final class PlayedSporeSource implements SporeSource {
         return id;
     }
 
-    /** Its owner deletes a file, or it expires. */
+    /** Its owner deletes a file. */
     void delete(BlobId id) {
+        forget(id);
+        releases.put(id, List.of(StorageCodec.signRelease(OWNER, network.genesis.networkId(), id, network.nowMillis)));
+    }
+
+    /** No node knows anything of a file. */
+    void forget(BlobId id) {
         forms.removeIf(form -> idOf(form).equals(id));
         deliverable.remove(id);
     }
@@ -111,6 +119,11 @@ final class PlayedSporeSource implements SporeSource {
 
     private static BlobId idOf(SpreadBlob form) {
         return new BlobId(Ids.hash(form.getId()));
+    }
+
+    @Override
+    public List<Bytes> releases(BlobId id) {
+        return releases.getOrDefault(id, List.of());
     }
 
     @Override

@@ -155,6 +155,35 @@ class SporeKeeperTest {
     }
 
     @Test
+    void audit23AFileThatNoNodeKnowsStaysInIncrementsAndKeepsItsSporeUntilItExpires() throws IOException {
+        BlobId lost = source.put(2_000);
+        SporeKeeper keeper = large();
+        source.forget(lost);
+        source.put(110_000);
+        pass(keeper, 2);
+
+        assertThat(endings()).containsExactly("1.spore", "1.spore.000002", "2.spore");
+        assertThat(fileSizes(files().get(0))).contains(2_000L);
+        assertThat(keeper.warnings()).singleElement().asString().contains(lost.toString());
+
+        wall += Duration.ofDays(2).toMillis();
+        source.put(220_000);
+        pass(keeper, 2);
+        assertThat(endings()).containsExactly("3.spore");
+    }
+
+    @Test
+    void audit23AFileKeepsItsLostFormBesideAListedOne() throws IOException {
+        BlobId file = source.put(2_000, "here");
+        SporeKeeper keeper = large();
+        source.forget(file);
+        source.put(2_000);
+        pass(keeper, 2);
+
+        assertThat(fileSizes(files().get(0))).containsExactly(2_000L, 2_000L, 100_000L);
+    }
+
+    @Test
     void audit22AWholeSporeReplacesLargeIncrementsAndItsFailureDoesNotEndThem() throws IOException {
         SporeKeeper keeper = large();
         source.put(110_000);
