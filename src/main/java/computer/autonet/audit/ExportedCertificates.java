@@ -33,6 +33,7 @@ final class ExportedCertificates {
     private final ExportFolder folder;
     private final ProcessId committee;
     private final Set<String> absent;
+    private final boolean complete;
     private final Map<Hash, Long> numbers = new HashMap<>();
     private final TimeMarks marks = new TimeMarks();
     private CertifiedHeads heads = CertifiedHeads.NONE;
@@ -59,6 +60,7 @@ final class ExportedCertificates {
 
     private ExportedCertificates(ExportFolder folder, ExportManifest manifest, Genesis genesis) {
         this.absent = new HashSet<>(manifest.getAbsentBlobsList());
+        this.complete = manifest.getComplete();
         this.folder = folder;
         this.committee = ProcessId.committee(genesis.networkId());
     }
@@ -157,6 +159,17 @@ final class ExportedCertificates {
         }
     }
 
+    /** AUDIT-19: after {@link #conclude}. Only an export of the whole network has all the logs that the roots need. */
+    Optional<Finding> mismatch() {
+        long matched = compared.map(AuditReport.Certified::number).orElse(0L);
+        return last.map(signed -> signed.certificate().number())
+                .filter(number -> complete && lostBatches > 0 && number > matched)
+                .map(number -> new Finding(
+                        committee.toString(),
+                        -1,
+                        "without the lost batches, the logs do not give the roots of checkpoint " + number));
+    }
+
     /** What lost batches leave unchecked. */
     Optional<String> notCovered() {
         if (lostBatches == 0) {
@@ -165,6 +178,7 @@ final class ExportedCertificates {
         return Optional.of("lost checkpoint batches: " + lostBatches + " ("
                 + compared.map(newest -> "the logs match checkpoint " + newest.number() + " of " + numbers.size())
                         .orElse("the logs could be compared with no checkpoint")
+                + mismatch().map(found -> "; " + found.what()).orElse("")
                 + ")");
     }
 

@@ -159,6 +159,11 @@ public final class Exporter {
                 withoutLog.accept(process);
             }
         }
+        if (!projects.isEmpty()) {
+            new CheckpointFile(out).write(CheckpointWindow.find(source, genesis.networkId(), out, projects), source);
+            // Every log is read after the checkpoints, so that it has all that they cover.
+            projects.forEach(project -> readAll(out, genesis, project));
+        }
         projects.forEach(project -> members(genesis, project).forEach(member -> readAll(out, genesis, member)));
         progress.accept("read " + logs.size() + (logs.size() == 1 ? " process" : " processes"));
         readUntilClosed(out, genesis);

@@ -46,6 +46,11 @@ public interface LogSource {
     /** Entries as they are stored, from a slot on: a full part, or fewer if no more stand now. */
     List<Bytes> entries(ProcessId process, long fromSlot);
 
+    /** The same, but at most {@code most} entries. */
+    default List<Bytes> entries(ProcessId process, long fromSlot, int most) {
+        return entries(process, fromSlot).stream().limit(most).toList();
+    }
+
     /** A log, and the slot from which on it will be read. */
     record Place(ProcessId process, long fromSlot) {}
 

@@ -27,6 +27,18 @@ final class ProjectScope {
                 .toList();
     }
 
+    /** Every process that belongs in an export of the projects among these logs. */
+    static Stream<ProcessId> all(Genesis genesis, SortedMap<ProcessId, AuditedLog> logs) {
+        Set<ProcessId> all = new TreeSet<>(Set.of(ExportedLaws.constitution(genesis)));
+        logs.forEach((process, log) -> {
+            if (process.kind().equals(Kind.PROJECT)) {
+                all.add(process);
+                all.addAll(members(genesis, process, log.traffic().sent.keySet()));
+            }
+        });
+        return all.stream();
+    }
+
     /** The initial model, which other exports find in the owner's log. */
     static Stream<BlobId> initialModel(SealedEntry entry) {
         return entry.draft().events().stream()

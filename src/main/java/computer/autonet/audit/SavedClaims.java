@@ -41,7 +41,9 @@ public record SavedClaims(Hash network, long nowMillis, Function<BlobId, List<By
 
     private boolean isUnlisted(ByteString signed, Set<ByteString> listed) {
         return !listed.contains(signed)
-                && read(signed).anyMatch(claim -> !claim.isForgottenBy(nowMillis) && !isReplaced(claim, listed) && !isReleased(claim));
+                && read(signed)
+                        .anyMatch(claim ->
+                                !claim.isForgottenBy(nowMillis) && !isReplaced(claim, listed) && !isReleased(claim));
     }
 
     private boolean isReplaced(Claim claim, Set<ByteString> listed) {

@@ -124,9 +124,11 @@ public final class StoredBlobs {
         int dropped = 0;
         for (BlobId id : baseline.files()) {
             List<SpreadBlob> listed = current.getOrDefault(id, List.of());
-            List<SpreadBlob> unlisted = saved.unlisted(baseline.claims(id).orElseThrow().getBlobsList(), listed);
+            List<SpreadBlob> unlisted =
+                    saved.unlisted(baseline.claims(id).orElseThrow().getBlobsList(), listed);
             if (!unlisted.isEmpty()) {
-                writeIfChanged(id, Stream.concat(listed.stream(), unlisted.stream()).toList());
+                writeIfChanged(
+                        id, Stream.concat(listed.stream(), unlisted.stream()).toList());
                 kept++;
             } else if (listed.isEmpty()) {
                 Files.writeString(Files.createDirectories(claims).resolve(id.toString()), RELEASED);

@@ -95,10 +95,15 @@ public final class Verifier {
     }
 
     /** What the folder holds, as its manifest says. */
-    private record Scope(boolean projects, boolean increment, Set<ProcessId> logs, Set<String> absent) {
-        /** Whether it has all causes of its entries, which checkpoints, time marks and the ledger need. */
+    private record Scope(
+            Optional<ProjectCheckpoints> ofProjects, boolean increment, Set<ProcessId> logs, Set<String> absent) {
+        boolean projects() {
+            return ofProjects.isPresent();
+        }
+
+        /** Whether it has all causes of its entries, which the checkpoints' roots, time marks and the ledger need. */
         boolean isClosed() {
-            return !projects && !increment;
+            return !projects() && !increment;
         }
     }
 
@@ -138,14 +143,12 @@ public final class Verifier {
         }
         List<ProcessId> processes = folder.processes();
         var scope = new Scope(
-                manifest.getProjectsCount() > 0,
+                manifest.getProjectsCount() > 0
+                        ? Optional.of(new ProjectCheckpoints(folder, genesis, known))
+                        : Optional.empty(),
                 baseline.id().isPresent(),
                 new HashSet<>(processes),
                 new HashSet<>(manifest.getAbsentBlobsList()));
-        if (scope.projects() && known.isPresent()) {
-            throw new ExportException(folder.root() + " has no checkpoints, because it holds only a project's own logs;"
-                    + " write an export with them: autonet export --out DIR --process " + manifest.getProjects(0));
-        }
         if (manifest.getProcessesList().stream()
                         .mapToLong(log -> log.getEntries() - log.getFirstSlot())
                         .sum()
@@ -173,14 +176,17 @@ public final class Verifier {
                 .or(() -> stated.logs(logs))
                 .or(() -> stated.blobs(logs, baseline))
                 .or(certificates::problem)
-                .or(() -> known.flatMap(certificates::lacking));
+                .or(() -> scope.ofProjects()
+                        .map(own -> own.problem(logs))
+                        .orElseGet(() -> known.flatMap(certificates::lacking)))
+                .or(() -> toleratesLoss ? Optional.empty() : certificates.mismatch());
         Optional<SortedMap<Asset, Amount>> held = Optional.empty();
         if (problem.isEmpty() && scope.isClosed()) {
             SortedMap<Asset, Amount> sums = Ledger.held(genesis, states(logs), underWay);
             held = Optional.of(sums);
             problem = balance(issued(genesis, logs), sums);
         }
-        return verdict(genesis, logs, manifest, certificates, held, problem.or(stated::strays));
+        return verdict(genesis, logs, manifest, scope, certificates, held, problem.or(stated::strays));
     }
 
     private static SortedMap<ProcessId, ProcessState<?>> states(SortedMap<ProcessId, AuditedLog> logs) {
@@ -200,17 +206,18 @@ public final class Verifier {
     }
 
     private static List<String> notCovered(
-            SortedMap<ProcessId, AuditedLog> logs, ExportManifest manifest, ExportedCertificates certificates) {
+            SortedMap<ProcessId, AuditedLog> logs, Scope scope, ExportedCertificates certificates) {
         List<String> gaps = new ArrayList<>();
-        if (manifest.getProjectsCount() > 0) {
+        if (scope.projects()) {
             Map<String, Integer> kinds = new TreeMap<>();
             outsiders(logs).forEach(sender -> kinds.merge(sender.kind().label(), 1, Integer::sum));
             gaps.add(kinds.entrySet().stream()
                     .map(kind -> kind.getValue() + " " + kind.getKey())
                     .collect(Collectors.joining(
                             ", ", "messages from logs outside the project (", "), such as funds, stakes and beacons")));
-            gaps.add("checkpoints, time marks and the sum of all money (export --process includes them all)");
+            gaps.add("time marks and the sum of all money (export --process includes them all)");
         }
+        scope.ofProjects().ifPresent(own -> gaps.addAll(own.notCovered(logs)));
         certificates.notCovered().ifPresent(gaps::add);
         logs.forEach((process, log) -> {
             if (!log.recomputed()) {
@@ -245,6 +252,7 @@ public final class Verifier {
             Genesis genesis,
             SortedMap<ProcessId, AuditedLog> logs,
             ExportManifest manifest,
+            Scope scope,
             ExportedCertificates certificates,
             Optional<SortedMap<Asset, Amount>> held,
             Optional<Finding> problem) {
@@ -261,12 +269,12 @@ public final class Verifier {
                 entries,
                 manifest.getBlobsCount(),
                 manifest.getAbsentBlobsCount(),
-                certificates.compared(),
+                scope.ofProjects().map(own -> own.compared(logs)).orElseGet(certificates::compared),
                 issued(genesis, logs),
                 held,
                 problem,
                 logs.values().stream().flatMap(log -> log.withdrawn().stream()).toList(),
-                notCovered(logs, manifest, certificates));
+                notCovered(logs, scope, certificates));
     }
 
     /** The common pool may have been given fewer threads than there are cores. A caller in a pool of its own stays in it. */
@@ -368,6 +376,9 @@ public final class Verifier {
                     replay.judge(entry, read.wrongMessage(), results::doubt);
                     if (scope.isClosed()) {
                         certificates.marks().check(entry.draft(), replay.state());
+                    }
+                    if (scope.ofProjects().isPresent()) {
+                        scope.ofProjects().get().check(replay.state());
                     }
                     if (certificates.isInGap(replay.state())) {
                         inGap = Optional.of(replay.state());

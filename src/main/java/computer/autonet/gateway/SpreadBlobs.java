@@ -75,13 +75,16 @@ final class SpreadBlobs {
 
     CompletionStage<StatBlobResponse> stat(StatBlobRequest request) {
         var id = new BlobId(Ids.hash(request.getId()));
-        CompletionStage<List<Bytes>> releases = request.getWithReleases() ? storage.releases(id) : CompletableFuture.completedFuture(List.of());
+        CompletionStage<List<Bytes>> releases =
+                request.getWithReleases() ? storage.releases(id) : CompletableFuture.completedFuture(List.of());
         return storage.stat(id)
-                .thenCombine(releases, (all, signed) -> StatBlobResponse.newBuilder()
-                        .addAllReleases(signed.stream().map(Ids::bytes).toList())
-                        .addAllBlobs(protos(all))
-                        .setReceived(storage.received(id))
-                        .build());
+                .thenCombine(
+                        releases,
+                        (all, signed) -> StatBlobResponse.newBuilder()
+                                .addAllReleases(signed.stream().map(Ids::bytes).toList())
+                                .addAllBlobs(protos(all))
+                                .setReceived(storage.received(id))
+                                .build());
     }
 
     CompletionStage<ListBlobsResponse> list(ListBlobsRequest request) {

@@ -53,7 +53,12 @@ public final class GatewayLogSource implements LogSource {
 
     @Override
     public List<Bytes> entries(ProcessId process, long fromSlot) {
-        return session.await(session.client().stored(process, fromSlot, PART, PART_BYTES));
+        return entries(process, fromSlot, PART);
+    }
+
+    @Override
+    public List<Bytes> entries(ProcessId process, long fromSlot, int most) {
+        return session.await(session.client().stored(process, fromSlot, most, PART_BYTES));
     }
 
     @Override

@@ -128,15 +128,22 @@ class FileBackupTest {
                 Local.await(first.client().submit(ALICE, account, payment), SECONDS);
                 assertThat(Main.run(command)).isZero();
             }
-            var release = StorageCodec.signRelease(ALICE, GENESIS.networkId(), BlobId.of(deleted), System.currentTimeMillis());
-            Local.await(first.api().releaseBlob(ReleaseBlobRequest.newBuilder().setRelease(Ids.bytes(release)).build()), SECONDS);
+            var release = StorageCodec.signRelease(
+                    ALICE, GENESIS.networkId(), BlobId.of(deleted), System.currentTimeMillis());
+            Local.await(
+                    first.api()
+                            .releaseBlob(ReleaseBlobRequest.newBuilder()
+                                    .setRelease(Ids.bytes(release))
+                                    .build()),
+                    SECONDS);
             pin(first, BOB, wish(early, Policy.TWO_COPIES, 30));
             assertThat(Printed.by(command))
                     .contains("\"part\":3", "\"files\":2", "\"messages\":0", "\"droppedFiles\":1");
             before = listed(first, ALICE);
         }
         assertThat(backup.resolve("000003/claims").toFile().list())
-                .containsExactlyInAnyOrder(BlobId.of(early).toString(), BlobId.of(deleted).toString());
+                .containsExactlyInAnyOrder(
+                        BlobId.of(early).toString(), BlobId.of(deleted).toString());
         assertThat(backup.resolve("000003/stored")).doesNotExist();
 
         Folders.delete(folder.resolve("first/shards"));

@@ -34,7 +34,12 @@ public final class CountedLogs extends RelayedLogs {
 
     @Override
     public List<Bytes> entries(ProcessId process, long fromSlot) {
-        List<Bytes> part = source.entries(process, fromSlot);
+        return entries(process, fromSlot, PART);
+    }
+
+    @Override
+    public List<Bytes> entries(ProcessId process, long fromSlot, int most) {
+        List<Bytes> part = source.entries(process, fromSlot, most);
         requests++;
         bytes += part.stream().mapToLong(Bytes::size).sum();
         return part;

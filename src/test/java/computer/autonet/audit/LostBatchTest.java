@@ -60,7 +60,7 @@ class LostBatchTest extends GrowingHistory {
     }
 
     @Test
-    void audit19DeclaringABatchLostHidesNoLogFromAKnownCheckpoint() throws IOException {
+    void audit19DeclaringABatchLostHidesNoLog() throws IOException {
         backUpWithout(2);
         var folder = new ExportFolder(temp);
         ProcessId hidden = network.owned(Kind.ACCOUNT, Hash.digest("receiver 2"));
@@ -71,5 +71,8 @@ class LostBatchTest extends GrowingHistory {
 
         assertThat(verifyAgainst(4).problem().orElseThrow().what()).contains("checkpoint 4 cannot be compared");
         assertThat(verify(temp).certified().orElseThrow().number()).isOne();
+        assertThat(verify(temp).problem().orElseThrow().what()).contains("do not give the roots of checkpoint 4");
+        assertThat(verifyAgainst(1).holds()).isFalse();
+        assertThat(Backup.open(temp).notCovered()).singleElement().asString().contains("do not give the roots");
     }
 }

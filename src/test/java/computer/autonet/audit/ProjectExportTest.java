@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.base.BlobId;
-import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The export that {@code train} writes. */
@@ -40,7 +38,7 @@ class ProjectExportTest extends GrowingHistory {
 
     @Test
     void audit18VerificationSaysWhatItDoesNotCoverAndNothingIsRestoredFromIt() {
-        Hash checkpoint = certify().id();
+        certify();
         ExportFolder folder = export(network, scene.project);
         AuditReport report = verify(folder.root());
 
@@ -51,8 +49,6 @@ class ProjectExportTest extends GrowingHistory {
         assertThat(report.problem()).isEmpty();
         assertThat(report.held()).isEmpty();
         assertThat(report.notCovered().toString()).contains("9 account", "1 committee", "checkpoints", "money");
-        assertThatThrownBy(() -> new Verifier(folder, Optional.of(checkpoint), false).verify())
-                .hasMessageContaining("--process " + scene.project);
         assertThatThrownBy(() -> Backup.openPart(folder.root())).hasMessageContaining("only a project's own logs");
     }
 

@@ -25,8 +25,11 @@ class SavedClaimsTest {
     private static final List<SpreadBlob> SAVED = claim(ADA, NOW);
 
     private static List<SpreadBlob> claim(SigningKey owner, long millis) {
-        Bytes signed = StorageCodec.sign(owner, NETWORK, StorageCodec.Wish.spread(FILE, 1, Policy.TWO_COPIES, UNTIL), millis);
-        return List.of(SpreadBlob.newBuilder().addClaims(SpreadBlob.Claim.newBuilder().setKeep(Ids.bytes(signed))).build());
+        Bytes signed =
+                StorageCodec.sign(owner, NETWORK, StorageCodec.Wish.spread(FILE, 1, Policy.TWO_COPIES, UNTIL), millis);
+        return List.of(SpreadBlob.newBuilder()
+                .addClaims(SpreadBlob.Claim.newBuilder().setKeep(Ids.bytes(signed)))
+                .build());
     }
 
     private static List<SpreadBlob> kept(long millis, List<SpreadBlob> listed, Bytes... releases) {
@@ -35,12 +38,16 @@ class SavedClaimsTest {
 
     @Test
     void audit23OnlyItsOwnersLaterReleaseOfThatFileCounts() {
-        assertThat(kept(NOW, List.of(), StorageCodec.signRelease(ADA, NETWORK, FILE, NOW + 1))).isEmpty();
-        assertThat(kept(NOW, List.of(),
-                StorageCodec.signRelease(ADA, NETWORK, FILE, NOW - 1),
-                StorageCodec.signRelease(BOB, NETWORK, FILE, NOW + 1),
-                StorageCodec.signRelease(ADA, NETWORK, BlobId.of(new byte[2]), NOW + 1),
-                Bytes.of(new byte[3]))).isEqualTo(SAVED);
+        assertThat(kept(NOW, List.of(), StorageCodec.signRelease(ADA, NETWORK, FILE, NOW + 1)))
+                .isEmpty();
+        assertThat(kept(
+                        NOW,
+                        List.of(),
+                        StorageCodec.signRelease(ADA, NETWORK, FILE, NOW - 1),
+                        StorageCodec.signRelease(BOB, NETWORK, FILE, NOW + 1),
+                        StorageCodec.signRelease(ADA, NETWORK, BlobId.of(new byte[2]), NOW + 1),
+                        Bytes.of(new byte[3])))
+                .isEqualTo(SAVED);
     }
 
     @Test

@@ -123,8 +123,10 @@ public final class BackupCommand implements Callable<Integer> {
             warn(output, added.notCovered());
             UserFiles saved = Objects.requireNonNull(files.get());
             if (saved.earlier().kept() > 0) {
-                output.progress("warning: the backup keeps " + Report.count(saved.earlier().kept(), "file")
-                        + " that the network no longer lists for this zone; check --zone and the storage nodes before you delete this folder");
+                output.progress(
+                        "warning: the backup keeps "
+                                + Report.count(saved.earlier().kept(), "file")
+                                + " that the network no longer lists for this zone; check --zone and the storage nodes before you delete this folder");
             }
             output.print(report(added.exported(), saved)
                     .with("unlisted files", saved.earlier().kept())

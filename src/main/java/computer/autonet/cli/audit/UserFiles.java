@@ -54,7 +54,11 @@ record UserFiles(int included, int absent, int confined, StoredBlobs.Unlisted ea
                     output.progress("blob " + id + " is saved without its owners; upgrade the node to include them");
                 }
             }
-            return new UserFiles(listed.size() - absent - confined, absent, confined, stored.carryOver(System.currentTimeMillis(), id -> releases(session, id)));
+            return new UserFiles(
+                    listed.size() - absent - confined,
+                    absent,
+                    confined,
+                    stored.carryOver(System.currentTimeMillis(), id -> releases(session, id)));
         });
     }
 
@@ -71,8 +75,13 @@ record UserFiles(int included, int absent, int confined, StoredBlobs.Unlisted ea
     }
 
     private static List<Bytes> releases(Session session, BlobId id) {
-        var request = StatBlobRequest.newBuilder().setId(Ids.bytes(id.hash())).setWithReleases(true).build();
-        return session.await(session.gateway().statBlob(request)).getReleasesList().stream().map(Ids::bytes).toList();
+        var request = StatBlobRequest.newBuilder()
+                .setId(Ids.bytes(id.hash()))
+                .setWithReleases(true)
+                .build();
+        return session.await(session.gateway().statBlob(request)).getReleasesList().stream()
+                .map(Ids::bytes)
+                .toList();
     }
 
     private static List<SpreadBlob> storedBy(Session session, Hash owner) {

@@ -205,7 +205,9 @@ public final class SporeFolder {
                 older,
                 export,
                 id -> absent.contains(id) && !source.isPruned(BlobId.ofHex(id)),
-                (id, forms) -> claimed.computeIfAbsent(id, source::isClaimed) || !saved.unlisted(StoredBlobs.allowedIn(source.zone(), forms), List.of()).isEmpty());
+                (id, forms) -> claimed.computeIfAbsent(id, source::isClaimed)
+                        || !saved.unlisted(StoredBlobs.allowedIn(source.zone(), forms), List.of())
+                                .isEmpty());
         index.delete();
         if (chain.isLarge(incrementsFrom)) {
             addToIndex(packed, export);
@@ -235,7 +237,11 @@ public final class SporeFolder {
      * @param wanted whether a file that the new spore lacks still has an owner, given its saved forms
      */
     private List<String> prune(
-            SporeName written, List<SporeName> older, Path export, Predicate<String> absent, BiPredicate<BlobId, List<SpreadBlob>> wanted) {
+            SporeName written,
+            List<SporeName> older,
+            Path export,
+            Predicate<String> absent,
+            BiPredicate<BlobId, List<SpreadBlob>> wanted) {
         List<String> warnings = new ArrayList<>();
         Map<SporeName, Condition> conditions = new HashMap<>(Map.of(written, Condition.GOOD));
         Map<SporeName, Set<BlobId>> lost = new HashMap<>();
@@ -288,7 +294,8 @@ public final class SporeFolder {
     }
 
     /** A spore with its increments has the worst condition of any of them. */
-    private static Comparison compare(Path whole, Path export, Predicate<String> absent, BiPredicate<BlobId, List<SpreadBlob>> wanted) {
+    private static Comparison compare(
+            Path whole, Path export, Predicate<String> absent, BiPredicate<BlobId, List<SpreadBlob>> wanted) {
         Set<BlobId> lost = new HashSet<>();
         Set<String> compared = new HashSet<>();
         Set<BlobId> seen = new HashSet<>();
@@ -307,7 +314,11 @@ public final class SporeFolder {
     }
 
     private static Comparison comparePart(
-            Path file, Path export, Predicate<String> absent, BiPredicate<BlobId, List<SpreadBlob>> wanted, Set<String> compared) {
+            Path file,
+            Path export,
+            Predicate<String> absent,
+            BiPredicate<BlobId, List<SpreadBlob>> wanted,
+            Set<String> compared) {
         Set<BlobId> lost = new HashSet<>();
         try (var archive = new SporeArchive(file)) {
             if (!archive.isContinuedBy(export, compared)) {

@@ -305,9 +305,13 @@ final class Dispersal implements Storage {
 
     @Override
     public CompletionStage<List<Bytes>> releases(BlobId id) {
-        return directory.find(id).thenApply(spreads -> spreads.stream()
-                .flatMap(spread -> spread.item().releases().values().stream())
-                .map(Release::signed).distinct().toList());
+        return directory
+                .find(id)
+                .thenApply(spreads -> spreads.stream()
+                        .flatMap(spread -> spread.item().releases().values().stream())
+                        .map(Release::signed)
+                        .distinct()
+                        .toList());
     }
 
     @Override

@@ -1,0 +1,149 @@
+package computer.autonet.audit;
+
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
+import computer.autonet.codec.EntryCodec;
+import computer.autonet.protocol.committee.Certificate;
+import computer.autonet.protocol.committee.CommitteeEvent;
+import computer.autonet.protocol.process.Draft;
+import computer.autonet.protocol.process.Event;
+import computer.autonet.protocol.process.Input;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Optional;
+
+/**
+ * Finds the checkpoints around the lifetime of some projects (AUDIT-24). It reads the committee's log outwards from their first
+ * beacon, so its cost does not depend on the network's age.
+ */
+final class CheckpointWindow {
+    /** Checkpoints before and after the projects: a user may have noted one while {@code train} was starting. */
+    static final int MARGIN = 16;
+
+    /** Ends a margin where the network made no checkpoints. {@link #MARGIN} checkpoints of 100 validators take fewer entries. */
+    private static final int MAX_MARGIN_ENTRIES = 4_096;
+
+    /** Entries per request. What the last request brings beyond the margin is wasted. */
+    private static final int BACKWARD_PAGE = 16;
+
+    private static final int FORWARD_PAGE = 256;
+
+    private final LogSource source;
+    private final ProcessId committee;
+    private final Deque<Event> events = new ArrayDeque<>();
+    private final long beaconSlot;
+    private final long beginMillis;
+    private final long endMillis;
+
+    /** @param beaconSlot of a committee entry between the two times */
+    CheckpointWindow(LogSource source, ProcessId committee, long beaconSlot, long beginMillis, long endMillis) {
+        this.source = source;
+        this.committee = committee;
+        this.beaconSlot = beaconSlot;
+        this.beginMillis = beginMillis;
+        this.endMillis = endMillis;
+    }
+
+    /** The checkpoints for projects whose logs the folder has; none until they have received a beacon. */
+    static List<Certificate> find(LogSource source, Hash network, ExportFolder folder, List<ProcessId> projects) {
+        ProcessId committee = ProcessId.committee(network);
+        var times = new LongSummaryStatistics();
+        var slots = new LongSummaryStatistics();
+        for (ProcessId project : projects) {
+            folder.forEachEntry(project, entry -> {
+                times.accept(entry.draft().timestampMillis());
+                if (entry.draft().input() instanceof Input.FromProcess from
+                        && from.source().equals(committee)) {
+                    slots.accept(from.slot());
+                }
+            });
+        }
+        return slots.getCount() == 0
+                ? List.of()
+                : new CheckpointWindow(source, committee, slots.getMin(), times.getMin(), times.getMax()).read();
+    }
+
+    /** The checkpoints, oldest first. Call it once. */
+    List<Certificate> read() {
+        readBackwards();
+        readForwards();
+        return certified();
+    }
+
+    /** Counts what was read outside the projects' lifetime. */
+    private static final class Margin {
+        private int entries;
+        private int checkpoints;
+
+        /** Returns whether the entry lies beyond the margin. */
+        boolean endsAt(Draft entry) {
+            entries++;
+            checkpoints += entry.events().stream().anyMatch(CommitteeEvent.Certified.class::isInstance) ? 1 : 0;
+            return checkpoints > MARGIN || entries > MAX_MARGIN_ENTRIES;
+        }
+    }
+
+    private void readBackwards() {
+        var margin = new Margin();
+        for (long end = beaconSlot; end > 0; end -= BACKWARD_PAGE) {
+            List<Draft> page = page(Math.max(0, end - BACKWARD_PAGE), (int) Math.min(end, BACKWARD_PAGE));
+            for (int i = page.size() - 1; i >= 0; i--) {
+                Draft entry = page.get(i);
+                if (entry.timestampMillis() < beginMillis && margin.endsAt(entry)) {
+                    return;
+                }
+                new ArrayDeque<>(relevant(entry)).descendingIterator().forEachRemaining(events::addFirst);
+            }
+        }
+    }
+
+    private void readForwards() {
+        var margin = new Margin();
+        for (long slot = beaconSlot; ; slot += FORWARD_PAGE) {
+            List<Draft> page = page(slot, FORWARD_PAGE);
+            for (Draft entry : page) {
+                if (entry.timestampMillis() > endMillis && margin.endsAt(entry)) {
+                    return;
+                }
+                events.addAll(relevant(entry));
+            }
+            if (page.size() < FORWARD_PAGE) {
+                return;
+            }
+        }
+    }
+
+    /** Shorter only at the end of the log. */
+    private List<Draft> page(long slot, int size) {
+        List<Draft> page = new ArrayList<>();
+        List<Bytes> part;
+        do {
+            part = source.entries(committee, slot + page.size(), size - page.size());
+            part.forEach(stored -> page.add(EntryCodec.read(committee, stored).draft()));
+        } while (page.size() < size && LogSource.isFull(part));
+        return page;
+    }
+
+    private static List<Event> relevant(Draft entry) {
+        return entry.events().stream()
+                .filter(event -> event instanceof CommitteeEvent.Proposed || event instanceof CommitteeEvent.Certified)
+                .toList();
+    }
+
+    private List<Certificate> certified() {
+        List<Certificate> certified = new ArrayList<>();
+        Optional<Certificate> open = Optional.empty();
+        for (Event event : events) {
+            if (event instanceof CommitteeEvent.Proposed proposed) {
+                open = Optional.of(proposed.certificate());
+            } else {
+                open.ifPresent(certified::add);
+            }
+        }
+        return certified;
+    }
+}
