@@ -3,11 +3,16 @@ package computer.autonet.app.aging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.audit.ExportFolder;
+import computer.autonet.audit.Verifier;
 import computer.autonet.protocol.role.Role;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,8 +44,22 @@ class AgingNetworkTest {
             for (int project = 0; project < 10; project++) {
                 bytes.add(owner.train().bytes());
             }
-            // By the fifth, the owner's log is long enough to be cached.
-            assertThat((double) bytes.get(9)).as("%s", bytes).isLessThan(1.05 * bytes.get(4));
+            // By the eighth, the owner's log is cached, and an export has its full margin of checkpoints.
+            assertThat((double) bytes.get(9)).as("%s", bytes).isLessThan(1.05 * bytes.get(7));
+            try (Stream<Path> files = Files.walk(network.folder.resolve("runs"))) {
+                assertThat(files.filter(file -> file.endsWith("checkpoints")))
+                        .hasSize(bytes.size())
+                        .allSatisfy(file -> {
+                            var export = new ExportFolder(file.resolveSibling(""));
+                            var newest =
+                                    new Verifier(export).verify().certified().orElseThrow();
+                            assertThat(newest.entries()).isPositive();
+                            assertThat(new Verifier(export, Optional.of(newest.id()), false)
+                                            .verify()
+                                            .problem())
+                                    .isEmpty();
+                        });
+            }
         }
     }
 
