@@ -231,8 +231,14 @@ public sealed interface AccountCommand extends Command {
      * From an account: money arrives.
      *
      * @param act what the money comes with: an {@link Enclosed} command, or what tells a sender that one was refused
+     * @param locked present if the money comes from a reused stake whose lock time has not ended
      */
-    record Credit(Hash owner, Amount amount, Asset asset, Optional<Command> act) implements AccountCommand {
+    record Credit(Hash owner, Amount amount, Asset asset, Optional<Command> act, Optional<AwardLock> locked) implements AccountCommand {
+        /** Of money without a lock time. */
+        public Credit(Hash owner, Amount amount, Asset asset, Optional<Command> act) {
+            this(owner, amount, asset, act, Optional.empty());
+        }
+
         /** Of ATN. */
         public Credit(Hash owner, Amount amount) {
             this(owner, amount, Asset.ATN);

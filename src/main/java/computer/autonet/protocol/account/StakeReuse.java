@@ -37,7 +37,7 @@ public final class StakeReuse {
             return NONE;
         }
         return new StakeReuse(account.locks().entrySet().stream()
-                .filter(row -> isProjectStake(row.getValue())
+                .filter(row -> (isProjectStake(row.getValue()) || AwardLock.isAward(row.getValue()))
                         && row.getValue().released()
                         && row.getValue().untilMillis() <= millis)
                 .sorted(Map.Entry.comparingByValue(

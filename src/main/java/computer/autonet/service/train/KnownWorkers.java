@@ -1,5 +1,6 @@
 package computer.autonet.service.train;
 
+import computer.autonet.protocol.account.AwardLock;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
@@ -110,7 +111,7 @@ record KnownWorkers(List<Amount> solvers, List<Amount> coordinators, Optional<Kn
 
     private static Amount withStakes(AccountState account) {
         return account.locks().values().stream()
-                .filter(StakeReuse::isProjectStake)
+                .filter(lock -> StakeReuse.isProjectStake(lock) || AwardLock.isAward(lock))
                 .map(Lock::amount)
                 .reduce(account.balance(), Amount::plus);
     }

@@ -188,6 +188,68 @@ class StakeReuseRulesTest {
         assertThat(lock(1).amount()).isEqualTo(Amount.ofTokens(2_000).minus(fee));
     }
 
+    private Bench<AccountState, AccountCommand, AccountEvent> accomplice() {
+        var bob = new Bench<>(new AccountRules(), Bench.account(BOB));
+        bob.law = alice.law;
+        accepted(bob.ask(BOB, new AccountCommand.Transfer(ALICE.address(), bob.state.balance())));
+        return bob;
+    }
+
+    private AccountCommand.Credit award(long lock, long atn) {
+        accepted(slash(project(lock), lock, atn));
+        return alice.sent(AccountCommand.Credit.class).get(0);
+    }
+
+    @Test
+    void stake09AnAccompliceCanStakeASlashedStakeButNotWithdrawItEarly() {
+        var bob = accomplice();
+        long free = serve(Role.COORDINATOR, 2_000);
+        accepted(stake(Role.SOLVER, 2_000));
+        for (int i = 0; i < 4; i++) {
+            accepted(bob.ask(alice.id, award(1, 500)));
+        }
+        assertThat(bob.state.balance()).isEqualTo(Amount.ZERO);
+        assertThat(bob.state.locks()).hasSize(1);
+
+        accepted(bob.ask(BOB, ProjectCommand.Join.stake(project(2), Role.SOLVER, Amount.ofTokens(800), bob.nowMillis)));
+        accepted(bob.ask(project(2), new AccountCommand.Release(bob.state.locks().lastKey(), 0)));
+        List<AccountCommand.Withdraw> withdrawals = bob.state.locks().keySet().stream().map(AccountCommand.Withdraw::new).toList();
+        bob.nowMillis = free - 1;
+        assertThat(withdrawals).hasSize(2).allSatisfy(each -> refused(bob.ask(BOB, each), Code.STILL_LOCKED));
+        bob.nowMillis = free;
+        withdrawals.forEach(each -> accepted(bob.ask(BOB, each)));
+        assertThat(bob.state.balance()).isEqualTo(Amount.ofTokens(2_000));
+    }
+
+    @Test
+    void stake09AFullAccountNeitherFreesAnAwardNorGrowsWithEachProject() {
+        var bob = accomplice();
+        accepted(bob.ask(alice.id, new AccountCommand.Credit(BOB.address(), Amount.ofTokens(AccountRules.MAX_LOCKS))));
+        for (int i = 0; i < AccountRules.MAX_LOCKS; i++) {
+            accepted(bob.ask(BOB, new AccountCommand.Lock(project(1), "award", Asset.ATN, Amount.ofTokens(1), DAY, Optional.empty())));
+        }
+        serve(Role.COORDINATOR, 2_000);
+        for (long lock = 1; lock <= 3; lock++) {
+            accepted(stake(Role.SOLVER, 100));
+            accepted(bob.ask(alice.id, award(lock, 100)));
+        }
+        assertThat(bob.state.balance()).isEqualTo(Amount.ZERO);
+        assertThat(bob.state.locks()).hasSize(AccountRules.MAX_LOCKS + 1);
+        assertThat(StakeReuse.reusable(bob.state, bob.law)).isEqualTo(Amount.ofTokens(300));
+    }
+
+    @Test
+    void stake09OnlyAnInheritedLockTimeDelaysAnAward() {
+        accepted(stake(Role.SOLVER, 500));
+        assertThat(award(0, 1).locked()).isEmpty();
+        long free = release(0);
+        accepted(stake(Role.SOLVER, 500));
+        alice.nowMillis = free - 1;
+        assertThat(award(1, 1).locked()).isPresent();
+        alice.nowMillis = free;
+        assertThat(award(1, 1).locked()).isEmpty();
+    }
+
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 4})
     void noSequenceOfStakesCreatesMoneyFreesItEarlyOrPilesUpLocks(long seed) {
