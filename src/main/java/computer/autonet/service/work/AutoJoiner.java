@@ -398,7 +398,7 @@ public final class AutoJoiner implements AutoCloseable {
             if (!ticket.isDue(project, network.nowMillis(), network.timeDivisor())) {
                 continue;
             }
-            if (!ticket.joins(project, part.arriving(member.role(), project), law)) {
+            if (!ticket.joins(project, part.arriving(member.role(), project), isFirstOfSeveral(member.role(), part), law)) {
                 spare.add(job.identity());
                 continue;
             }
@@ -419,6 +419,11 @@ public final class AutoJoiner implements AutoCloseable {
         } else if (!spare.isEmpty()) {
             say("skips", id, part, "enough others have staked, so it does not need " + String.join(", ", spare));
         }
+    }
+
+    private boolean isFirstOfSeveral(Role role, Engagement part) {
+        List<MemberKey> own = candidates.keySet().stream().filter(member -> member.role() == role).toList();
+        return own.size() > 1 && own.stream().noneMatch(part.started::containsKey);
     }
 
     private void start(ProcessId id, ProjectState.Founded project, Engagement part, MemberKey member, Stake stake) {

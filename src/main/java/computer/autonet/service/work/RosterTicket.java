@@ -1,5 +1,6 @@
 package computer.autonet.service.work;
 
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
@@ -11,16 +12,17 @@ import computer.autonet.protocol.role.Role;
 import java.nio.ByteBuffer;
 
 /**
- * Decides whether and when a worker stakes in a project that others join too (JOIN-12). Anyone can fill a roster with keys of their
- * own, so some workers join whatever it holds. Their tickets are secret, so no choice of keys or project ids can exclude them.
+ * Decides whether and when a worker stakes in a project that others join too (JOIN-12). A roster of one party's keys looks like an
+ * honest one, so every worker that stays away raises that party's share. Coordinators, whose majority can slash, therefore always
+ * join. Other roles thin out only in a crowd, by secret tickets: a public order could be searched for keys that rank first.
  *
  * @param value uniform from 0 to 1; a low one wins
  */
 public record RosterTicket(Role role, double value) {
-    /** Higher than for other roles, because a majority of coordinators can slash honest work. */
-    private static final double COORDINATOR_CHANCE = 1.0 / 2;
+    private static final double CHANCE = 1.0 / 3;
 
-    private static final double OTHER_CHANCE = 1.0 / 3;
+    /** Up to this many owners deter nobody, because a lottery among few workers may have no winner. */
+    private static final long SMALL_ROSTER = 16;
 
     /** The same after a restart. */
     public static RosterTicket of(SigningKey key, ProcessId project, Role role) {
@@ -31,7 +33,7 @@ public record RosterTicket(Role role, double value) {
     }
 
     private boolean wins() {
-        return value < (role == Role.COORDINATOR ? COORDINATOR_CHANCE : OTHER_CHANCE);
+        return role == Role.COORDINATOR || value < CHANCE;
     }
 
     /** Spreads the other workers over the first half of the joining time, so that each sees the earlier stakes. */
@@ -46,11 +48,14 @@ public record RosterTicket(Role role, double value) {
      * Whether to stake. Twice the places and one more suffice for checkers, a recheck and an appeal.
      *
      * @param arriving this machine's other participants of the role that are about to stake
+     * @param firstOfSeveral whether this machine has several participants of the role, and none in the project
      */
-    public boolean joins(ProjectState.Founded project, long arriving, Law law) {
+    public boolean joins(ProjectState.Founded project, long arriving, boolean firstOfSeveral, Law law) {
         return wins()
+                || firstOfSeveral
+                || !RulesFeature.STAKE_REUSE.isEnacted(law)
                 || !OpenProjects.isCandidate(project)
-                || project.eligible(role, law).owners() + arriving <= 2L * new ProjectStaffing(project).places(role)
+                || project.eligible(role, law).owners() + arriving <= Math.max(SMALL_ROSTER, 2L * new ProjectStaffing(project).places(role))
                 || isFailing(project, law);
     }
 

@@ -4,6 +4,8 @@ import static computer.autonet.protocol.sim.ScriptedProject.CHECKED;
 import static computer.autonet.protocol.sim.ScriptedProject.REWARD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.stream.Stream;
+import org.junit.jupiter.params.provider.CsvSource;
 import computer.autonet.base.Amount;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
@@ -30,6 +32,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class StakeAttacksTest {
     private static final int SEEDS = Integer.getInteger("autonet.stakes.seeds", 3);
     private static final long JOINING_MILLIS = 10_000;
+
+    /** The fewest keys that deter anybody. */
+    private static final int CROWD = 17;
+
     private static final List<Conduct> CHEATS =
             List.of(Conduct.FORGES, Conduct.COLLUDES, Conduct.MALFORMED, Conduct.VANISHED);
 
@@ -89,8 +95,8 @@ class StakeAttacksTest {
     @ParameterizedTest
     @ValueSource(longs = {0, JOINING_MILLIS})
     void proj33OnlyAJoiningTimeLetsHonestWorkersIntoTheFirstRoundOfAFilledRoster(long joiningMillis) {
-        ScriptedProject project = ScriptedProject.withRealLockTimes(1, terms(2, joiningMillis), 20, 3);
-        List<ScriptedMember> honest = fill(project, project.solvers.subList(0, 5));
+        ScriptedProject project = ScriptedProject.withRealLockTimes(1, terms(2, joiningMillis), CROWD + 15, 3);
+        List<ScriptedMember> honest = fill(project, project.solvers.subList(0, CROWD));
         project.until(() -> project.state().stage() instanceof Stage.Running);
 
         assertThat(honest)
@@ -113,35 +119,53 @@ class StakeAttacksTest {
 
     @Test
     void join12ALosingTicketJoinsOnlyWhereMembersAreFewOrHaveForged() {
-        ScriptedProject project = ScriptedProject.withRealLockTimes(1, terms(1, JOINING_MILLIS), 6, 3);
+        ScriptedProject project = ScriptedProject.withRealLockTimes(1, terms(1, JOINING_MILLIS), CROWD, 3);
         Law law = project.world.genesis.law();
         var ticket = new RosterTicket(Role.SOLVER, 0.9);
-        assertThat(ticket.joins(project.state(), 2, law)).isTrue();
-        assertThat(ticket.joins(project.state(), 3, law)).isFalse();
+        assertThat(ticket.joins(project.state(), CROWD - 1, false, law)).isTrue();
+        assertThat(ticket.joins(project.state(), CROWD, false, law)).isFalse();
+        assertThat(List.of(1, 2, 3)).as("earlier rules versions").allMatch(version -> ticket.joins(project.state(), CROWD, false, law.with(Parameter.RULES_VERSION, version)));
 
         project.solvers.forEach(solver -> solver.conduct = Conduct.FORGES);
-        assertThat(ticket.joins(project.start().state(), 0, law)).isFalse();
+        assertThat(ticket.joins(project.start().state(), 0, false, law)).isFalse();
         project.until(() -> project.state().isWithdrawn(1));
-        assertThat(ticket.joins(project.state(), 0, law)).isTrue();
+        assertThat(ticket.joins(project.state(), 0, false, law)).isTrue();
     }
 
-    /** Starts the project with only the party's solvers, and returns the other solvers that then join. */
+    @ParameterizedTest
+    @CsvSource({"COORDINATOR, 7", "COORDINATOR, 40", "SOLVER, 7", "SOLVER, 13"})
+    void join12FillingARosterKeepsNoCoordinatorAndNoneOfFewSolversOutOfTheFirstDraw(Role role, int keys) {
+        for (int seed = 1; seed <= SEEDS; seed++) {
+            boolean seats = role == Role.COORDINATOR;
+            ScriptedProject project = ScriptedProject.withRealLockTimes(seed, terms(2, JOINING_MILLIS), seats ? 3 : keys + 3, seats ? keys + 3 : 3);
+            fill(project, (seats ? project.coordinators : project.solvers).subList(0, keys));
+            project.until(() -> project.state().stage() instanceof Stage.Running);
+
+            assertThat(workers(project)).as("seed %d", seed).allMatch(member -> project.state().frozen().containsKey(member.key));
+        }
+    }
+
+    private static Stream<ScriptedMember> workers(ScriptedProject project) {
+        return Stream.concat(project.solvers.stream(), project.coordinators.stream());
+    }
+
+    /** Starts the project with only the party in its role, and returns the others that then join. */
     private static List<ScriptedMember> fill(ScriptedProject project, List<ScriptedMember> party) {
-        project.start(project.solvers.stream()
-                .filter(member -> !party.contains(member))
+        project.start(workers(project)
+                .filter(member -> member.key.role() == party.get(0).key.role() && !party.contains(member))
                 .toArray(ScriptedMember[]::new));
         return joinByTicket(project);
     }
 
     private static List<ScriptedMember> joinByTicket(ScriptedProject project) {
-        List<ScriptedMember> joining = project.solvers.stream()
+        List<ScriptedMember> joining = workers(project)
                 .filter(member -> !project.state().roster().containsKey(member.key))
                 .filter(member -> RosterTicket.of(
                                 Ed25519Key.ofSeed(
                                         member.key.identity().address().toArray()),
                                 project.id,
-                                Role.SOLVER)
-                        .joins(project.state(), 0, project.world.genesis.law()))
+                                member.key.role())
+                        .joins(project.state(), 0, false, project.world.genesis.law()))
                 .toList();
         joining.forEach(ScriptedMember::join);
         project.pass(500);
@@ -152,8 +176,8 @@ class StakeAttacksTest {
     @Test
     void join12CheatingInAFilledRosterEarnsLessThanHonesty() {
         assertNoCheatPays("a filled roster", (seed, conduct) -> {
-            ScriptedProject project = ScriptedProject.withRealLockTimes(seed, terms(2, JOINING_MILLIS), 15, 3);
-            List<ScriptedMember> party = project.solvers.subList(0, 5);
+            ScriptedProject project = ScriptedProject.withRealLockTimes(seed, terms(2, JOINING_MILLIS), 3 * CROWD, 3);
+            List<ScriptedMember> party = project.solvers.subList(0, CROWD);
             party.forEach(member -> member.conduct = conduct);
             fill(project, party);
             project.until(() -> {

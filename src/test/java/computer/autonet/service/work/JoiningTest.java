@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import java.util.stream.IntStream;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
@@ -79,7 +80,7 @@ class JoiningTest {
             .<SigningKey>map(name -> Ed25519Key.ofSeed(Hash.digest(name).toArray()))
             .toList();
     private static final List<SigningKey> CROWD =
-            List.of(OWNER, Ed25519Key.ofSeed(Hash.digest("d").toArray()));
+            IntStream.range(0, 17).<SigningKey>mapToObj(i -> Ed25519Key.ofSeed(Hash.digest("crowd " + i).toArray())).toList();
     private static final long MINUTE = 60_000;
     private static final Keys KEYS = new Keys() {
         @Override
@@ -89,7 +90,7 @@ class JoiningTest {
 
         @Override
         public SigningKey signer(String name) {
-            return ME;
+            return name.equals("second") ? SEATS.get(0) : ME;
         }
     };
     private static final ModelSpec DIGITS = new ModelSpec(ModelSpec.Architecture.MLP, 8, 8, 10);
@@ -430,7 +431,7 @@ class JoiningTest {
         List<ProcessId> projects =
                 Stream.generate(() -> project(100, 100)).limit(9).toList();
         projects.forEach(project ->
-                Stream.concat(SEATS.stream(), CROWD.stream()).forEach(other -> stake(other, project, Role.SOLVER)));
+                CROWD.forEach(other -> stake(other, project, Role.SOLVER)));
         List<ProcessId> won = projects.stream()
                 .filter(project -> RosterTicket.of(ME, project, Role.SOLVER).value() < 1.0 / 3)
                 .toList();
@@ -441,11 +442,28 @@ class JoiningTest {
         Patience.await(
                 "its stakes",
                 30,
-                () -> won.stream().allMatch(project -> state(project).roster().size() == 6));
+                () -> won.stream().allMatch(project -> state(project).roster().size() == CROWD.size() + 1));
         assertThat(projects)
                 .filteredOn(
                         project -> !printed.toString().contains(project.hash().brief() + ": enough others"))
                 .isEqualTo(won);
+    }
+
+    @Test
+    void join12AMachineWithSeveralSolversSendsOneEvenIfAllTicketsLose() {
+        ProcessId project = Stream.generate(() -> project(100, 100))
+                .filter(id -> Stream.of(ME, SEATS.get(0)).allMatch(key -> RosterTicket.of(key, id, Role.SOLVER).value() > 1.0 / 3))
+                .findFirst()
+                .orElseThrow();
+        CROWD.forEach(other -> stake(other, project, Role.SOLVER));
+        List<ParticipantConfig> jobs = Stream.of("me", "second")
+                .map(name -> new ParticipantConfig(Role.SOLVER, name, Stake.USUAL, Optional.empty()))
+                .toList();
+
+        new AutoJoiner(client, work, KEYS, jobs, JoinPolicy.parse("0", ""), console).scan(0);
+
+        Patience.await("one stake", 30, () -> state(project).roster().size() == CROWD.size() + 1);
+        assertThat(printed.toString()).contains("does not need second");
     }
 
     @Test
