@@ -184,11 +184,6 @@ public final class WorkFolder implements WorkStore {
         public long freeBytes() {
             return all.freeBytes();
         }
-
-        @Override
-        public void release(ProcessId ended) {
-            all.release(ended);
-        }
     }
 
     @Override

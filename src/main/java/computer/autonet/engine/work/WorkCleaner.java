@@ -1,5 +1,9 @@
 package computer.autonet.engine.work;
 
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Predicate;
+import computer.autonet.protocol.project.OpenProjects;
 import computer.autonet.base.Causes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
@@ -18,19 +22,28 @@ import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Releases the work files of projects that have ended, and erases those of confidential ones (RETAIN-11). */
+/** Releases the work files of projects that have ended or are dormant, and erases those of confidential ones (RETAIN-11). */
 final class WorkCleaner implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(WorkCleaner.class);
     private static final long INTERVAL_MILLIS = 60_000;
+
+    /** Longer than a search pauses a trial, or an owner usually takes to add funds. */
+    private static final long DORMANT_MILLIS = Duration.ofDays(1).toMillis();
+
+    /** The time at which a project was first seen waiting before this attempt. */
+    private record Wait(int round, int attempt, long sinceMillis) {}
 
     private final NetworkClient network;
     private final WorkStore store;
     private final SharedResults caches;
     private final Executor executor;
     private final Set<ProcessId> retrying = ConcurrentHashMap.newKeySet();
+    private final Map<ProcessId, Wait> waits = new ConcurrentHashMap<>();
+    private final Predicate<ProcessId> hasParticipant;
     private volatile boolean closed;
 
-    WorkCleaner(NetworkClient network, WorkStore store, SharedResults caches, Executor executor) {
+    WorkCleaner(NetworkClient network, WorkStore store, SharedResults caches, Executor executor, Predicate<ProcessId> hasParticipant) {
+        this.hasParticipant = hasParticipant;
         this.network = network;
         this.store = store;
         this.caches = caches;
@@ -39,7 +52,11 @@ final class WorkCleaner implements AutoCloseable {
 
     /** Follows a project until the store has nothing of it. The last look finds the files of a step that ended late. */
     void follow(ProcessId project) {
-        if (closed || !store.projects().contains(project) || !retrying.add(project)) {
+        if (closed || !store.projects().contains(project)) {
+ waits.remove(project);
+ return;
+ }
+ if (!retrying.add(project)) {
             return;
         }
         network.project(project)
@@ -70,18 +87,29 @@ final class WorkCleaner implements AutoCloseable {
 
     private void clean(ProcessId project, ProjectState.Founded state) {
         ProjectAccess access = RoundPolicies.access(state);
-        boolean complete = state.stage() instanceof Stage.Complete;
-        if (!state.nonFinal().pending().isEmpty()) {
+        if (!state.nonFinal().pending().isEmpty() || !(state.stage() instanceof Stage.Complete || isDormant(project, state))) {
             return;
         }
         if (access.isConfidential()) {
-            if (complete) {
-                caches.forgetKey(project, access);
-                store.erase(project);
-            }
-        } else if (complete || state.stage() instanceof Stage.Paused) {
+            caches.forgetKey(project, access);
+            store.erase(project);
+        } else {
             store.release(project);
         }
+    }
+
+    /** A participant that waits keeps its files, unless the project is both confidential and paused. */
+    private boolean isDormant(ProcessId project, ProjectState.Founded state) {
+        boolean overridesParticipants = state.stage() instanceof Stage.Paused && RoundPolicies.access(state).isConfidential();
+        if (OpenProjects.isRunning(state) || (hasParticipant.test(project) && !overridesParticipants)) {
+            waits.remove(project);
+            return false;
+        }
+        var now = new Wait(state.round(), state.attempt(), network.timer().millis());
+        Wait first = waits.getOrDefault(project, now);
+        Wait current = first.round() == now.round() && first.attempt() == now.attempt() ? first : now;
+        waits.put(project, current);
+        return now.sinceMillis() - current.sinceMillis() >= DORMANT_MILLIS;
     }
 
     @Override

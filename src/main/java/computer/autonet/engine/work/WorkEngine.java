@@ -85,7 +85,7 @@ public final class WorkEngine implements AutoCloseable {
         this.executor = executor;
         this.fresh = fresh;
         this.listener = listener;
-        this.cleaner = new WorkCleaner(network, store, outcomes, executor);
+        this.cleaner = new WorkCleaner(network, store, outcomes, executor, this::hasParticipant);
         store.projects().forEach(cleaner::follow);
     }
 
@@ -197,7 +197,7 @@ public final class WorkEngine implements AutoCloseable {
                 stake,
                 data,
                 declarations,
-                new PastProjects(context, id -> participants.stream().anyMatch(other -> other.worksFor(id))),
+                new PastProjects(context, this::hasParticipant),
                 this::courtObjection,
                 role == Role.COORDINATOR ? Optional.of(seat(context, duties.makesBeacons())) : Optional.empty(),
                 testsSpeed);
@@ -212,6 +212,10 @@ public final class WorkEngine implements AutoCloseable {
         participant.wake();
         scheduleStakeCheck();
         return participant;
+    }
+
+    private boolean hasParticipant(ProcessId project) {
+        return participants.stream().anyMatch(participant -> participant.worksFor(project));
     }
 
     private void scheduleStakeCheck() {
@@ -230,6 +234,8 @@ public final class WorkEngine implements AutoCloseable {
             scheduleStakeCheck();
             participants.forEach(Participant::wake);
             seats.values().forEach(CommitteeSeat::wake);
+            // The participants of a paused project never finish.
+            store.projects().forEach(cleaner::follow);
         }
     }
 

@@ -155,10 +155,6 @@ public final class OwnerDataset {
         });
         terms.recipe().manifest().ifPresent(model -> model.blobs().forEach(copies::removeIfDiskIsLow));
         new TraceStore(context.store(), context.project(), context.me()).clear();
-        // A confidential project's files stay recorded until they are erased (RETAIN-11).
-        if (terms.ownerData().filter(OwnerData::isConfidential).isEmpty()) {
-            context.store().release(context.project());
-        }
     }
 
     /** The models that a task starts from, once the trainer has the frozen weights too. */
