@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -89,6 +90,24 @@ public final class ModelDispersal {
     public CompletionStage<Void> spreadLike(
             BlobId initial, SigningKey signer, byte[] content, Consumer<String> warnings) {
         return store(signer, signer.identity().address(), content, () -> storedCuts(initial, content.length), warnings);
+    }
+
+    /** RETAIN-09: gives the full term to a stored model whose fragments were {@link #temporary}. Failures go to the warnings. */
+    public CompletionStage<Void> prolong(
+            BlobId model, long size, BlobId initial, SigningKey signer, Executor executor, Consumer<String> warnings) {
+        if (size < MIN_BYTES) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return client.blobRetention()
+                .thenCompose(retention -> retention.isEmpty()
+                        ? CompletableFuture.<Void>completedFuture(null)
+                        : client.readBlob(model, size, executor, content -> content)
+                                .thenCompose(content -> spreadLike(initial, signer, content, warnings)))
+                .exceptionally(failure -> {
+                    warnings.accept("the fragments of model " + model.hash().brief() + " will expire: "
+                            + Causes.of(failure).getMessage());
+                    return null;
+                });
     }
 
     private static List<Long> cuts(long size, List<Integer> tensorSizes) {

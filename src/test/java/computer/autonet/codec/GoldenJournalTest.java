@@ -14,6 +14,7 @@ import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.account.AwardLock;
 import computer.autonet.protocol.account.ReusedStake;
 import computer.autonet.protocol.bridge.PrunedHistory;
 import computer.autonet.protocol.bridge.WithdrawalFrontier;
@@ -94,6 +95,7 @@ class GoldenJournalTest {
             ScalingTerms.class,
             BestRound.class,
             ReusedStake.class,
+            AwardLock.class,
             ProjectEvent.JoiningOpened.class,
             IdLinks.class,
             ProjectAccess.class,

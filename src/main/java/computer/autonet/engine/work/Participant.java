@@ -171,13 +171,14 @@ public final class Participant implements AutoCloseable {
             return Duty.done(context.network().project(context.project()));
         }
         if (founded.stage() instanceof Stage.Complete) {
-            if (!finished) {
-                new OwnerDataset(context).discard(founded);
-                finished = true;
-                context.tell(new WorkEvent.Finished());
-                finish.complete(null);
-            }
-            return Duty.NOTHING;
+            return finished
+                    ? Duty.NOTHING
+                    : duty.conclude(founded).thenRun(() -> {
+                        new OwnerDataset(context).discard(founded);
+                        finished = true;
+                        context.tell(new WorkEvent.Finished());
+                        finish.complete(null);
+                    });
         }
         OwnerDataset.retain(context, founded.terms());
         CompletableFuture<Void> owing = leaving;

@@ -1,24 +1,24 @@
 package computer.autonet.engine.work;
 
-import java.time.Duration;
-import java.util.Map;
-import java.util.function.Predicate;
-import computer.autonet.protocol.project.OpenProjects;
 import computer.autonet.base.Causes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.engine.work.training.SharedResults;
 import computer.autonet.port.training.WorkStore;
+import computer.autonet.protocol.project.OpenProjects;
 import computer.autonet.protocol.project.ProjectAccess;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.project.Stage;
 import java.io.UncheckedIOException;
 import java.lang.ref.WeakReference;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,7 +42,12 @@ final class WorkCleaner implements AutoCloseable {
     private final Predicate<ProcessId> hasParticipant;
     private volatile boolean closed;
 
-    WorkCleaner(NetworkClient network, WorkStore store, SharedResults caches, Executor executor, Predicate<ProcessId> hasParticipant) {
+    WorkCleaner(
+            NetworkClient network,
+            WorkStore store,
+            SharedResults caches,
+            Executor executor,
+            Predicate<ProcessId> hasParticipant) {
         this.hasParticipant = hasParticipant;
         this.network = network;
         this.store = store;
@@ -53,10 +58,10 @@ final class WorkCleaner implements AutoCloseable {
     /** Follows a project until the store has nothing of it. The last look finds the files of a step that ended late. */
     void follow(ProcessId project) {
         if (closed || !store.projects().contains(project)) {
- waits.remove(project);
- return;
- }
- if (!retrying.add(project)) {
+            waits.remove(project);
+            return;
+        }
+        if (!retrying.add(project)) {
             return;
         }
         network.project(project)
@@ -87,7 +92,8 @@ final class WorkCleaner implements AutoCloseable {
 
     private void clean(ProcessId project, ProjectState.Founded state) {
         ProjectAccess access = RoundPolicies.access(state);
-        if (!state.nonFinal().pending().isEmpty() || !(state.stage() instanceof Stage.Complete || isDormant(project, state))) {
+        if (!state.nonFinal().pending().isEmpty()
+                || !(state.stage() instanceof Stage.Complete || isDormant(project, state))) {
             return;
         }
         if (access.isConfidential()) {
@@ -100,7 +106,8 @@ final class WorkCleaner implements AutoCloseable {
 
     /** A participant that waits keeps its files, unless the project is both confidential and paused. */
     private boolean isDormant(ProcessId project, ProjectState.Founded state) {
-        boolean overridesParticipants = state.stage() instanceof Stage.Paused && RoundPolicies.access(state).isConfidential();
+        boolean overridesParticipants = state.stage() instanceof Stage.Paused
+                && RoundPolicies.access(state).isConfidential();
         if (OpenProjects.isRunning(state) || (hasParticipant.test(project) && !overridesParticipants)) {
             waits.remove(project);
             return false;

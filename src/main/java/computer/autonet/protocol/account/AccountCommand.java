@@ -233,7 +233,8 @@ public sealed interface AccountCommand extends Command {
      * @param act what the money comes with: an {@link Enclosed} command, or what tells a sender that one was refused
      * @param locked present if the money comes from a reused stake whose lock time has not ended
      */
-    record Credit(Hash owner, Amount amount, Asset asset, Optional<Command> act, Optional<AwardLock> locked) implements AccountCommand {
+    record Credit(Hash owner, Amount amount, Asset asset, Optional<Command> act, Optional<AwardLock> locked)
+            implements AccountCommand {
         /** Of money without a lock time. */
         public Credit(Hash owner, Amount amount, Asset asset, Optional<Command> act) {
             this(owner, amount, asset, act, Optional.empty());

@@ -399,7 +399,9 @@ record AccountHandler(AccountState state, Context context) implements AccountCom
         }
         Acts<AccountEvent> acts = actsOf(command.owner()).event(new AccountEvent.Credited(command.amount(), asset));
         if (command.act().isEmpty()) {
-            command.locked().filter(award -> asset.isAtn()).ifPresent(award -> award.lock(acts, state, command.amount(), context.timestampMillis()));
+            command.locked()
+                    .filter(award -> asset.isAtn())
+                    .ifPresent(award -> award.lock(acts, state, command.amount(), context.timestampMillis()));
             return acts.accept();
         }
         if (command.act().get() instanceof Enclosed enclosed
@@ -546,7 +548,12 @@ record AccountHandler(AccountState state, Context context) implements AccountCom
             if (!payment.amount().isZero()) {
                 acts.send(
                         context.accountOf(payment.owner()),
-                        new AccountCommand.Credit(payment.owner(), payment.amount(), lock.asset(), Optional.empty(), AwardLock.of(lock, payment.owner(), context)));
+                        new AccountCommand.Credit(
+                                payment.owner(),
+                                payment.amount(),
+                                lock.asset(),
+                                Optional.empty(),
+                                AwardLock.of(lock, payment.owner(), context)));
             }
         }
         return acts.accept();

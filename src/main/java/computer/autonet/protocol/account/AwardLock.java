@@ -29,14 +29,17 @@ public record AwardLock(ProcessId project, long freeMillis) {
 
     /** Whether the lock holds such payments. Like a released stake, it can back a project. */
     public static boolean isAward(Lock lock) {
-        return lock.released() && lock.holder().kind() == Kind.PROJECT && lock.purpose().equals(PURPOSE);
+        return lock.released()
+                && lock.holder().kind() == Kind.PROJECT
+                && lock.purpose().equals(PURPOSE);
     }
 
     /** Locks ATN that the same entry has credited. A project's awards share one lock, so that it cannot fill the account. */
     void lock(Acts<AccountEvent> acts, AccountState account, Amount amount, long nowMillis) {
         boolean full = account.locks().size() >= AccountRules.MAX_LOCKS;
         Optional<Map.Entry<Long, Lock>> earlier = account.locks().entrySet().stream()
-                .filter(row -> isAward(row.getValue()) && (full || row.getValue().holder().equals(project)))
+                .filter(row -> isAward(row.getValue())
+                        && (full || row.getValue().holder().equals(project)))
                 .findFirst();
         earlier.ifPresent(row -> acts.event(new AccountEvent.Unlocked(row.getKey())));
         Optional<Lock> merged = earlier.map(Map.Entry::getValue).filter(lock -> lock.untilMillis() > nowMillis);

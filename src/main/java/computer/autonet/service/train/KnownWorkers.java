@@ -1,12 +1,12 @@
 package computer.autonet.service.train;
 
-import computer.autonet.protocol.account.AwardLock;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.account.AwardLock;
 import computer.autonet.protocol.account.Lock;
 import computer.autonet.protocol.account.StakeReuse;
 import computer.autonet.protocol.coordinator.CoordinatorState;

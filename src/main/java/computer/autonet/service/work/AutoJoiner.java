@@ -398,7 +398,8 @@ public final class AutoJoiner implements AutoCloseable {
             if (!ticket.isDue(project, network.nowMillis(), network.timeDivisor())) {
                 continue;
             }
-            if (!ticket.joins(project, part.arriving(member.role(), project), isFirstOfSeveral(member.role(), part), law)) {
+            if (!ticket.joins(
+                    project, part.arriving(member.role(), project), isFirstOfSeveral(member.role(), part), law)) {
                 spare.add(job.identity());
                 continue;
             }
@@ -422,7 +423,9 @@ public final class AutoJoiner implements AutoCloseable {
     }
 
     private boolean isFirstOfSeveral(Role role, Engagement part) {
-        List<MemberKey> own = candidates.keySet().stream().filter(member -> member.role() == role).toList();
+        List<MemberKey> own = candidates.keySet().stream()
+                .filter(member -> member.role() == role)
+                .toList();
         return own.size() > 1 && own.stream().noneMatch(part.started::containsKey);
     }
 

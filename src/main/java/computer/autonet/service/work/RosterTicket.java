@@ -1,9 +1,9 @@
 package computer.autonet.service.work;
 
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.OpenProjects;
 import computer.autonet.protocol.project.ProjectStaffing;
 import computer.autonet.protocol.project.ProjectState;
@@ -55,7 +55,8 @@ public record RosterTicket(Role role, double value) {
                 || firstOfSeveral
                 || !RulesFeature.STAKE_REUSE.isEnacted(law)
                 || !OpenProjects.isCandidate(project)
-                || project.eligible(role, law).owners() + arriving <= Math.max(SMALL_ROSTER, 2L * new ProjectStaffing(project).places(role))
+                || project.eligible(role, law).owners() + arriving
+                        <= Math.max(SMALL_ROSTER, 2L * new ProjectStaffing(project).places(role))
                 || isFailing(project, law);
     }
 

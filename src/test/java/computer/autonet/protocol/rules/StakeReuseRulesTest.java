@@ -191,7 +191,6 @@ class StakeReuseRulesTest {
     private Bench<AccountState, AccountCommand, AccountEvent> accomplice() {
         var bob = new Bench<>(new AccountRules(), Bench.account(BOB));
         bob.law = alice.law;
-        accepted(bob.ask(BOB, new AccountCommand.Transfer(ALICE.address(), bob.state.balance())));
         return bob;
     }
 
@@ -212,8 +211,11 @@ class StakeReuseRulesTest {
         assertThat(bob.state.locks()).hasSize(1);
 
         accepted(bob.ask(BOB, ProjectCommand.Join.stake(project(2), Role.SOLVER, Amount.ofTokens(800), bob.nowMillis)));
-        accepted(bob.ask(project(2), new AccountCommand.Release(bob.state.locks().lastKey(), 0)));
-        List<AccountCommand.Withdraw> withdrawals = bob.state.locks().keySet().stream().map(AccountCommand.Withdraw::new).toList();
+        accepted(
+                bob.ask(project(2), new AccountCommand.Release(bob.state.locks().lastKey(), 0)));
+        List<AccountCommand.Withdraw> withdrawals = bob.state.locks().keySet().stream()
+                .map(AccountCommand.Withdraw::new)
+                .toList();
         bob.nowMillis = free - 1;
         assertThat(withdrawals).hasSize(2).allSatisfy(each -> refused(bob.ask(BOB, each), Code.STILL_LOCKED));
         bob.nowMillis = free;
@@ -226,7 +228,10 @@ class StakeReuseRulesTest {
         var bob = accomplice();
         accepted(bob.ask(alice.id, new AccountCommand.Credit(BOB.address(), Amount.ofTokens(AccountRules.MAX_LOCKS))));
         for (int i = 0; i < AccountRules.MAX_LOCKS; i++) {
-            accepted(bob.ask(BOB, new AccountCommand.Lock(project(1), "award", Asset.ATN, Amount.ofTokens(1), DAY, Optional.empty())));
+            accepted(bob.ask(
+                    BOB,
+                    new AccountCommand.Lock(
+                            project(1), "award", Asset.ATN, Amount.ofTokens(1), DAY, Optional.empty())));
         }
         serve(Role.COORDINATOR, 2_000);
         for (long lock = 1; lock <= 3; lock++) {

@@ -108,6 +108,9 @@ class OwnerDataWorkshop {
     /** The project gets exactly what its terms need, and its reserve this many times. */
     int reserves = 1;
 
+    /** If set, the project gets this instead. */
+    Optional<Amount> funded = Optional.empty();
+
     int samples;
     boolean reproducible;
     int slots = SOLVERS.size();
@@ -217,7 +220,8 @@ class OwnerDataWorkshop {
         ProjectTerms offered = (solverData ? onSolverData(terms) : terms).with(safeguards);
         Amount funds = ProjectBudget.needed(offered, world.genesis.law())
                 .plus(ProjectBudget.reserve(offered).share(reserves, 1));
-        var create = new AccountCommand.Create(new ProjectCommand.Found(identity(OWNER), offered), funds, Asset.ATN);
+        var create = new AccountCommand.Create(
+                new ProjectCommand.Found(identity(OWNER), offered), funded.orElse(funds), Asset.ATN);
         project = await(client().submit(key(OWNER), world.account(identity(OWNER)), create))
                 .created()
                 .get(0);

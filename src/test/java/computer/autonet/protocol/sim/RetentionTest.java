@@ -8,7 +8,9 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
 import computer.autonet.engine.retention.BlobPruner;
+import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.engine.work.training.CoordinatorDuty;
 import computer.autonet.engine.work.training.Duties;
@@ -252,6 +254,63 @@ class RetentionTest {
             costs.add(rows.cost);
         }
         assertThat(costs.get(29)).isLessThanOrEqualTo(costs.get(2));
+    }
+
+    private WorkEngine engine(WorkFolder store) {
+        NetworkClient client = workshop.client();
+        return new WorkEngine(
+                client,
+                court.jurorsTrainer,
+                store,
+                client.timer().after(0),
+                () -> true,
+                (who, role, event) -> workshop.events.add(event));
+    }
+
+    private void passHours(int hours) {
+        for (int i = 0; i < 2 * hours; i++) {
+            workshop.pass(DAY / 48);
+        }
+    }
+
+    @Test
+    void retain10OneParticipantsEndReleasesNothingOfARunningProject(@TempDir Path folder) {
+        workshop.rounds = 3;
+        workshop.start();
+        var store = new WorkFolder(folder);
+        store.forProject(workshop.project()).save("update-of-another", new byte[1]);
+        try (var engine = engine(store)) {
+            engine.solver(Workshop.key(8), workshop.project(), Stake.USUAL, Duties.OWED)
+                    .abandon(workshop.state().terms());
+            assertThat(store.projects()).containsExactly(workshop.project());
+            workshop.finish().pass(70_000);
+            assertThat(store.projects()).isEmpty();
+        }
+    }
+
+    @Test
+    void retain11AMemberErasesAConfidentialProjectThatStaysPausedAndWorksOnWhenItResumes(@TempDir Path folder) {
+        workshop.members = workshop.workers;
+        workshop.members.forEach(workshop::registerEncryptionKey);
+        workshop.confidential = true;
+        workshop.workers = workshop.members.subList(1, workshop.members.size());
+        workshop.rounds = 2;
+        workshop.funded = Optional.of(workshop.reward);
+        var store = new WorkFolder(folder);
+        try (var engine = engine(store).withoutSpeedTest()) {
+            engine.solver(Workshop.key(1), workshop.start().project(), Stake.USUAL, Duties.OWED);
+            workshop.until(() -> workshop.state().stage() instanceof Stage.Paused);
+            passHours(23);
+            assertThat(folder).isDirectoryContaining("glob:**.work");
+            passHours(14);
+            assertThat(folder).isDirectoryNotContaining("glob:**.work");
+
+            court.submit(0, new AccountCommand.Transfer(workshop.project().hash(), workshop.reward));
+            workshop.pass(5_000);
+            workshop.await(workshop.client().submit(Workshop.key(0), workshop.project(), new ProjectCommand.Resume()));
+            workshop.until(() -> workshop.state().stage() instanceof Stage.Complete);
+            assertThat(workshop.attempt(1).accepted()).contains(OwnerDataWorkshop.identity(1));
+        }
     }
 
     @Test

@@ -4,8 +4,6 @@ import static computer.autonet.protocol.sim.ScriptedProject.CHECKED;
 import static computer.autonet.protocol.sim.ScriptedProject.REWARD;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.stream.Stream;
-import org.junit.jupiter.params.provider.CsvSource;
 import computer.autonet.base.Amount;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
@@ -23,9 +21,11 @@ import computer.autonet.service.work.RosterTicket;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Looks for profit in reusing stakes and filling rosters, with undivided lock times. {@code -Dautonet.stakes.seeds=N} plays more seeds. */
@@ -124,7 +124,10 @@ class StakeAttacksTest {
         var ticket = new RosterTicket(Role.SOLVER, 0.9);
         assertThat(ticket.joins(project.state(), CROWD - 1, false, law)).isTrue();
         assertThat(ticket.joins(project.state(), CROWD, false, law)).isFalse();
-        assertThat(List.of(1, 2, 3)).as("earlier rules versions").allMatch(version -> ticket.joins(project.state(), CROWD, false, law.with(Parameter.RULES_VERSION, version)));
+        assertThat(List.of(1, 2, 3))
+                .as("earlier rules versions")
+                .allMatch(version ->
+                        ticket.joins(project.state(), CROWD, false, law.with(Parameter.RULES_VERSION, version)));
 
         project.solvers.forEach(solver -> solver.conduct = Conduct.FORGES);
         assertThat(ticket.joins(project.start().state(), 0, false, law)).isFalse();
@@ -137,11 +140,14 @@ class StakeAttacksTest {
     void join12FillingARosterKeepsNoCoordinatorAndNoneOfFewSolversOutOfTheFirstDraw(Role role, int keys) {
         for (int seed = 1; seed <= SEEDS; seed++) {
             boolean seats = role == Role.COORDINATOR;
-            ScriptedProject project = ScriptedProject.withRealLockTimes(seed, terms(2, JOINING_MILLIS), seats ? 3 : keys + 3, seats ? keys + 3 : 3);
+            ScriptedProject project = ScriptedProject.withRealLockTimes(
+                    seed, terms(2, JOINING_MILLIS), seats ? 3 : keys + 3, seats ? keys + 3 : 3);
             fill(project, (seats ? project.coordinators : project.solvers).subList(0, keys));
             project.until(() -> project.state().stage() instanceof Stage.Running);
 
-            assertThat(workers(project)).as("seed %d", seed).allMatch(member -> project.state().frozen().containsKey(member.key));
+            assertThat(workers(project))
+                    .as("seed %d", seed)
+                    .allMatch(member -> project.state().frozen().containsKey(member.key));
         }
     }
 

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import java.util.stream.IntStream;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
@@ -59,6 +58,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -79,8 +79,10 @@ class JoiningTest {
     private static final List<SigningKey> SEATS = Stream.of("a", "b", "c")
             .<SigningKey>map(name -> Ed25519Key.ofSeed(Hash.digest(name).toArray()))
             .toList();
-    private static final List<SigningKey> CROWD =
-            IntStream.range(0, 17).<SigningKey>mapToObj(i -> Ed25519Key.ofSeed(Hash.digest("crowd " + i).toArray())).toList();
+    private static final List<SigningKey> CROWD = IntStream.range(0, 17)
+            .<SigningKey>mapToObj(
+                    i -> Ed25519Key.ofSeed(Hash.digest("crowd " + i).toArray()))
+            .toList();
     private static final long MINUTE = 60_000;
     private static final Keys KEYS = new Keys() {
         @Override
@@ -430,8 +432,7 @@ class JoiningTest {
     void join12ACrowdedProjectIsJoinedOnlyWithAWinningTicket() {
         List<ProcessId> projects =
                 Stream.generate(() -> project(100, 100)).limit(9).toList();
-        projects.forEach(project ->
-                CROWD.forEach(other -> stake(other, project, Role.SOLVER)));
+        projects.forEach(project -> CROWD.forEach(other -> stake(other, project, Role.SOLVER)));
         List<ProcessId> won = projects.stream()
                 .filter(project -> RosterTicket.of(ME, project, Role.SOLVER).value() < 1.0 / 3)
                 .toList();
@@ -452,7 +453,8 @@ class JoiningTest {
     @Test
     void join12AMachineWithSeveralSolversSendsOneEvenIfAllTicketsLose() {
         ProcessId project = Stream.generate(() -> project(100, 100))
-                .filter(id -> Stream.of(ME, SEATS.get(0)).allMatch(key -> RosterTicket.of(key, id, Role.SOLVER).value() > 1.0 / 3))
+                .filter(id -> Stream.of(ME, SEATS.get(0))
+                        .allMatch(key -> RosterTicket.of(key, id, Role.SOLVER).value() > 1.0 / 3))
                 .findFirst()
                 .orElseThrow();
         CROWD.forEach(other -> stake(other, project, Role.SOLVER));

@@ -1,6 +1,7 @@
 package computer.autonet.engine.work.training;
 
 import computer.autonet.base.Identity;
+import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -21,6 +22,11 @@ final class AggregatorDuty implements Duty {
     public CompletionStage<Void> perform(ProjectView situation) {
         ahead.start(situation);
         return averages.perform(situation);
+    }
+
+    @Override
+    public CompletionStage<Void> conclude(ProjectState.Founded complete) {
+        return averages.keepBest(complete);
     }
 
     @Override

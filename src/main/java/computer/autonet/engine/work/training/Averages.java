@@ -67,15 +67,44 @@ class Averages {
                 >= situation.project().terms().rounds();
         CompletionStage<ModelDispersal> dispersal =
                 last ? CompletableFuture.completedFuture(lasting) : lasting.temporary();
-        CompletableFuture<Void> spread = dispersal
-                .thenCompose(chosen -> chosen.spreadLike(
-                        situation.project().terms().initialModel(),
+        return briefly(dispersal.thenCompose(chosen ->
+                chosen.spreadLike(situation.project().terms().initialModel(), context.key(), model, this::warn)));
+    }
+
+    /** RETAIN-09: the best round is known only at the end, so the last round's aggregator prolongs its fragments. */
+    CompletionStage<Void> keepBest(ProjectState.Founded complete) {
+        Computed own = computed;
+        int best = complete.ranking().best();
+        int last = complete.models().size();
+        boolean lasting =
+                best == last && complete.countedRounds() >= complete.terms().rounds();
+        if (own == null
+                || best == 0
+                || lasting
+                || !BlobId.of(own.model()).equals(complete.models().get(last - 1))) {
+            return Duty.NOTHING;
+        }
+        CompletableFuture<Void> kept = context.network()
+                .dispersal()
+                .prolong(
+                        complete.models().get(best - 1),
+                        own.model().length,
+                        complete.terms().initialModel(),
                         context.key(),
-                        model,
-                        warning -> context.tell(new WorkEvent.Troubled(warning))))
+                        context.executor(),
+                        this::warn)
                 .toCompletableFuture();
-        context.network().timer().after(SPREAD_WAIT_MILLIS).execute(() -> spread.complete(null));
-        return spread;
+        return kept.isDone() ? kept : briefly(kept);
+    }
+
+    private CompletionStage<Void> briefly(CompletionStage<Void> upload) {
+        CompletableFuture<Void> awaited = upload.toCompletableFuture().copy();
+        context.network().timer().after(SPREAD_WAIT_MILLIS).execute(() -> awaited.complete(null));
+        return awaited;
+    }
+
+    private void warn(String warning) {
+        context.tell(new WorkEvent.Troubled(warning));
     }
 
     Optional<String> owed(ProjectView situation) {

@@ -1,6 +1,7 @@
 package computer.autonet.engine.work.training;
 
 import computer.autonet.base.Amount;
+import computer.autonet.protocol.project.ProjectState;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -15,6 +16,11 @@ public interface Duty {
     }
 
     CompletionStage<Void> perform(ProjectView situation);
+
+    /** The last step, once the project is complete. */
+    default CompletionStage<Void> conclude(ProjectState.Founded complete) {
+        return NOTHING;
+    }
 
     /**
      * What it stakes if it joins the project now; nothing: not yet.
