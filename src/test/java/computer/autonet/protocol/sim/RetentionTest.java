@@ -45,6 +45,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -288,6 +289,7 @@ class RetentionTest {
         }
     }
 
+    @Tag("faults")
     @Test
     void retain11AMemberErasesAConfidentialProjectThatStaysPausedAndWorksOnWhenItResumes(@TempDir Path folder) {
         workshop.members = workshop.workers;
