@@ -102,7 +102,7 @@ class RoundTimingTest {
 
     @ParameterizedTest
     @CsvSource({"true, true", "true, false", "false, true", "false, false"})
-    @Tag("integration")
+    @Tag("faults")
     void aVanishedOrThreefoldSlowerSolverLengthensNoRoundByMoreThanThirtyPercent(boolean trains, boolean vanishes) {
 
         SimulatedTraining training = run(trains, vanishes ? SimulatedMachine::stop : machine -> machine.slowDown(3));

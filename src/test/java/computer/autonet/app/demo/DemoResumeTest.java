@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A demo that was killed goes on from its journal. */
-@Tag("integration")
+@Tag("faults")
 class DemoResumeTest {
     private static final long LIMIT_SECONDS = 120;
 
