@@ -41,11 +41,11 @@ class AgingNetworkTest {
         try (var network = new AgingNetwork(1, folder)) {
             var owner = new OwnerActions(network, false);
             List<Long> bytes = new ArrayList<>();
-            for (int project = 0; project < 10; project++) {
+            for (int project = 0; project < 16; project++) {
                 bytes.add(owner.train().bytes());
             }
             // By the eighth, the owner's log is cached, and an export has its full margin of checkpoints.
-            assertThat((double) bytes.get(9)).as("%s", bytes).isLessThan(1.05 * bytes.get(7));
+            assertThat((double) bytes.get(15)).as("%s", bytes).isLessThan(1.05 * bytes.get(7));
             try (Stream<Path> files = Files.walk(network.folder.resolve("runs"))) {
                 assertThat(files.filter(file -> file.endsWith("checkpoints")))
                         .hasSize(bytes.size())
