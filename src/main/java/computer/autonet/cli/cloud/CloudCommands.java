@@ -190,7 +190,7 @@ public final class CloudCommands implements Runnable {
             @Option(
                             names = "--trust-probes",
                             description =
-                                    "Report replicas down even if most are unreachable. Check this machine's connection first.")
+                                    "Report replicas down even if many are unreachable. Check this machine's connection first.")
                     boolean trustProbes)
             throws InterruptedException {
         if (!Double.isFinite(rate) || rate < 0) {

@@ -9,6 +9,7 @@ import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.RefusedException;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.AwardLock;
 import computer.autonet.protocol.account.Lock;
 import computer.autonet.protocol.account.StakeReuse;
 import computer.autonet.protocol.committee.CommitteeCommand;
@@ -123,7 +124,7 @@ public final class StakeReturn {
                 if (withdraw(number, network)) {
                     reportReturned(lock);
                 }
-            } else if (isStake(lock)) {
+            } else if (isStake(lock) || AwardLock.isAward(lock)) {
                 report(number, lock, network);
             }
         });
@@ -200,7 +201,11 @@ public final class StakeReturn {
     }
 
     private String describe(Lock lock) {
-        return "the stake of " + lock.amount().toTokens(SHOWN_DECIMALS) + " ATN as "
+        String amount = lock.amount().toTokens(SHOWN_DECIMALS) + " ATN";
+        if (AwardLock.isAward(lock)) {
+            return "the award of " + amount + " from " + lock.holder().hash().brief();
+        }
+        return "the stake of " + amount + " as "
                 + (lock.holder().kind() == Kind.PROJECT
                         ? lock.purpose() + " in " + lock.holder().hash().brief()
                         : "a validator");
