@@ -14,6 +14,9 @@ final class CertifiedStates {
     /** One state per MiB of heap. A typical one takes some tens of kB. */
     private static final int CACHED = (int) Math.min(4_096, Runtime.getRuntime().maxMemory() >> 20);
 
+    /** How long an idle state stays per entry of its log. Long logs tend to go on, and their states cost the most to read again. */
+    private static final long IDLE_MILLIS_PER_ENTRY = 60_000;
+
     private final Function<ProcessId, ProcessState<?>> disk;
     private final Map<ProcessId, ProcessState<?>> unsaved = new ConcurrentHashMap<>();
     private final Map<ProcessId, ProcessState<?>> cached = Collections.synchronizedMap(new LruMap<>(CACHED));
@@ -42,7 +45,13 @@ final class CertifiedStates {
     }
 
     void saved() {
+        long nowMillis = unsaved.values().stream()
+                .mapToLong(ProcessState::timestampMillis)
+                .max()
+                .orElse(0);
         cached.putAll(unsaved);
+        cached.values()
+                .removeIf(state -> nowMillis - state.timestampMillis() > state.nextSlot() * IDLE_MILLIS_PER_ENTRY);
         unsaved.clear();
     }
 }
