@@ -9,6 +9,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.port.file.Folders;
+import computer.autonet.protocol.process.ProcessState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -102,6 +104,22 @@ class BackupSeriesTest extends GrowingHistory {
         for (int i = 0; i < young.length; i++) {
             assertThat(old[i]).as("cost %d", i).isBetween(1L, young[i] * 102 / 100);
         }
+        assertRestoresTheNetwork();
+    }
+
+    @Test
+    void audit21ALargeStateIsDecodedOnceUntilItsFileChanges() throws IOException {
+        IntStream.range(0, 100).forEach(receiver -> send("receiver " + receiver));
+        add(network);
+        ProcessId account = network.account(owner);
+        var index = new BackupIndex(series().resolve("index"));
+        ProcessState<?> first = index.state(account).orElseThrow();
+        assertThat(index.state(account)).containsSame(first);
+
+        send("another");
+        add(network);
+
+        assertThat(index.state(account).orElseThrow().nextSlot()).isEqualTo(first.nextSlot() + 1);
         assertRestoresTheNetwork();
     }
 
