@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,11 +27,12 @@ final class Table<K extends Comparable<? super K>, V> extends AbstractMap<K, V> 
     }
 
     static <K extends Comparable<? super K>, V> Table<K, V> of(Map<K, V> map) {
-        if (map instanceof Table<K, V> table) {
-            return table;
-        }
-        List<Trie.Leaf<K, V>> leaves = new ArrayList<>(map.size());
-        map.forEach((key, value) -> leaves.add(new Trie.Leaf<>(key, value)));
+        return map instanceof Table<K, V> table ? table : of(map, Function.identity());
+    }
+
+    static <K extends Comparable<? super K>, V, W> Table<K, W> of(Map<K, V> map, Function<V, W> function) {
+        List<Trie.Leaf<K, W>> leaves = new ArrayList<>(map.size());
+        map.forEach((key, value) -> leaves.add(new Trie.Leaf<>(key, function.apply(value))));
         if (!(map instanceof SortedMap<K, V> sorted) || sorted.comparator() != null) {
             leaves.sort(Map.Entry.comparingByKey());
         }

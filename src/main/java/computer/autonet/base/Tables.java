@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,12 @@ public final class Tables {
     /** The table in which {@code key} has {@code value}: at a cost that grows with the table's depth, not its length. */
     public static <K extends Comparable<? super K>, V> SortedMap<K, V> with(Map<K, V> map, K key, V value) {
         return Table.of(map).with(key, value);
+    }
+
+    /** A table with the same keys, and a function of each value. */
+    public static <K extends Comparable<? super K>, V, W> SortedMap<K, W> mapValues(
+            Map<K, V> map, Function<V, W> function) {
+        return Table.of(map, function);
     }
 
     /** The table without {@code key}. */

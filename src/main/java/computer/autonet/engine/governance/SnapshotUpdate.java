@@ -167,12 +167,8 @@ final class SnapshotUpdate {
                 SnapshotKeys.HEADS,
                 (key, row) -> all.putIfAbsent(
                         SnapshotKeys.process(ByteBuffer.wrap(key.toArray()).position(1)), Index.decode(row)));
-        CertifiedHeads heads = CertifiedHeads.NONE;
-        long inFlight = 0;
-        for (Map.Entry<ProcessId, Index> row : all.entrySet()) {
-            heads = heads.with(Map.of(row.getKey(), row.getValue().head()));
-            inFlight += row.getValue().surplus();
-        }
+        CertifiedHeads heads = CertifiedHeads.of(Tables.mapValues(all, Index::head));
+        long inFlight = all.values().stream().mapToLong(Index::surplus).sum();
         if (!heads.match(start.checkpoint().certificate())) {
             throw new UnusableSnapshotException("it differs from checkpoint " + manifest.number());
         }

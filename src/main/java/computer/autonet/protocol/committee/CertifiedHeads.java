@@ -24,6 +24,14 @@ public record CertifiedHeads(
         states = Tables.copyOf(states);
     }
 
+    /** Builds each table at once, which is cheaper than adding its rows in turn. */
+    public static CertifiedHeads of(SortedMap<ProcessId, LogHead> logs) {
+        return new CertifiedHeads(
+                Tables.mapValues(logs, LogHead::entries),
+                Tables.mapValues(logs, LogHead::head),
+                Tables.mapValues(logs, LogHead::stateRoot));
+    }
+
     public long entries(ProcessId process) {
         return entries.getOrDefault(process, 0L);
     }
