@@ -70,18 +70,17 @@ public final class ProjectStatus {
         if (stage instanceof Stage.Gathering && pending >= ChallengeTerms.MAX_PENDING_ROUNDS) {
             return "waiting for the oldest of " + pending + " pending rounds to be settled";
         }
+        String court = state.terms()
+                .challenges()
+                .map(terms -> "; their operators must accept " + terms.court().brief())
+                .orElse("");
         if (stage.isJoiningTime()) {
-            return "giving workers time to join";
+            return "giving workers time to join" + court;
         }
         if (stage instanceof Stage.Gathering gathering) {
             return gathering.turns().isPresent()
                     ? "waiting for the beacon that says who proposes when"
-                    : "waiting for " + missing(state, law)
-                            + state.terms()
-                                    .challenges()
-                                    .map(terms -> "; their operators must accept "
-                                            + terms.court().brief())
-                                    .orElse("");
+                    : "waiting for " + missing(state, law) + court;
         }
         if (stage instanceof Stage.Funding) {
             return "setting the reward aside";
