@@ -5,7 +5,6 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
-import computer.autonet.base.LruMap;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.CorruptEntryException;
 import computer.autonet.codec.GenesisCodec;
@@ -26,11 +25,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -46,15 +43,8 @@ public final class BackupIndex implements Baseline {
     /** Smaller blobs, such as batches, get no marker; they are copied again if a later entry names them. */
     private static final long MARKED_BYTES = 16 * 1024;
 
-    /** Smaller states, such as those of projects and tasks, are cheap to decode and would crowd out the others. */
-    private static final int CACHED_BYTES = 8 * 1024;
-
-    private static final int CACHED_STATES = 64;
-
     private final Path root;
-
-    /** By the hash of their bytes. Writing, verifying and adding a part start from the same states, which keep their tables' hashes. */
-    private final Map<Hash, ProcessState<?>> decoded = Collections.synchronizedMap(new LruMap<>(CACHED_STATES));
+    private final DecodedStates decoded = new DecodedStates();
 
     public BackupIndex(Path root) {
         this.root = root;
@@ -103,19 +93,7 @@ public final class BackupIndex implements Baseline {
 
     @Override
     public Optional<ProcessState<?>> state(ProcessId process) {
-        return read(stateFile(process)).map(bytes -> decode(process, bytes));
-    }
-
-    private ProcessState<?> decode(ProcessId process, byte[] bytes) {
-        if (bytes.length < CACHED_BYTES) {
-            return StateCodec.decode(process, Bytes.of(bytes));
-        }
-        ProcessState<?> state =
-                decoded.computeIfAbsent(Hash.digest(bytes), hash -> StateCodec.decode(process, Bytes.of(bytes)));
-        if (!state.id().equals(process)) {
-            throw damaged(stateFile(process));
-        }
-        return state;
+        return read(stateFile(process)).map(bytes -> decoded.decode(process, bytes));
     }
 
     @Override
@@ -178,6 +156,7 @@ public final class BackupIndex implements Baseline {
     }
 
     public void delete() throws IOException {
+        decoded.clear();
         Files.deleteIfExists(root.resolve("head"));
         Folders.delete(root);
     }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** The states at the last checkpoint. Those that are unsaved or in use are in memory, and the others on disk (CERT-19). */
+/** The states at the last checkpoint. Those that are unsaved or recently changed are in memory, and the others on disk (CERT-19). */
 final class CertifiedStates {
     /** One state per MiB of heap. A typical one takes some tens of kB. */
     private static final int CACHED = (int) Math.min(4_096, Runtime.getRuntime().maxMemory() >> 20);
