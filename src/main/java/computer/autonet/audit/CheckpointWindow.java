@@ -3,6 +3,7 @@ package computer.autonet.audit;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
+import computer.autonet.codec.CheckpointEntries;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.protocol.committee.Certificate;
 import computer.autonet.protocol.committee.CommitteeEvent;
@@ -15,6 +16,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.function.LongPredicate;
 
 /**
  * Finds the checkpoints around the lifetime of some projects (AUDIT-24). It reads the committee's log outwards from their first
@@ -74,26 +76,35 @@ final class CheckpointWindow {
         return certified();
     }
 
-    /** Counts what was read outside the projects' lifetime. */
+    /** Counts what was read since the last entry that is known to lie within the projects' lifetime. */
     private static final class Margin {
+        private final LongPredicate within;
         private int entries;
         private int checkpoints;
 
+        Margin(LongPredicate within) {
+            this.within = within;
+        }
+
         /** Returns whether the entry lies beyond the margin. */
-        boolean endsAt(Draft entry) {
+        boolean endsAt(Optional<Draft> entry) {
+            if (entry.isPresent() && within.test(entry.get().timestampMillis())) {
+                entries = 0;
+                return false;
+            }
             entries++;
-            checkpoints += entry.events().stream().anyMatch(CommitteeEvent.Certified.class::isInstance) ? 1 : 0;
+            checkpoints += relevant(entry).stream().anyMatch(CommitteeEvent.Certified.class::isInstance) ? 1 : 0;
             return checkpoints > MARGIN || entries > MAX_MARGIN_ENTRIES;
         }
     }
 
     private void readBackwards() {
-        var margin = new Margin();
+        var margin = new Margin(millis -> millis >= beginMillis);
         for (long end = beaconSlot; end > 0; end -= BACKWARD_PAGE) {
-            List<Draft> page = page(Math.max(0, end - BACKWARD_PAGE), (int) Math.min(end, BACKWARD_PAGE));
+            List<Optional<Draft>> page = page(Math.max(0, end - BACKWARD_PAGE), (int) Math.min(end, BACKWARD_PAGE));
             for (int i = page.size() - 1; i >= 0; i--) {
-                Draft entry = page.get(i);
-                if (entry.timestampMillis() < beginMillis && margin.endsAt(entry)) {
+                Optional<Draft> entry = page.get(i);
+                if (margin.endsAt(entry)) {
                     return;
                 }
                 new ArrayDeque<>(relevant(entry)).descendingIterator().forEachRemaining(events::addFirst);
@@ -102,11 +113,11 @@ final class CheckpointWindow {
     }
 
     private void readForwards() {
-        var margin = new Margin();
+        var margin = new Margin(millis -> millis <= endMillis);
         for (long slot = beaconSlot; ; slot += FORWARD_PAGE) {
-            List<Draft> page = page(slot, FORWARD_PAGE);
-            for (Draft entry : page) {
-                if (entry.timestampMillis() > endMillis && margin.endsAt(entry)) {
+            List<Optional<Draft>> page = page(slot, FORWARD_PAGE);
+            for (Optional<Draft> entry : page) {
+                if (margin.endsAt(entry)) {
                     return;
                 }
                 events.addAll(relevant(entry));
@@ -117,21 +128,22 @@ final class CheckpointWindow {
         }
     }
 
-    /** Shorter only at the end of the log. */
-    private List<Draft> page(long slot, int size) {
-        List<Draft> page = new ArrayList<>();
+    /** Shorter only at the end of the log. An element is empty where the source has left out an irrelevant entry. */
+    private List<Optional<Draft>> page(long slot, int size) {
+        List<Optional<Draft>> page = new ArrayList<>();
         List<Bytes> part;
         do {
-            part = source.entries(committee, slot + page.size(), size - page.size());
-            part.forEach(stored -> page.add(EntryCodec.read(committee, stored).draft()));
+            part = source.checkpointEntries(committee, slot + page.size(), size - page.size());
+            part.forEach(stored -> page.add(
+                    stored.isEmpty()
+                            ? Optional.empty()
+                            : Optional.of(EntryCodec.read(committee, stored).draft())));
         } while (page.size() < size && LogSource.isFull(part));
         return page;
     }
 
-    private static List<Event> relevant(Draft entry) {
-        return entry.events().stream()
-                .filter(event -> event instanceof CommitteeEvent.Proposed || event instanceof CommitteeEvent.Certified)
-                .toList();
+    private static List<Event> relevant(Optional<Draft> entry) {
+        return entry.map(CheckpointEntries::events).orElse(List.of());
     }
 
     private List<Certificate> certified() {

@@ -51,6 +51,11 @@ public interface LogSource {
         return entries(process, fromSlot).stream().limit(most).toList();
     }
 
+    /** The same, but an entry may be empty if it neither proposes nor completes a checkpoint. */
+    default List<Bytes> checkpointEntries(ProcessId committee, long fromSlot, int most) {
+        return entries(committee, fromSlot, most);
+    }
+
     /** A log, and the slot from which on it will be read. */
     record Place(ProcessId process, long fromSlot) {}
 

@@ -462,11 +462,18 @@ public final class NetworkClient {
 
     /** Entries of a log as they are stored, from a slot on: so many, or fewer if they have so many bytes or no more stand now. */
     public CompletionStage<List<Bytes>> stored(ProcessId process, long fromSlot, int most, int mostBytes) {
+        return stored(process, fromSlot, most, mostBytes, false);
+    }
+
+    /** @param checkpointsOnly lets the node return an entry empty if it neither proposes nor completes a checkpoint */
+    public CompletionStage<List<Bytes>> stored(
+            ProcessId process, long fromSlot, int most, int mostBytes, boolean checkpointsOnly) {
         var request = ReadEntriesRequest.newBuilder()
                 .setProcess(Ids.toProto(process))
                 .setFromSlot(fromSlot)
                 .setMaxEntries(most)
                 .setMaxBytes(mostBytes)
+                .setCheckpointsOnly(checkpointsOnly)
                 .build();
         return Retries.CALL.read(
                 timer,

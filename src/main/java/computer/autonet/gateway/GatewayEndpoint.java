@@ -10,6 +10,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.codec.CheckpointEntries;
 import computer.autonet.codec.GenesisCodec;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.KnownVersions;
@@ -534,8 +535,10 @@ public final class GatewayEndpoint implements GatewayService {
     public Source<ReadEntriesResponse, NotUsed> readEntries(ReadEntriesRequest request) {
         long most = most(request.getMaxEntries(), "entries");
         long mostBytes = most(request.getMaxBytes(), "bytes");
-        return transfers.bounded(log.entries(Ids.fromProto(request.getProcess()), slot(request.getFromSlot()))
+        ProcessId process = Ids.fromProto(request.getProcess());
+        return transfers.bounded(log.entries(process, slot(request.getFromSlot()))
                 .take(most)
+                .map(entry -> request.getCheckpointsOnly() ? CheckpointEntries.filter(process, entry) : entry)
                 .statefulMap(
                         () -> 0L,
                         (before, entry) -> Pair.create(before + entry.size(), Pair.create(before, entry)),

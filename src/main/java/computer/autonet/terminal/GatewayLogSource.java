@@ -62,6 +62,11 @@ public final class GatewayLogSource implements LogSource {
     }
 
     @Override
+    public List<Bytes> checkpointEntries(ProcessId committee, long fromSlot, int most) {
+        return session.await(session.client().stored(committee, fromSlot, most, PART_BYTES, true));
+    }
+
+    @Override
     public Optional<byte[]> blob(BlobId id) {
         return session.await(session.client().findBlob(id));
     }

@@ -6,6 +6,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.codec.CheckpointEntries;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.committee.Certificate;
 import java.io.IOException;
@@ -16,6 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code verify --certificate} on the export that {@code train} writes. */
 class ProjectCheckpointsTest extends GrowingHistory {
@@ -106,8 +109,9 @@ class ProjectCheckpointsTest extends GrowingHistory {
         assertThat(problem(folder, known)).contains("length is damaged");
     }
 
-    @Test
-    void audit24TheWindowHasAMarginOnBothSidesAndReadsNoEarlierHistory() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void audit24TheWindowHasAMarginOnBothSidesAndReadsNoEarlierHistory(boolean nodeFilters) {
         List<Certificate> before = certifyMany(CheckpointWindow.MARGIN + 6);
         ProcessId committee = ProcessId.committee(network.genesis.networkId());
         long slot = network.log(committee).size();
@@ -120,6 +124,13 @@ class ProjectCheckpointsTest extends GrowingHistory {
                         .as("five entries a checkpoint, and one page")
                         .isGreaterThanOrEqualTo(slot - 5 * CheckpointWindow.MARGIN - 16);
                 return super.entries(process, fromSlot);
+            }
+
+            @Override
+            public List<Bytes> checkpointEntries(ProcessId process, long fromSlot, int most) {
+                return entries(process, fromSlot, most).stream()
+                        .map(entry -> nodeFilters ? CheckpointEntries.filter(process, entry) : entry)
+                        .toList();
             }
         };
 

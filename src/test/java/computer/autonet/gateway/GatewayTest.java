@@ -142,6 +142,22 @@ class GatewayTest {
     }
 
     @Test
+    void gate06CheckpointsOnlyReturnsOtherEntriesEmptyAndStillCountsThem() {
+        for (int i = 0; i < 3; i++) {
+            await(node.client.submit(request(sign(ADA, account(ADA), transfer(BOB, "1"), nonce(ADA), soon()))));
+        }
+        var request = ReadEntriesRequest.newBuilder()
+                .setProcess(Ids.toProto(account(ADA)))
+                .setMaxEntries(2)
+                .setMaxBytes(1)
+                .setCheckpointsOnly(true);
+
+        assertThat(await(node.client.readEntries(request.build()).runWith(Sink.seq(), node.system)))
+                .hasSize(2)
+                .allMatch(response -> response.getEntry().isEmpty());
+    }
+
+    @Test
     void gate06ReadEntriesEndsWithTheEntryThatMakesItTheBytesAskedFor() {
         for (int i = 0; i < 3; i++) {
             await(node.client.submit(request(sign(ADA, account(ADA), transfer(BOB, "1"), nonce(ADA), soon()))));
