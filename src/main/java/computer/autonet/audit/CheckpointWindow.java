@@ -77,7 +77,7 @@ final class CheckpointWindow {
     }
 
     /** Counts what was read since the last entry that is known to lie within the projects' lifetime. */
-    private static final class Margin {
+    private final class Margin {
         private final LongPredicate within;
         private int entries;
         private int checkpoints;
@@ -87,7 +87,9 @@ final class CheckpointWindow {
         }
 
         /** Returns whether the entry lies beyond the margin. */
-        boolean endsAt(Optional<Draft> entry) {
+        boolean endsAt(long slot, Optional<Draft> filtered) {
+            // Checkpoints may have stalled while the projects ran, so the limit applies only to an entry of known time.
+            Optional<Draft> entry = entries < MAX_MARGIN_ENTRIES ? filtered : filtered.or(() -> unfiltered(slot));
             if (entry.isPresent() && within.test(entry.get().timestampMillis())) {
                 entries = 0;
                 return false;
@@ -104,7 +106,7 @@ final class CheckpointWindow {
             List<Optional<Draft>> page = page(Math.max(0, end - BACKWARD_PAGE), (int) Math.min(end, BACKWARD_PAGE));
             for (int i = page.size() - 1; i >= 0; i--) {
                 Optional<Draft> entry = page.get(i);
-                if (margin.endsAt(entry)) {
+                if (margin.endsAt(Math.max(0, end - BACKWARD_PAGE) + i, entry)) {
                     return;
                 }
                 new ArrayDeque<>(relevant(entry)).descendingIterator().forEachRemaining(events::addFirst);
@@ -116,8 +118,9 @@ final class CheckpointWindow {
         var margin = new Margin(millis -> millis <= endMillis);
         for (long slot = beaconSlot; ; slot += FORWARD_PAGE) {
             List<Optional<Draft>> page = page(slot, FORWARD_PAGE);
-            for (Optional<Draft> entry : page) {
-                if (margin.endsAt(entry)) {
+            for (int i = 0; i < page.size(); i++) {
+                Optional<Draft> entry = page.get(i);
+                if (margin.endsAt(slot + i, entry)) {
                     return;
                 }
                 events.addAll(relevant(entry));
@@ -140,6 +143,12 @@ final class CheckpointWindow {
                             : Optional.of(EntryCodec.read(committee, stored).draft())));
         } while (page.size() < size && LogSource.isFull(part));
         return page;
+    }
+
+    private Optional<Draft> unfiltered(long slot) {
+        return source.entries(committee, slot, 1).stream()
+                .findFirst()
+                .map(stored -> EntryCodec.read(committee, stored).draft());
     }
 
     private static List<Event> relevant(Optional<Draft> entry) {

@@ -23,7 +23,7 @@ final class DecodedStates {
     private record Source(ProcessId process, Hash content) {}
 
     private final Map<Source, ProcessState<?>> states = new ConcurrentHashMap<>();
-    private final AtomicLong offeredBytes = new AtomicLong();
+    private final AtomicLong totalBytes = new AtomicLong();
 
     ProcessState<?> decode(ProcessId process, byte[] bytes) {
         if (bytes.length < MIN_STATE_BYTES) {
@@ -33,8 +33,10 @@ final class DecodedStates {
         ProcessState<?> state = states.get(source);
         if (state == null) {
             state = StateCodec.decode(process, Bytes.of(bytes));
-            if (offeredBytes.addAndGet(bytes.length) <= MAX_TOTAL_BYTES) {
+            if (totalBytes.addAndGet(bytes.length) <= MAX_TOTAL_BYTES) {
                 states.put(source, state);
+            } else {
+                totalBytes.addAndGet(-bytes.length);
             }
         }
         return state;
@@ -42,6 +44,6 @@ final class DecodedStates {
 
     void clear() {
         states.clear();
-        offeredBytes.set(0);
+        totalBytes.set(0);
     }
 }

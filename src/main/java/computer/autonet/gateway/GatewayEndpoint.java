@@ -537,7 +537,7 @@ public final class GatewayEndpoint implements GatewayService {
         long mostBytes = most(request.getMaxBytes(), "bytes");
         ProcessId process = Ids.fromProto(request.getProcess());
         return transfers.bounded(log.entries(process, slot(request.getFromSlot()))
-                .take(most)
+                .take(request.getCheckpointsOnly() ? Math.min(most, CheckpointEntries.MAX_ENTRIES) : most)
                 .map(entry -> request.getCheckpointsOnly() ? CheckpointEntries.filter(process, entry) : entry)
                 .statefulMap(
                         () -> 0L,

@@ -109,6 +109,33 @@ class ProjectCheckpointsTest extends GrowingHistory {
         assertThat(problem(folder, known)).contains("length is damaged");
     }
 
+    @Test
+    void audit24ALongStretchWithoutCheckpointsEndsTheWindowOnlyAfterTheProjects() {
+        ProcessId committee = ProcessId.committee(network.genesis.networkId());
+        Bytes vote = network.entries(committee, 0).get(0);
+        Certificate late = certify();
+        List<Bytes> log = Stream.concat(
+                        Stream.generate(() -> vote).limit(5_000), network.entries(committee, 0).stream())
+                .toList();
+        var stalled = new RelayedLogs(network) {
+            @Override
+            public List<Bytes> entries(ProcessId process, long fromSlot) {
+                return log.subList((int) fromSlot, log.size());
+            }
+
+            @Override
+            public List<Bytes> checkpointEntries(ProcessId process, long fromSlot, int most) {
+                return entries(process, fromSlot, most).stream()
+                        .map(entry -> CheckpointEntries.filter(process, entry))
+                        .toList();
+            }
+        };
+
+        assertThat(new CheckpointWindow(stalled, committee, 0, 0, network.nowMillis).read())
+                .containsExactly(late);
+        assertThat(new CheckpointWindow(stalled, committee, 0, -1, -1).read()).isEmpty();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void audit24TheWindowHasAMarginOnBothSidesAndReadsNoEarlierHistory(boolean nodeFilters) {
