@@ -1,5 +1,6 @@
 package computer.autonet.api;
 
+import computer.autonet.support.Activity;
 import computer.autonet.support.Notice;
 
 /** Turns the reports of the services into {@link Progress}. */
@@ -8,6 +9,10 @@ final class ProgressEvents {
 
     static Progress of(String line) {
         return Notice.in(line).map(ProgressEvents::of).orElseGet(() -> new Progress.Info(line));
+    }
+
+    static Progress of(Activity activity) {
+        return new Progress.Status(activity.text(), activity.fraction(), activity.timeLeft());
     }
 
     static Progress of(Notice notice) {

@@ -5,7 +5,9 @@ import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.service.train.TrainSettings;
 import computer.autonet.service.train.TrainingListener;
 import computer.autonet.service.train.TrainingRun;
+import computer.autonet.support.Activity;
 import computer.autonet.support.Notice;
+import computer.autonet.support.ProgressScope;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,6 +24,7 @@ final class TrainingCall implements TrainingListener {
     private final List<Progress.Warning> warnings = new ArrayList<>();
     private @Nullable Throwable listenerFailure;
     private boolean ended;
+    private volatile Activity stage = Activity.NONE;
 
     TrainingCall(Consumer<? super Progress> listener) {
         this.listener = Objects.requireNonNull(listener);
@@ -29,7 +32,7 @@ final class TrainingCall implements TrainingListener {
 
     /** Returns the JSON result. */
     String run(TrainSettings settings) {
-        try {
+        try (var scope = ProgressScope.open(this::metered)) {
             return AutonetException.guard(
                     () -> new TrainingRun(settings, this).run().json());
         } finally {
@@ -81,7 +84,18 @@ final class TrainingCall implements TrainingListener {
 
     @Override
     public void activity(String text) {
-        emit(new Progress.Status(text));
+        progress(Activity.of(text));
+    }
+
+    @Override
+    public void progress(Activity activity) {
+        stage = activity;
+        emit(ProgressEvents.of(activity));
+    }
+
+    /** When a metered phase ends, the stage that contains it shows again. */
+    private void metered(Activity phase) {
+        emit(ProgressEvents.of(phase.equals(Activity.NONE) ? stage : phase));
     }
 
     @Override

@@ -2,6 +2,7 @@ package computer.autonet.service.train;
 
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.support.Activity;
 import computer.autonet.support.Notice;
 import java.util.Locale;
 
@@ -18,6 +19,11 @@ public interface TrainingListener {
 
     /** The current activity; empty if there is none. */
     default void activity(String text) {}
+
+    /** The current activity with its progress. */
+    default void progress(Activity activity) {
+        activity(activity.text());
+    }
 
     /** A round has published a model. */
     default void round(RoundSummary round, String line) {

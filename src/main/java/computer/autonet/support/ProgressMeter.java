@@ -1,0 +1,140 @@
+package computer.autonet.support;
+
+import java.io.FilterInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts the work of one phase, and reports its progress and the time left to the {@link ProgressScope} of the thread that started
+ * it. It reports at most once a second, so a short phase is silent. Any thread may advance it. Without a scope it does nothing.
+ */
+public final class ProgressMeter implements AutoCloseable {
+    /** A total that is not known. Such a meter shows only its count. */
+    public static final long UNKNOWN = -1;
+
+    /** The unit of bytes, which are shown as MiB. */
+    public static final String BYTES = "bytes";
+
+    private static final long INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
+    private static final double MEBIBYTE = 1 << 20;
+
+    private record Sample(long nanos, long done) {}
+
+    private final @Nullable ProgressScope scope = ProgressScope.current();
+    private final String activity;
+    private final long total;
+    private final String unit;
+    private final long startNanos = scope == null ? 0 : scope.nanos();
+    private long reportedNanos;
+    private long skipped;
+    private long done;
+
+    /** The speed is measured from the older sample, over at least the last half of the time, which leaves out the warm-up. */
+    private Sample older = new Sample(0, 0);
+
+    private Sample newer = older;
+
+    private ProgressMeter(String activity, long total, String unit) {
+        this.activity = activity;
+        this.total = total;
+        this.unit = unit;
+    }
+
+    /** @param unit a plural noun, or {@link #BYTES} */
+    public static ProgressMeter start(String activity, long total, String unit) {
+        var meter = new ProgressMeter(activity, total, unit);
+        if (meter.scope != null) {
+            meter.scope.add(meter);
+        }
+        return meter;
+    }
+
+    /** Meters the bytes read from a stream, until it is closed. */
+    public static InputStream reading(String activity, long bytes, InputStream source) {
+        ProgressMeter meter = start(activity, bytes, BYTES);
+        return new FilterInputStream(source) {
+            @Override
+            public int read() throws IOException {
+                int value = in.read();
+                meter.advance(value < 0 ? 0 : 1);
+                return value;
+            }
+
+            @Override
+            public int read(byte[] buffer, int offset, int length) throws IOException {
+                int count = in.read(buffer, offset, length);
+                meter.advance(Math.max(0, count));
+                return count;
+            }
+
+            @Override
+            public void close() throws IOException {
+                try (meter) {
+                    in.close();
+                }
+            }
+        };
+    }
+
+    /** Counts work that took no time now, such as the first part of a resumed download. */
+    public synchronized void skip(long amount) {
+        skipped += amount;
+    }
+
+    /** Counts finished work. It takes a lock and reads the clock, so a hot loop counts in batches. */
+    public synchronized void advance(long amount) {
+        if (scope == null) {
+            return;
+        }
+        done += amount;
+        long nanos = scope.nanos() - startNanos;
+        if (nanos - reportedNanos < INTERVAL_NANOS) {
+            return;
+        }
+        reportedNanos = nanos;
+        if (nanos >= 2 * newer.nanos()) {
+            older = newer;
+            newer = new Sample(nanos, done);
+        }
+        scope.report(this, describe(nanos));
+    }
+
+    boolean hasTotal() {
+        return total > 0;
+    }
+
+    private Activity describe(long nanos) {
+        long count = skipped + done;
+        String shownUnit = unit.equals(BYTES) ? "MiB" : unit;
+        if (!hasTotal() || count > total) {
+            return Activity.of(activity + ": " + format(count) + " " + shownUnit + " so far");
+        }
+        Optional<Duration> left = done == older.done()
+                ? Optional.empty()
+                : Optional.of(Duration.ofNanos(
+                        Math.round((double) (nanos - older.nanos()) * (total - count) / (done - older.done()))));
+        return new Activity(
+                activity + ": " + format(count) + " of " + format(total) + " " + shownUnit
+                        + left.map(Activity::clause).orElse(""),
+                OptionalDouble.of((double) count / total),
+                left);
+    }
+
+    private String format(long amount) {
+        return unit.equals(BYTES)
+                ? String.format(Locale.ROOT, "%,.1f", amount / MEBIBYTE)
+                : String.format(Locale.ROOT, "%,d", amount);
+    }
+
+    @Override
+    public void close() {
+        if (scope != null) {
+            scope.remove(this);
+        }
+    }
+}
