@@ -4,12 +4,16 @@ import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.port.federation.SecureSums;
+import computer.autonet.port.federation.StudyOptions;
+import computer.autonet.port.federation.StudyProtocol;
 import computer.autonet.port.federation.StudySettings;
 import computer.autonet.protocol.federation.FederationTerms;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
@@ -79,6 +83,10 @@ public record Study(
                 "epsilon",
                 settings.epsilon().map(Double::doubleToLongBits).stream().toList());
         values.put("delta", List.of(Double.doubleToLongBits(settings.delta())));
+        if (settings.protocol() != StudyProtocol.V1) {
+            values.put("protocol", List.of(settings.protocol().number()));
+            values.putAll(values(settings.options()));
+        }
         Map<String, Hash> digests = new LinkedHashMap<>();
         values.forEach((key, items) -> digests.put(
                 key,
@@ -90,5 +98,33 @@ public record Study(
                                 .toList())
                         .hash()));
         return digests;
+    }
+
+    private static Map<String, List<?>> values(StudyOptions options) {
+        Map<String, List<?>> values = new LinkedHashMap<>();
+        values.put("person", options.person().stream().toList());
+        values.put("ranges", flatten(options.ranges(), Study::bits));
+        values.put("categories", flatten(options.categories(), names -> names));
+        values.put("identifiers", options.identifiers());
+        values.put("training", List.of(options.training().name()));
+        values.put("sample-range", options.sampleRange().map(Study::bits).orElse(List.of()));
+        values.put("evaluate", options.evaluate().map(Hash::toHex).stream().toList());
+        return values;
+    }
+
+    private static List<Long> bits(StudyOptions.Range range) {
+        return List.of(Double.doubleToLongBits(range.low()), Double.doubleToLongBits(range.high()));
+    }
+
+    /** Each column's name, number of items, and items. */
+    private static <T> List<Object> flatten(Map<String, T> byColumn, Function<T, List<?>> toItems) {
+        List<Object> flat = new ArrayList<>();
+        byColumn.forEach((column, value) -> {
+            List<?> items = toItems.apply(value);
+            flat.add(column);
+            flat.add(items.size());
+            flat.addAll(items);
+        });
+        return flat;
     }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param label the column to predict; absent for image folders and for a language model
  * @param classes every class, in the order of the model's outputs; empty for regression and for a language model
  * @param text the column that a text encoder reads
- * @param model {@code auto}, {@code mlp}, or the name or folder of a pretrained model
+ * @param model {@code auto}, {@code mlp}, {@code trees}, or the name or folder of a pretrained model
  * @param columns the input columns of a table; if empty, all but the label and {@code ignored}
  * @param categorical columns to read as categories, whatever their values look like
  * @param loraRank 0 for the model's default
@@ -31,8 +31,11 @@ public record StudySettings(
         Optional<Integer> rounds,
         Optional<Integer> steps,
         Optional<Double> epsilon,
-        double delta) {
+        double delta,
+        StudyProtocol protocol,
+        StudyOptions options) {
     public static final String AUTO = "auto";
+    public static final String TREES = "trees";
     public static final double DEFAULT_DELTA = 1e-6;
 
     public StudySettings {
@@ -40,6 +43,81 @@ public record StudySettings(
         columns = List.copyOf(columns);
         ignored = List.copyOf(ignored);
         categorical = List.copyOf(categorical);
+    }
+
+    /** A study with the latest protocol and no further options. */
+    public StudySettings(
+            String name,
+            Optional<String> label,
+            List<String> classes,
+            Optional<String> text,
+            String model,
+            List<String> columns,
+            List<String> ignored,
+            List<String> categorical,
+            int loraRank,
+            Optional<Integer> rounds,
+            Optional<Integer> steps,
+            Optional<Double> epsilon,
+            double delta) {
+        this(
+                name,
+                label,
+                classes,
+                text,
+                model,
+                columns,
+                ignored,
+                categorical,
+                loraRank,
+                rounds,
+                steps,
+                epsilon,
+                delta,
+                StudyProtocol.LATEST,
+                StudyOptions.NONE);
+    }
+
+    public StudySettings withProtocol(StudyProtocol value) {
+        return new StudySettings(
+                name,
+                label,
+                classes,
+                text,
+                model,
+                columns,
+                ignored,
+                categorical,
+                loraRank,
+                rounds,
+                steps,
+                epsilon,
+                delta,
+                value,
+                options);
+    }
+
+    public StudySettings withOptions(StudyOptions value) {
+        return new StudySettings(
+                name,
+                label,
+                classes,
+                text,
+                model,
+                columns,
+                ignored,
+                categorical,
+                loraRank,
+                rounds,
+                steps,
+                epsilon,
+                delta,
+                protocol,
+                value);
+    }
+
+    public boolean trainsTrees() {
+        return model.equals(TREES);
     }
 
     /** A study of a table with all defaults: a regression if {@code classes} is empty. */
