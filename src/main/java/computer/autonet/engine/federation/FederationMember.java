@@ -224,8 +224,17 @@ public final class FederationMember implements SecureSums, AutoCloseable {
         }
     }
 
+    @Override
+    public List<String> absent(int number) {
+        return absentFrom(number).stream().map(Identity::brief).toList();
+    }
+
+    private List<Identity> absentFrom(int sum) {
+        return member.missing(member.log().sum(sum).dealers.orElseThrow());
+    }
+
     private void reportAbsences(Request request) {
-        List<Identity> now = member.missing(member.log().sum(nextSum).dealers.orElseThrow());
+        List<Identity> now = absentFrom(nextSum);
         if (!now.equals(absent)) {
             absent = now;
             member.listener()

@@ -1,6 +1,7 @@
 package computer.autonet.port.federation;
 
 import computer.autonet.base.Hash;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** One member's access to the sums of a federation. Each sum adds one integer vector per member, and reveals only the total. */
@@ -49,6 +50,11 @@ public interface SecureSums {
     /** Tells this run from every other, also from one with the same study file on another network. The same when it resumes. */
     default Hash runId() {
         return Hash.digest(localSecret());
+    }
+
+    /** The short addresses of the members whose vectors are not in a complete sum. The same for all members. */
+    default List<String> absent(int number) {
+        return List.of();
     }
 
     /**
