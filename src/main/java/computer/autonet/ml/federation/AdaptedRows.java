@@ -59,12 +59,22 @@ final class AdaptedRows implements StudyRows {
     }
 
     @Override
+    public List<StudyPreview.Sum> sums() {
+        return start.preprocessing().target() instanceof NumberTarget
+                ? List.of(
+                        new StudyPreview.Sum("histograms", "the number of examples, and of labels by power of two"),
+                        new StudyPreview.Sum("moments", "the label's mean and variance"),
+                        AveragingRounds.PREVIEW)
+                : List.of(new StudyPreview.Sum("histograms", "the number of examples"), AveragingRounds.PREVIEW);
+    }
+
+    @Override
     public double rowsNeeded(PrivacyBudget budget, SecureSums.Quorum quorum) {
         throw new IllegalStateException("adapters are trained only without a budget");
     }
 
     @Override
-    public Fitted fit(BudgetedSums sums, int[] rows) throws InterruptedException {
+    public Fitted fit(BudgetedSums sums, int[] rows, int[] heldOut) throws InterruptedException {
         TargetEncoding unscaled = start.preprocessing().target();
         boolean regression = unscaled instanceof NumberTarget;
         var histograms = JointHistograms.sum(sums, regression ? List.of(examples.labels()) : List.of(), rows);
@@ -80,8 +90,8 @@ final class AdaptedRows implements StudyRows {
                 histograms.rows(),
                 List.of(start.manifest().schema().input() + ", read by a pretrained model with LoRA adapters"),
                 List.of(),
-                rounds.describe(),
-                heldOut -> StudyRows.scores(model, parameters, select(target, spaced(heldOut))));
+                TrainingHistory.of(rounds.describe()),
+                scored -> StudyRows.scores(model, parameters, select(target, spaced(scored))));
     }
 
     private NumberTarget scaled(BudgetedSums sums, JointHistograms histograms, int[] rows) throws InterruptedException {

@@ -19,6 +19,10 @@ import java.util.Optional;
  * @param plan of the first round; its learning rate falls linearly
  */
 record AveragingRounds(TrainingPlan plan, int rounds) {
+    static final StudyPreview.Sum PREVIEW = new StudyPreview.Sum(
+            "rounds",
+            "the row count and the model updates of the members present, so a member's absence shows its row count");
+
     /** The family's defaults for that many rows, unless the study has its own. */
     static AveragingRounds of(StudySettings study, ModelManifest manifest, double rows, int members) {
         ModelFamily.Hyperparameters defaults =

@@ -47,13 +47,33 @@ final class BudgetedSums {
                         || !Double.isFinite(release.sensitivity()))) {
             throw new IllegalStateException("the privacy budget does not cover the sum " + name);
         }
-        if (length > sums.maxLength()) {
-            throw tooLong(length, sums.maxLength());
-        }
-        var request = new SecureSums.Request(
-                next++, name, length, stage == Stage.HISTOGRAMS || stage == Stage.MOMENTS, stage == Stage.METRICS);
-        long[] total = sums.sum(request, () -> withNoise(own.get(), release));
+        long[] total = request(
+                name,
+                length,
+                stage == Stage.HISTOGRAMS || stage == Stage.MOMENTS,
+                stage == Stage.METRICS,
+                () -> withNoise(own.get(), release));
         return Arrays.stream(total).mapToDouble(FixedPoint::toReal).toArray();
+    }
+
+    /** The total of integers in any unit, with all its bits. No budget covers it. */
+    long[] exact(String name, int length, boolean needsEveryone, Supplier<long[]> own) throws InterruptedException {
+        if (isPrivate()) {
+            throw new IllegalStateException("the privacy budget does not cover the sum " + name);
+        }
+        return request(name, length, needsEveryone, false, own);
+    }
+
+    int maxLength() {
+        return sums.maxLength();
+    }
+
+    private long[] request(String name, int length, boolean needsEveryone, boolean last, Supplier<long[]> own)
+            throws InterruptedException {
+        if (length > maxLength()) {
+            throw tooLong(length, maxLength());
+        }
+        return sums.sum(new SecureSums.Request(next++, name, length, needsEveryone, last), own);
     }
 
     /** Like {@link #sum}, for counts of rows. Without noise, two counts share a value, which halves the largest sum of most runs. */

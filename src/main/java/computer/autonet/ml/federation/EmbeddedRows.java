@@ -85,6 +85,15 @@ final class EmbeddedRows implements StudyRows {
                 + "clipped gradients";
     }
 
+    @Override
+    public List<StudyPreview.Sum> sums() {
+        String values = "the embeddings' lengths" + (unscaled instanceof NumberTarget ? " and the labels" : "");
+        return List.of(
+                new StudyPreview.Sum("histograms", "the number of examples, and counts by power of two of " + values),
+                new StudyPreview.Sum("moments", "the mean embedding, and the mean and variance of " + values),
+                GradientRounds.PREVIEW);
+    }
+
     /** The gradients of a class's rows must add up to more than the noise on that class's weights. */
     @Override
     public double rowsNeeded(PrivacyBudget budget, SecureSums.Quorum quorum) {
@@ -94,7 +103,7 @@ final class EmbeddedRows implements StudyRows {
     }
 
     @Override
-    public Fitted fit(BudgetedSums sums, int[] rows) throws InterruptedException {
+    public Fitted fit(BudgetedSums sums, int[] rows, int[] heldOut) throws InterruptedException {
         ParsedColumn lengths = embed();
         boolean classes = unscaled instanceof ClassTarget;
         var histograms =
@@ -124,8 +133,8 @@ final class EmbeddedRows implements StudyRows {
                 moments.rows(),
                 List.of(start.manifest().schema().input() + ", embedded by a frozen encoder"),
                 List.of(),
-                rounds.describe(),
-                heldOut -> Arrays.stream(heldOut)
+                TrainingHistory.of(rounds.describe()),
+                scored -> Arrays.stream(scored)
                         .mapToDouble(row -> score(parameters, target, row))
                         .toArray());
     }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -74,6 +75,11 @@ public final class FederatedLearner implements AutoCloseable {
     /** The number of labelled rows, images or text examples. */
     public int rows() {
         return rows.count();
+    }
+
+    /** The columns that are used and left out, and what each sum discloses. */
+    public StudyPreview preview() {
+        return new StudyPreview(rows.columns(), new TreeMap<>(), rows.sums());
     }
 
     /** Throws DATASET_TOO_LARGE if a sum would be longer than {@code maxLength}, as far as that is known before the first. */
@@ -152,7 +158,7 @@ public final class FederatedLearner implements AutoCloseable {
         int[] heldOut = indices(split, true);
 
         var budgeted = new BudgetedSums(sums, budget, noise);
-        StudyRows.Fitted joint = rows.fit(budgeted, training);
+        StudyRows.Fitted joint = rows.fit(budgeted, training, heldOut);
         double[] scores = heldOut.length == 0 ? new double[0] : joint.scores().apply(heldOut);
         var score = JointScore.sum(budgeted, joint.model().manifest().schema(), scores);
         var shared = new StudyReport(

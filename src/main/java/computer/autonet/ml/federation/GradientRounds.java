@@ -14,6 +14,8 @@ import java.util.Locale;
  */
 record GradientRounds(ClippedGradient gradient, int rounds, double rate, double prior) {
     static final int DEFAULT_ROUNDS = 60;
+    static final StudyPreview.Sum PREVIEW =
+            new StudyPreview.Sum("rounds", "the total of the clipped gradients of the members present");
 
     private static final double BETA_1 = 0.9;
     private static final double BETA_2 = 0.99;

@@ -28,7 +28,9 @@ final class LocalBaseline {
         if (alone == null) {
             try {
                 alone = rows.fit(
-                        new BudgetedSums(new SingleMemberSums(), Optional.empty(), new SecureRandom()), training);
+                        new BudgetedSums(new SingleMemberSums(), Optional.empty(), new SecureRandom()),
+                        training,
+                        heldOut);
             } catch (InterruptedException e) {
                 throw new IllegalStateException("a single member waits for nobody", e);
             }

@@ -28,7 +28,7 @@ record StudyReport(
     ModelCard card() {
         Map<String, String> recipe = new LinkedHashMap<>();
         recipe.put("members", Integer.toString(quorum.members()));
-        recipe.put("training", fitted.training());
+        recipe.put("training", fitted.history().description());
         return ModelCard.ofStudy(
                 study.name(),
                 Stream.concat(Stream.of(rows()), fitted.schema().stream()).toList(),

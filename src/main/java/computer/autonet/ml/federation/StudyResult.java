@@ -105,10 +105,15 @@ public final class StudyResult {
 
     /** A model's accuracy, RMSE or loss on labelled data, which is read as {@code predict} reads it. */
     public static double score(SavedModel model, Path data) {
+        return score(model, data, ReadOptions.DEFAULTS);
+    }
+
+    /** The same for a file with the member's sheet, encoding, decimal mark and date order. */
+    public static double score(SavedModel model, Path data, ReadOptions reading) {
         TrainableModel opened = model.open(Runtime.getRuntime().availableProcessors());
         float[] parameters = model.parameters().toArray();
         List<Trainer.Measured> parts = new ArrayList<>();
-        try (var importer = new DataImporter(ReadOptions.DEFAULTS, line -> {})) {
+        try (var importer = new DataImporter(reading, line -> {})) {
             ExampleBatches.forEach(
                     importer.analyze(data, model.preprocessing()),
                     line -> {},

@@ -32,7 +32,7 @@ interface StudyRows {
             double rows,
             List<String> schema,
             List<String> dropped,
-            String training,
+            TrainingHistory history,
             Function<int[], double[]> scores) {}
 
     /** What the members' inputs must have in common. */
@@ -49,11 +49,14 @@ interface StudyRows {
     /** What the training sums contain, for people. */
     String shared();
 
+    /** The sums of {@link #fit}. */
+    List<StudyPreview.Sum> sums();
+
     /** With fewer training rows in all, the budget's noise drowns the data. */
     double rowsNeeded(PrivacyBudget budget, SecureSums.Quorum quorum);
 
-    /** Runs every sum but that of the metrics, on the rows with these indices. */
-    Fitted fit(BudgetedSums sums, int[] rows) throws InterruptedException;
+    /** Runs every sum but that of the metrics, on the rows with these indices. The held-out rows may only choose the round. */
+    Fitted fit(BudgetedSums sums, int[] rows, int[] heldOut) throws InterruptedException;
 
     /** The {@link Fitted#scores} of a set. */
     static double[] scores(TrainableModel model, float[] parameters, EncodedExamples examples) {

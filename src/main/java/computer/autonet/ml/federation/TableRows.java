@@ -4,35 +4,17 @@ import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.ml.data.dataset.MemberTable;
 import computer.autonet.ml.data.dataset.ParsedColumn;
-import computer.autonet.ml.data.dataset.Preprocessing;
-import computer.autonet.ml.data.dataset.Preprocessing.ClassTarget;
 import computer.autonet.ml.data.dataset.Preprocessing.TargetEncoding;
-import computer.autonet.ml.model.CpuModel;
-import computer.autonet.ml.model.DenseNetwork;
-import computer.autonet.ml.model.RandomExamples;
-import computer.autonet.ml.model.TableInputs;
-import computer.autonet.ml.model.mlp.MlpFamily;
 import computer.autonet.port.federation.SecureSums;
 import computer.autonet.port.federation.StudySettings;
-import computer.autonet.port.training.EncodedExamples;
-import computer.autonet.port.training.ExampleSchema;
-import computer.autonet.port.training.ModelFamily;
-import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
-import computer.autonet.protocol.learning.Parameters;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-/** A table, from which the members train an MLP: by averaging, or by adding gradients if they have a budget or different classes. */
+/** A table, from which the members learn a schema and then a model. */
 record TableRows(StudySettings study, MemberTable table, TargetEncoding target, Consumer<String> lines)
         implements StudyRows {
-    /** Clipping harder biases a classifier toward the majority class. */
-    private static final double CLIP_NORM = 6;
-
-    private static final double GRADIENT_RATE = 0.03;
-
     @Override
     public List<String> columns() {
         return table.inputs().stream().map(ParsedColumn::key).toList();
@@ -68,66 +50,43 @@ record TableRows(StudySettings study, MemberTable table, TargetEncoding target, 
     }
 
     @Override
-    public Fitted fit(BudgetedSums sums, int[] rows) throws InterruptedException {
+    public Fitted fit(BudgetedSums sums, int[] rows, int[] heldOut) throws InterruptedException {
         var schema = new JointSchema(sums, table, target, rows);
         schema.warnings().forEach(lines);
-        Preprocessing preprocessing = schema.preprocessing();
-        Map<String, byte[]> files = Map.of(Preprocessing.FILE, preprocessing.toBytes());
-        var family = new MlpFamily();
-        ModelManifest manifest = family.design(new ModelFamily.Request(
-                        StudyRows.references(files),
-                        RandomExamples.of(preprocessing.schema(), 1, SEED),
-                        Math.round(schema.rows()),
-                        Optional.empty(),
-                        0))
-                .manifest();
-        var model = (CpuModel) family.open(manifest, Map.of(), 1);
-        Optional<EncodedExamples> own =
-                rows.length == 0 ? Optional.empty() : Optional.of(table.encode(preprocessing, rows));
-        float[] parameters;
-        String training;
-        if (sums.isPrivate() || cannotAverage(sums, rows)) {
-            var gradient = new ClippedGradient(
-                    (DenseNetwork) model.network(),
-                    target.schema(),
-                    sums.isPrivate() ? CLIP_NORM : ClippedGradient.MAX_NORM);
-            var rounds = new GradientRounds(
-                    gradient,
-                    study.rounds().orElse(GradientRounds.DEFAULT_ROUNDS),
-                    GRADIENT_RATE,
-                    sums.isPrivate() ? 0 : model.penalty() * schema.rows());
-            parameters = rounds.train(sums, model.initial(SEED), dense(manifest.schema(), own), schema.rows());
-            training = rounds.describe();
-        } else {
-            var rounds = AveragingRounds.of(study, manifest, schema.rows(), sums.members());
-            parameters = rounds.train(sums, model, model.initial(SEED), own);
-            training = rounds.describe();
-        }
+        TrainedModel trained = train(sums, schema, rows, heldOut);
+        SavedModel model = trained.model();
         return new Fitted(
-                new SavedModel(manifest, Map.of(), files, Parameters.of(parameters)),
+                model,
                 schema.rows(),
                 schema.describe(),
                 schema.dropped(),
-                training,
-                heldOut -> StudyRows.scores(model, parameters, table.encode(preprocessing, heldOut)));
+                trained.history(),
+                scored -> StudyRows.scores(
+                        model.open(1), model.parameters().toArray(), table.encode(schema.preprocessing(), scored)));
     }
 
-    /** A study that sets its rounds or steps has chosen averaging. */
-    private boolean cannotAverage(BudgetedSums sums, int[] rows) throws InterruptedException {
-        return study.rounds().isEmpty()
-                && study.steps().isEmpty()
-                && target instanceof ClassTarget classes
-                && ClassCoverage.isUneven(sums, table.label(), classes.labels().size(), rows);
+    @Override
+    public List<StudyPreview.Sum> sums() {
+        return Stream.concat(
+                        Stream.of(
+                                new StudyPreview.Sum(
+                                        "histograms",
+                                        "the row count, and each column's counts by power of two, year or hash of a word; a member who guesses a word can look up its count"),
+                                new StudyPreview.Sum("moments", "the mean and variance of each numeric column")),
+                        trainingSums().stream())
+                .toList();
     }
 
-    private static ClippedGradient.Examples dense(ExampleSchema schema, Optional<EncodedExamples> own) {
-        ExampleSchema.Features features = schema.input().featurePart().orElseThrow();
-        int width = TableInputs.width(features);
-        return new ClippedGradient.Examples(
-                own.map(EncodedExamples::count).orElse(0),
-                rows -> TableInputs.oneHot(features, width, own.orElseThrow(), rows),
-                schema.target() instanceof ExampleSchema.Classes
-                        ? row -> own.orElseThrow().label(row)
-                        : row -> own.orElseThrow().target(row));
+    private List<StudyPreview.Sum> trainingSums() {
+        return mlp().sums();
+    }
+
+    private TrainedModel train(BudgetedSums sums, JointSchema schema, int[] rows, int[] heldOut)
+            throws InterruptedException {
+        return mlp().train(sums, schema, rows, heldOut);
+    }
+
+    private MlpTraining mlp() {
+        return new MlpTraining(study, table, target);
     }
 }

@@ -96,7 +96,8 @@ class FederatedBankingTest {
                                 new BudgetedSums(sums, budget, new SeededNoise(index)),
                                 IntStream.range(0, members.get(index).count())
                                         .filter(row -> row % 10 != 0)
-                                        .toArray()))
+                                        .toArray(),
+                                new int[0]))
                 .get(0)
                 .model()
                 .parameters()
