@@ -36,6 +36,7 @@ final class JointSchema {
     private final MemberTable table;
     private final List<String> warnings = new ArrayList<>();
     private final double rows;
+    private final Optional<BoundedColumn> label;
     private final Preprocessing preprocessing;
 
     /** The columns of the first sum. */
@@ -66,6 +67,7 @@ final class JointSchema {
             throw histograms.tooFewRows("no column is left to learn from");
         }
         rows = moments.rows();
+        label = bounded.stream().skip(inputs).findFirst();
         if (target instanceof NumberTarget && table.revision().isCurrent()) {
             formats.put(target.column(), table.jointFormat(CellKind.NUMBER, false));
         }
@@ -150,6 +152,11 @@ final class JointSchema {
     /** About this member's own rows, so they are not for the shared report. */
     List<String> warnings() {
         return warnings;
+    }
+
+    /** A regression's label, with its range. */
+    Optional<BoundedColumn> label() {
+        return label;
     }
 
     double rows() {

@@ -7,6 +7,7 @@ import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.DecimalMark;
+import computer.autonet.port.federation.StudyOptions;
 import computer.autonet.port.federation.StudySettings;
 import computer.autonet.port.training.TrainingPlan;
 import java.util.List;
@@ -65,14 +66,34 @@ final class StudyChecks {
 
     static void checkTable(StudySettings study) {
         refuseIf(
-                !Set.of(StudySettings.AUTO, "mlp").contains(study.model()) || study.loraRank() != 0,
-                "a federation trains an MLP on a table, and the study has "
+                !Set.of(StudySettings.AUTO, "mlp", "trees").contains(study.model()) || study.loraRank() != 0,
+                "a federation trains an MLP or trees on a table, and the study has "
                         + (study.loraRank() != 0 ? "lora" : "the model " + Cells.quote(study.model())),
                 "leave out model and lora, or name a text column with text");
         refuseIf(
                 study.epsilon().isPresent() && study.steps().isPresent(),
                 "with epsilon, each round is one step",
                 "leave out steps, or set rounds");
+        if (study.trainsTrees()) {
+            checkTrees(study);
+        }
+    }
+
+    /** FEDT-01. */
+    private static void checkTrees(StudySettings study) {
+        refuseIf(
+                study.epsilon().isPresent(),
+                "trees cannot be trained with epsilon",
+                "write model=mlp to train an MLP with epsilon");
+        refuseIf(
+                study.steps().isPresent() || study.options().training() != StudyOptions.Training.AUTO,
+                "each round of trees is one boosting step",
+                "leave out steps and training, or set rounds");
+        refuseIf(
+                study.classes().size() > TreeTraining.MAX_CLASSES,
+                "a federation's trees take at most " + TreeTraining.MAX_CLASSES + " classes, and the study has "
+                        + study.classes().size(),
+                "write model=mlp, or merge rare classes");
     }
 
     /** For a study that starts from a pretrained model, with adapters or only a head. */

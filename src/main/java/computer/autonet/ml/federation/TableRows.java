@@ -35,13 +35,18 @@ record TableRows(StudySettings study, MemberTable table, TargetEncoding target, 
 
     @Override
     public long longestSum() {
-        return JointHistograms.length(JointSchema.counted(table, target).size());
+        return Math.max(
+                JointHistograms.length(JointSchema.counted(table, target).size()),
+                study.trainsTrees() ? trees().longestSum() : 0);
     }
 
     @Override
     public String shared() {
         return "counts of each column's values by size or hash, means and variances, "
-                + (study.epsilon().isPresent() ? "clipped gradients" : "counts of the classes, model updates");
+                + (study.epsilon().isPresent()
+                        ? "clipped gradients"
+                        : "counts of the classes, "
+                                + (study.trainsTrees() ? "quantiles, histograms of gradients" : "model updates"));
     }
 
     @Override
@@ -78,12 +83,18 @@ record TableRows(StudySettings study, MemberTable table, TargetEncoding target, 
     }
 
     private List<StudyPreview.Sum> trainingSums() {
-        return mlp().sums();
+        return study.trainsTrees() ? TreeTraining.SUMS : mlp().sums();
     }
 
     private TrainedModel train(BudgetedSums sums, JointSchema schema, int[] rows, int[] heldOut)
             throws InterruptedException {
-        return mlp().train(sums, schema, rows, heldOut);
+        return study.trainsTrees()
+                ? trees().train(sums, schema, rows, heldOut)
+                : mlp().train(sums, schema, rows, heldOut);
+    }
+
+    private TreeTraining trees() {
+        return new TreeTraining(study, table);
     }
 
     private MlpTraining mlp() {

@@ -82,7 +82,7 @@ record BinnedColumn(int input, boolean categorical, float[] thresholds, byte[] b
     }
 
     /** The first threshold lies below all ordinary numbers, so that a split can separate the missing ones from the rest. */
-    private static float[] quantiles(float[] sorted, int maxBins) {
+    static float[] quantiles(float[] sorted, int maxBins) {
         int[] runEnds = IntStream.rangeClosed(1, sorted.length)
                 .filter(end -> end == sorted.length || sorted[end] != sorted[end - 1])
                 .toArray();
