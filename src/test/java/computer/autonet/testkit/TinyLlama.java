@@ -18,17 +18,22 @@ public final class TinyLlama {
     public static final int START = 256;
     public static final int END = 257;
 
-    private static final DecoderShape SHAPE = new DecoderShape(2, 32, 4, 2, 8, 48, 258, 256, 1e-5f, true, false);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private TinyLlama() {}
 
     public static Path write(Path folder) throws IOException {
+        return write(folder, 32, 48);
+    }
+
+    /** With layers of other widths. */
+    public static Path write(Path folder, int hidden, int intermediate) throws IOException {
+        var shape = new DecoderShape(2, hidden, 4, 2, hidden / 4, intermediate, 258, 256, 1e-5f, true, false);
         Files.writeString(Files.createDirectories(folder).resolve("config.json"), """
-                {"model_type": "llama", "num_hidden_layers": 2, "hidden_size": 32, "num_attention_heads": 4,
-                 "num_key_value_heads": 2, "intermediate_size": 48, "vocab_size": 258, "max_position_embeddings": 256,
+                {"model_type": "llama", "num_hidden_layers": 2, "hidden_size": %d, "num_attention_heads": 4,
+                 "num_key_value_heads": 2, "intermediate_size": %d, "vocab_size": 258, "max_position_embeddings": 256,
                  "rms_norm_eps": 1e-5, "tie_word_embeddings": true, "eos_token_id": 257}
-                """);
+                """.formatted(hidden, intermediate));
         Files.writeString(folder.resolve("tokenizer.json"), tokenizer());
         Files.writeString(
                 folder.resolve("tokenizer_config.json"),
@@ -50,7 +55,7 @@ public final class TinyLlama {
         Files.write(
                 folder.resolve("model.safetensors"),
                 new LlamaFamily()
-                        .withRandomWeights(SHAPE, sample, 1)
+                        .withRandomWeights(shape, sample, 1)
                         .frozen()
                         .values()
                         .iterator()

@@ -3,9 +3,10 @@ package computer.autonet.ml.tensor;
 import static computer.autonet.ml.tensor.FrozenBlock.HIGH_HALF;
 import static computer.autonet.ml.tensor.FrozenBlock.PAIRS;
 import static computer.autonet.ml.tensor.FrozenBlock.ROWS;
+import static computer.autonet.ml.tensor.VectorKernels.FLOAT;
+import static computer.autonet.ml.tensor.VectorKernels.INT;
 import static computer.autonet.ml.tensor.VectorKernels.LANES;
 
-import java.util.stream.IntStream;
 import jdk.incubator.vector.FloatVector;
 import jdk.incubator.vector.IntVector;
 import jdk.incubator.vector.VectorOperators;
@@ -14,14 +15,6 @@ import jdk.incubator.vector.VectorSpecies;
 /** {@link BlockUnpacker} on the Vector API, for the panels of {@link VectorKernels}. */
 final class VectorBlockUnpacker extends BlockUnpacker {
     private static final VectorSpecies<Integer> INTS = IntVector.SPECIES_PREFERRED;
-
-    /** Processors with narrower vectors have no gather instruction, and the Vector API emulates it slowly. */
-    private static final boolean GATHERS = LANES >= 8;
-
-    private static final int[] PAIR_COLUMNS =
-            IntStream.range(0, LANES).map(lane -> lane * PAIRS).toArray();
-    private static final int[] F32_COLUMNS =
-            IntStream.range(0, LANES).map(lane -> lane * ROWS).toArray();
 
     private VectorBlockUnpacker() {
         super(LANES);
@@ -46,25 +39,25 @@ final class VectorBlockUnpacker extends BlockUnpacker {
 
     private static void copyWords(int[] words, int from, int depth, float[] panel, int to) {
         for (int p = 0; p < depth; p++) {
-            IntVector.fromArray(INTS, words, from + p * ROWS)
-                    .reinterpretAsFloats()
+            FLOAT.cast(INT.cast(IntVector.fromArray(INTS, words, from + p * ROWS))
+                            .reinterpretAsFloats())
                     .intoArray(panel, to + p * LANES);
         }
     }
 
     private static void copyHalves(int[] words, int from, int shift, int depth, float[] panel, int to) {
         for (int p = 0; p < depth; p++) {
-            IntVector.fromArray(INTS, words, from + p * PAIRS)
-                    .lanewise(VectorOperators.LSHL, shift)
-                    .and(HIGH_HALF)
-                    .reinterpretAsFloats()
+            FLOAT.cast(INT.cast(IntVector.fromArray(INTS, words, from + p * PAIRS))
+                            .lanewise(VectorOperators.LSHL, shift)
+                            .and(HIGH_HALF)
+                            .reinterpretAsFloats())
                     .intoArray(panel, to + p * LANES);
         }
     }
 
     @Override
     void columnsToLanes(FrozenBlock block, int column, int count, float[] panel, int offset) {
-        if (count < LANES || !GATHERS) {
+        if (count < LANES) {
             super.columnsToLanes(block, column, count, panel, offset);
         } else if (block.format() == FrozenBlock.Format.F32) {
             gatherWords(block.words(), column * ROWS, panel, offset);
@@ -76,35 +69,38 @@ final class VectorBlockUnpacker extends BlockUnpacker {
         }
     }
 
+    /** Scalar, because the Vector API's gather makes vectors of its own, which it allocates unless C2 has their profile. */
     private static void gatherWords(int[] words, int from, float[] panel, int to) {
         for (int row = 0; row < ROWS; row++) {
-            IntVector.fromArray(INTS, words, from + row, F32_COLUMNS, 0)
-                    .reinterpretAsFloats()
-                    .intoArray(panel, to + row * LANES);
+            for (int lane = 0; lane < LANES; lane++) {
+                panel[to + row * LANES + lane] = Float.intBitsToFloat(words[from + row + lane * ROWS]);
+            }
         }
     }
 
     private static void gatherHalves(int[] words, int from, float[] panel, int to) {
         for (int row = 0; row < PAIRS; row++) {
-            var pair = IntVector.fromArray(INTS, words, from + row, PAIR_COLUMNS, 0);
-            pair.lanewise(VectorOperators.LSHL, 16).reinterpretAsFloats().intoArray(panel, to + row * LANES);
-            pair.and(HIGH_HALF).reinterpretAsFloats().intoArray(panel, to + (PAIRS + row) * LANES);
+            for (int lane = 0; lane < LANES; lane++) {
+                int pair = words[from + row + lane * PAIRS];
+                panel[to + row * LANES + lane] = Float.intBitsToFloat(pair << 16);
+                panel[to + (PAIRS + row) * LANES + lane] = Float.intBitsToFloat(pair & HIGH_HALF);
+            }
         }
     }
 
     /** Replaces words with an F16 value in their high half by that value, as {@link FrozenBlock} does. */
     private static void widenF16(float[] panel, int from, int to) {
         for (int i = from; i < to; i += LANES) {
-            var word = FloatVector.fromArray(VectorKernels.SPECIES, panel, i).reinterpretAsInts();
+            var word = INT.cast(FLOAT.cast(FloatVector.fromArray(VectorKernels.SPECIES, panel, i))
+                    .reinterpretAsInts());
             var normal = word.lanewise(VectorOperators.LSHR, 3)
                     .and(FrozenBlock.F16_MAGNITUDE)
                     .add(FrozenBlock.F16_REBIAS);
-            normal.reinterpretAsFloats()
-                    .fma(2f, -FrozenBlock.F16_MIN_NORMAL)
-                    .reinterpretAsInts()
-                    .min(normal)
-                    .or(word.and(Integer.MIN_VALUE))
-                    .reinterpretAsFloats()
+            var subnormal = FLOAT.cast(normal.reinterpretAsFloats()).fma(2f, -FrozenBlock.F16_MIN_NORMAL);
+            FLOAT.cast(INT.cast(subnormal.reinterpretAsInts())
+                            .min(normal)
+                            .or(word.and(Integer.MIN_VALUE))
+                            .reinterpretAsFloats())
                     .intoArray(panel, i);
         }
     }

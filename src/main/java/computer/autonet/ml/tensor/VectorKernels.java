@@ -14,6 +14,7 @@ import static computer.autonet.ml.tensor.ScalarKernels.P;
 import static computer.autonet.ml.tensor.ScalarKernels.ROUNDER;
 
 import jdk.incubator.vector.FloatVector;
+import jdk.incubator.vector.IntVector;
 import jdk.incubator.vector.VectorOperators;
 import jdk.incubator.vector.VectorSpecies;
 
@@ -22,10 +23,17 @@ import jdk.incubator.vector.VectorSpecies;
  * the maximum combines lanes (KERNEL-02).
  *
  * <p>Vectors are never passed to or returned from a method here: where C2 does not inline one, it allocates them.
+ *
+ * <p>In all vector kernels, a vector that is loaded, broadcast, reinterpreted or carried through a loop is cast to its exact class,
+ * {@link #FLOAT} or {@link #INT}. Otherwise C2 takes the class from type profiles inside the Vector API. If those are immature when
+ * it compiles a kernel, the calls stay virtual and allocate their vectors for the rest of the run.
  */
 final class VectorKernels implements Kernels {
     static final VectorSpecies<Float> SPECIES = FloatVector.SPECIES_PREFERRED;
     static final int LANES = SPECIES.length();
+    static final Class<? extends FloatVector> FLOAT = FloatVector.zero(SPECIES).getClass();
+    static final Class<? extends IntVector> INT =
+            IntVector.zero(IntVector.SPECIES_PREFERRED).getClass();
     private static final boolean TALL_TILES = LANES >= 16;
     static final int STRIPS = TALL_TILES ? VectorTallTile.STRIPS : 3;
 
@@ -73,7 +81,8 @@ final class VectorKernels implements Kernels {
 
     private static void packStrip(float[] source, int from, int stride, int depth, float[] panel, int to) {
         for (int p = 0; p < depth; p++) {
-            FloatVector.fromArray(SPECIES, source, from + p * stride).intoArray(panel, to + p * LANES);
+            FLOAT.cast(FloatVector.fromArray(SPECIES, source, from + p * stride))
+                    .intoArray(panel, to + p * LANES);
         }
     }
 
@@ -99,41 +108,41 @@ final class VectorKernels implements Kernels {
     private static void squareTile(int depth, float[] a, float[] b, float[] c, int cOffset, int cStride) {
         int row1 = cOffset + cStride;
         int row2 = row1 + cStride;
-        var c00 = FloatVector.fromArray(SPECIES, c, cOffset);
-        var c01 = FloatVector.fromArray(SPECIES, c, cOffset + LANES);
-        var c02 = FloatVector.fromArray(SPECIES, c, cOffset + 2 * LANES);
-        var c10 = FloatVector.fromArray(SPECIES, c, row1);
-        var c11 = FloatVector.fromArray(SPECIES, c, row1 + LANES);
-        var c12 = FloatVector.fromArray(SPECIES, c, row1 + 2 * LANES);
-        var c20 = FloatVector.fromArray(SPECIES, c, row2);
-        var c21 = FloatVector.fromArray(SPECIES, c, row2 + LANES);
-        var c22 = FloatVector.fromArray(SPECIES, c, row2 + 2 * LANES);
+        var c00 = FLOAT.cast(FloatVector.fromArray(SPECIES, c, cOffset));
+        var c01 = FLOAT.cast(FloatVector.fromArray(SPECIES, c, cOffset + LANES));
+        var c02 = FLOAT.cast(FloatVector.fromArray(SPECIES, c, cOffset + 2 * LANES));
+        var c10 = FLOAT.cast(FloatVector.fromArray(SPECIES, c, row1));
+        var c11 = FLOAT.cast(FloatVector.fromArray(SPECIES, c, row1 + LANES));
+        var c12 = FLOAT.cast(FloatVector.fromArray(SPECIES, c, row1 + 2 * LANES));
+        var c20 = FLOAT.cast(FloatVector.fromArray(SPECIES, c, row2));
+        var c21 = FLOAT.cast(FloatVector.fromArray(SPECIES, c, row2 + LANES));
+        var c22 = FLOAT.cast(FloatVector.fromArray(SPECIES, c, row2 + 2 * LANES));
         for (int p = 0; p < depth; p++) {
-            var b0 = FloatVector.fromArray(SPECIES, b, p * LANES);
-            var b1 = FloatVector.fromArray(SPECIES, b, p * LANES + STRIP);
-            var b2 = FloatVector.fromArray(SPECIES, b, p * LANES + 2 * STRIP);
-            var a0 = FloatVector.broadcast(SPECIES, a[p]);
+            var b0 = FLOAT.cast(FloatVector.fromArray(SPECIES, b, p * LANES));
+            var b1 = FLOAT.cast(FloatVector.fromArray(SPECIES, b, p * LANES + STRIP));
+            var b2 = FLOAT.cast(FloatVector.fromArray(SPECIES, b, p * LANES + 2 * STRIP));
+            var a0 = FLOAT.cast(FloatVector.broadcast(SPECIES, a[p]));
             c00 = a0.fma(b0, c00);
             c01 = a0.fma(b1, c01);
             c02 = a0.fma(b2, c02);
-            var a1 = FloatVector.broadcast(SPECIES, a[DEPTH + p]);
+            var a1 = FLOAT.cast(FloatVector.broadcast(SPECIES, a[DEPTH + p]));
             c10 = a1.fma(b0, c10);
             c11 = a1.fma(b1, c11);
             c12 = a1.fma(b2, c12);
-            var a2 = FloatVector.broadcast(SPECIES, a[2 * DEPTH + p]);
+            var a2 = FLOAT.cast(FloatVector.broadcast(SPECIES, a[2 * DEPTH + p]));
             c20 = a2.fma(b0, c20);
             c21 = a2.fma(b1, c21);
             c22 = a2.fma(b2, c22);
         }
-        c00.intoArray(c, cOffset);
-        c01.intoArray(c, cOffset + LANES);
-        c02.intoArray(c, cOffset + 2 * LANES);
-        c10.intoArray(c, row1);
-        c11.intoArray(c, row1 + LANES);
-        c12.intoArray(c, row1 + 2 * LANES);
-        c20.intoArray(c, row2);
-        c21.intoArray(c, row2 + LANES);
-        c22.intoArray(c, row2 + 2 * LANES);
+        FLOAT.cast(c00).intoArray(c, cOffset);
+        FLOAT.cast(c01).intoArray(c, cOffset + LANES);
+        FLOAT.cast(c02).intoArray(c, cOffset + 2 * LANES);
+        FLOAT.cast(c10).intoArray(c, row1);
+        FLOAT.cast(c11).intoArray(c, row1 + LANES);
+        FLOAT.cast(c12).intoArray(c, row1 + 2 * LANES);
+        FLOAT.cast(c20).intoArray(c, row2);
+        FLOAT.cast(c21).intoArray(c, row2 + LANES);
+        FLOAT.cast(c22).intoArray(c, row2 + 2 * LANES);
     }
 
     @Override
@@ -144,23 +153,24 @@ final class VectorKernels implements Kernels {
     }
 
     private static void expVectors(float[] values, int from, int to) {
-        var min = FloatVector.broadcast(SPECIES, EXP_MIN);
-        var one = FloatVector.broadcast(SPECIES, 1f);
+        var min = FLOAT.cast(FloatVector.broadcast(SPECIES, EXP_MIN));
+        var one = FLOAT.cast(FloatVector.broadcast(SPECIES, 1f));
         for (int i = from; i < to; i += LANES) {
-            var x = FloatVector.fromArray(SPECIES, values, i);
+            var x = FLOAT.cast(FloatVector.fromArray(SPECIES, values, i));
             x = x.blend(min, x.lt(min));
             var rounded = x.fma(LOG2_E, ROUNDER);
             var n = rounded.sub(ROUNDER);
             var r = n.fma(
-                    FloatVector.broadcast(SPECIES, -LN2_LOW), n.fma(FloatVector.broadcast(SPECIES, -LN2_HIGH), x));
-            var power = rounded.reinterpretAsInts()
+                    FLOAT.cast(FloatVector.broadcast(SPECIES, -LN2_LOW)),
+                    n.fma(FLOAT.cast(FloatVector.broadcast(SPECIES, -LN2_HIGH)), x));
+            var power = FLOAT.cast(INT.cast(rounded.reinterpretAsInts())
                     .add(127)
                     .lanewise(VectorOperators.LSHL, 23)
-                    .reinterpretAsFloats();
+                    .reinterpretAsFloats());
             r.fma(1f / 720, 1f / 120)
-                    .fma(r, FloatVector.broadcast(SPECIES, 1f / 24))
-                    .fma(r, FloatVector.broadcast(SPECIES, 1f / 6))
-                    .fma(r, FloatVector.broadcast(SPECIES, 0.5f))
+                    .fma(r, FLOAT.cast(FloatVector.broadcast(SPECIES, 1f / 24)))
+                    .fma(r, FLOAT.cast(FloatVector.broadcast(SPECIES, 1f / 6)))
+                    .fma(r, FLOAT.cast(FloatVector.broadcast(SPECIES, 0.5f)))
                     .fma(r, one)
                     .fma(r, one)
                     .mul(power)
@@ -172,8 +182,8 @@ final class VectorKernels implements Kernels {
     public void addTo(float[] source, int from, float[] sum, int to, int length) {
         int end = SPECIES.loopBound(length);
         for (int i = 0; i < end; i += LANES) {
-            FloatVector.fromArray(SPECIES, sum, to + i)
-                    .add(FloatVector.fromArray(SPECIES, source, from + i))
+            FLOAT.cast(FloatVector.fromArray(SPECIES, sum, to + i))
+                    .add(FLOAT.cast(FloatVector.fromArray(SPECIES, source, from + i)))
                     .intoArray(sum, to + i);
         }
         ScalarKernels.INSTANCE.addTo(source, from + end, sum, to + end, length - end);
@@ -183,8 +193,10 @@ final class VectorKernels implements Kernels {
     public void addProducts(float[] a, int aFrom, float[] b, int bFrom, float[] sum, int to, int length) {
         int end = SPECIES.loopBound(length);
         for (int i = 0; i < end; i += LANES) {
-            FloatVector.fromArray(SPECIES, a, aFrom + i)
-                    .fma(FloatVector.fromArray(SPECIES, b, bFrom + i), FloatVector.fromArray(SPECIES, sum, to + i))
+            FLOAT.cast(FloatVector.fromArray(SPECIES, a, aFrom + i))
+                    .fma(
+                            FLOAT.cast(FloatVector.fromArray(SPECIES, b, bFrom + i)),
+                            FLOAT.cast(FloatVector.fromArray(SPECIES, sum, to + i)))
                     .intoArray(sum, to + i);
         }
         ScalarKernels.INSTANCE.addProducts(a, aFrom + end, b, bFrom + end, sum, to + end, length - end);
@@ -198,19 +210,19 @@ final class VectorKernels implements Kernels {
     }
 
     private static float maxOfVectors(float[] values, int from, int to) {
-        var max = FloatVector.fromArray(SPECIES, values, from);
+        var max = FLOAT.cast(FloatVector.fromArray(SPECIES, values, from));
         for (int i = from + LANES; i < to; i += LANES) {
-            max = max.max(FloatVector.fromArray(SPECIES, values, i));
+            max = FLOAT.cast(max).max(FLOAT.cast(FloatVector.fromArray(SPECIES, values, i)));
         }
-        return ScalarKernels.INSTANCE.max(max.toArray(), 0, LANES);
+        return ScalarKernels.INSTANCE.max(FLOAT.cast(max).toArray(), 0, LANES);
     }
 
     @Override
     public void maxTo(float[] source, int from, float[] maxima, int to, int length) {
         int end = SPECIES.loopBound(length);
         for (int i = 0; i < end; i += LANES) {
-            FloatVector.fromArray(SPECIES, maxima, to + i)
-                    .max(FloatVector.fromArray(SPECIES, source, from + i))
+            FLOAT.cast(FloatVector.fromArray(SPECIES, maxima, to + i))
+                    .max(FLOAT.cast(FloatVector.fromArray(SPECIES, source, from + i)))
                     .intoArray(maxima, to + i);
         }
         ScalarKernels.INSTANCE.maxTo(source, from + end, maxima, to + end, length - end);
@@ -220,7 +232,10 @@ final class VectorKernels implements Kernels {
     public void shiftAndScale(float[] values, int from, int to, float shift, float scale) {
         int end = from + SPECIES.loopBound(to - from);
         for (int i = from; i < end; i += LANES) {
-            FloatVector.fromArray(SPECIES, values, i).sub(shift).mul(scale).intoArray(values, i);
+            FLOAT.cast(FloatVector.fromArray(SPECIES, values, i))
+                    .sub(shift)
+                    .mul(scale)
+                    .intoArray(values, i);
         }
         ScalarKernels.INSTANCE.shiftAndScale(values, end, to, shift, scale);
     }
@@ -241,15 +256,15 @@ final class VectorKernels implements Kernels {
 
     /** On entry {@code y} holds exp(-x²/2). */
     private static void finishGelu(float[] x, float[] y, float[] slope, int from, int to) {
-        var one = FloatVector.broadcast(SPECIES, 1f);
+        var one = FLOAT.cast(FloatVector.broadcast(SPECIES, 1f));
         for (int i = from; i < to; i += LANES) {
-            var value = FloatVector.fromArray(SPECIES, x, i);
-            var density = FloatVector.fromArray(SPECIES, y, i).mul(DENSITY);
+            var value = FLOAT.cast(FloatVector.fromArray(SPECIES, x, i));
+            var density = FLOAT.cast(FloatVector.fromArray(SPECIES, y, i)).mul(DENSITY);
             var t = one.div(value.abs().fma(P, 1f));
             var tail = t.fma(B5, B4)
-                    .fma(t, FloatVector.broadcast(SPECIES, B3))
-                    .fma(t, FloatVector.broadcast(SPECIES, B2))
-                    .fma(t, FloatVector.broadcast(SPECIES, B1))
+                    .fma(t, FLOAT.cast(FloatVector.broadcast(SPECIES, B3)))
+                    .fma(t, FLOAT.cast(FloatVector.broadcast(SPECIES, B2)))
+                    .fma(t, FLOAT.cast(FloatVector.broadcast(SPECIES, B1)))
                     .mul(t)
                     .mul(density);
             var probability = one.sub(tail).blend(tail, value.lt(0f));
