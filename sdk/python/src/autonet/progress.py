@@ -2,9 +2,12 @@
 
 import shutil
 import sys
+import time
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Any, Literal
+
+LOG_SECONDS = 10
 
 
 @dataclass(frozen=True)
@@ -26,12 +29,27 @@ def listener(progress: bool | Listener) -> Listener:
     ipython = sys.modules.get("IPython")
     if ipython and hasattr(ipython.get_ipython(), "kernel"):
         return _Notebook(sys.modules["IPython.display"].DisplayHandle())
-    return _Terminal() if sys.stderr.isatty() else _log
+    return _Terminal() if sys.stderr.isatty() else _Log()
 
 
-def _log(event: Progress) -> None:
-    if event.type == "line":
-        _write(event.text + "\n")
+class _Log:
+    """Writes every line, and the status after a silence."""
+
+    def __init__(self) -> None:
+        self._written = time.monotonic()
+
+    def __call__(self, event: Progress) -> None:
+        if event.type == "line" or (event.text and time.monotonic() - self._written >= LOG_SECONDS):
+            self._written = time.monotonic()
+            _write(("" if event.type == "line" else "... ") + event.text + "\n")
+
+
+def _fit(status: str, width: int) -> str:
+    """Cuts a status to one row, but keeps a count and time left at its end."""
+    end = "..." + status.rpartition(":")[2]
+    if status.endswith(" left") and len(end) < width < len(status):
+        return status[: width - len(end)] + end
+    return status[:width]
 
 
 def _write(text: str) -> None:
@@ -47,7 +65,7 @@ class _Terminal:
 
     def __call__(self, event: Progress) -> None:
         if event.type == "status":
-            self._status = event.text[: shutil.get_terminal_size().columns - 1]
+            self._status = _fit(event.text, shutil.get_terminal_size().columns - 1)
         _write("\r\x1b[2K" + (event.text + "\n" if event.type == "line" else "") + self._status)
 
 

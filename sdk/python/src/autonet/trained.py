@@ -15,6 +15,7 @@ from .columns import column_key
 from .command import PathLike, Piped, find_program, run
 from .errors import AutonetError, warn
 from .labels import Labels
+from .progress import listener
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -184,7 +185,9 @@ class TrainedModel:
 
     def _run(self, inputs: list[str | Piped], options: Mapping[str, Any], outputs: bool = False) -> dict[str, Any]:
         self._require_unchanged()
-        result = run(find_program(self._program), "predict", [self._argument(), *inputs], options, outputs=outputs)
+        flags = dict(options)
+        show = listener(flags.pop("progress", False))
+        result = run(find_program(self._program), "predict", [self._argument(), *inputs], flags, show, outputs=outputs)
         self._require_unchanged()  # Another training may have ended meanwhile.
         for message in result.get("warnings", []):
             warn(message)

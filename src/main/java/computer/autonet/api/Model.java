@@ -15,6 +15,7 @@ import computer.autonet.port.training.SavedModel;
 import computer.autonet.service.predict.MemoryFiles;
 import computer.autonet.service.predict.SharedModel;
 import computer.autonet.service.serve.Predictor;
+import computer.autonet.support.ProgressScope;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -56,7 +57,9 @@ public final class Model implements AutoCloseable {
 
     /** Like {@link #load}, but also takes a Hugging Face language model: its folder, or OWNER/NAME to download it. */
     public static Model loadLanguageModel(String nameOrFolder, Consumer<Progress> progress) {
-        return guard(() -> new Model(LanguageModels.load(nameOrFolder, lines(progress))));
+        try (var scope = phases(progress)) {
+            return guard(() -> new Model(LanguageModels.load(nameOrFolder, lines(progress))));
+        }
     }
 
     /** The SHA-256 of the parameters, in hex. */
@@ -110,14 +113,17 @@ public final class Model implements AutoCloseable {
     /**
      * Streams the results of {@link #predict(Path)}, for an input of any size.
      *
-     * @param progress gets notes and warnings about the input, such as unknown categories
+     * @param progress gets notes and warnings about the input, such as unknown categories, and the status of a long call
      */
     public void predict(Path input, PredictOptions options, Consumer<Progress> progress, Consumer<Prediction> results) {
         guard(Executors.callable(() -> {
             ModelFiles.InputFile file = options.file(input);
             Predictor.requireKeepable(file.keep(), readsImages());
-            shared.predictor(options.computeEngine())
-                    .predict(file, lines(progress), result -> results.accept(new Prediction(result, task, classes)));
+            try (var scope = phases(progress)) {
+                shared.predictor(options.computeEngine())
+                        .predict(
+                                file, lines(progress), result -> results.accept(new Prediction(result, task, classes)));
+            }
         }));
     }
 
@@ -139,6 +145,10 @@ public final class Model implements AutoCloseable {
             Cancellation.check();
             return new Generation(text, ids.length);
         }));
+    }
+
+    private static ProgressScope phases(Consumer<Progress> progress) {
+        return ProgressScope.open(activity -> progress.accept(ProgressEvents.of(activity)));
     }
 
     private static Consumer<String> lines(Consumer<Progress> progress) {

@@ -2,6 +2,7 @@ package computer.autonet.api;
 
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.service.train.StatusLine;
 import computer.autonet.service.train.TrainSettings;
 import computer.autonet.service.train.TrainingListener;
 import computer.autonet.service.train.TrainingRun;
@@ -24,7 +25,7 @@ final class TrainingCall implements TrainingListener {
     private final List<Progress.Warning> warnings = new ArrayList<>();
     private @Nullable Throwable listenerFailure;
     private boolean ended;
-    private volatile Activity stage = Activity.NONE;
+    private final StatusLine status = new StatusLine();
 
     TrainingCall(Consumer<? super Progress> listener) {
         this.listener = Objects.requireNonNull(listener);
@@ -88,14 +89,12 @@ final class TrainingCall implements TrainingListener {
     }
 
     @Override
-    public void progress(Activity activity) {
-        stage = activity;
-        emit(ProgressEvents.of(activity));
+    public synchronized void progress(Activity activity) {
+        emit(ProgressEvents.of(status.stage(activity)));
     }
 
-    /** When a metered phase ends, the stage that contains it shows again. */
-    private void metered(Activity phase) {
-        emit(ProgressEvents.of(phase.equals(Activity.NONE) ? stage : phase));
+    private synchronized void metered(Activity phase) {
+        emit(ProgressEvents.of(status.phase(phase)));
     }
 
     @Override

@@ -15,6 +15,7 @@ import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.program.Image;
 import computer.autonet.protocol.program.ProgramRules;
 import computer.autonet.protocol.program.ProgramState;
+import computer.autonet.support.ProgressMeter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -190,9 +191,12 @@ public final class Backup {
 
     /** All that are there, each once, and images of programs that are gone and without which these could not go on (PROG-18). */
     public void forEachBlob(Consumer<byte[]> action) {
-        folder.blobs().stream()
-                .map(name -> folder.blob(BlobId.ofHex(name)).orElseThrow())
-                .forEach(blob -> action.accept(blob.toArray()));
+        ProgressMeter.forEach(
+                "restoring",
+                folder.blobs(),
+                "blobs",
+                name -> action.accept(
+                        folder.blob(BlobId.ofHex(name)).orElseThrow().toArray()));
 
         programIds().forEach(program -> {
             List<BlobId> gone = state(program, (log, entry) -> log.follow(entry)).image().map(Image::blobs).stream()

@@ -17,6 +17,7 @@ import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.protocol.process.TimeMark;
+import computer.autonet.support.ProgressMeter;
 import computer.autonet.v1.ExportManifest;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -29,6 +30,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +62,7 @@ public final class Exporter {
     private boolean complete;
     private boolean certified;
     private long messages;
+    private LongConsumer keptEntries = count -> {};
     private final Set<BlobId> blobs = new TreeSet<>();
     /** The batches of open proposals that were followed. */
     private final Set<BlobId> proposed = new HashSet<>();
@@ -147,16 +150,26 @@ public final class Exporter {
     }
 
     private Exported write(Path folder, List<ProcessId> selected, Consumer<ProcessId> withoutLog) {
+        try (var meter = ProgressMeter.start("exporting", ProgressMeter.UNKNOWN, "entries")) {
+            keptEntries = meter::advance;
+            return writeAll(folder, selected, withoutLog);
+        }
+    }
+
+    private Exported writeAll(Path folder, List<ProcessId> selected, Consumer<ProcessId> withoutLog) {
         var out = new ExportFolder(folder).create();
         String genesisJson = source.genesisJson();
         Genesis genesis = GenesisCodec.fromJson(genesisJson);
         out.writeGenesis(genesisJson);
         var logs = new WrittenLogs(out, genesis, baseline);
         written = logs;
-        for (ProcessId process : selected) {
-            readAll(out, genesis, process);
-            if (read(process) == 0) {
-                withoutLog.accept(process);
+        try (var meter = ProgressMeter.start("exporting", complete ? selected.size() : ProgressMeter.UNKNOWN, "logs")) {
+            for (ProcessId process : selected) {
+                readAll(out, genesis, process);
+                if (read(process) == 0) {
+                    withoutLog.accept(process);
+                }
+                meter.advance(1);
             }
         }
         if (!projects.isEmpty()) {
@@ -220,11 +233,14 @@ public final class Exporter {
     /** @return those that the network does not have */
     private Set<BlobId> copy(ExportFolder out, Set<BlobId> wanted) {
         Set<BlobId> absent = new HashSet<>();
-        for (BlobId id : wanted) {
-            if (blobCopy.isEmpty()) {
-                source.blob(id).ifPresentOrElse(content -> out.writeBlob(id, content), () -> absent.add(id));
-            } else if (!blobCopy.get().copy(id, out.blobFile(id))) {
-                absent.add(id);
+        try (var meter = ProgressMeter.start("copying", wanted.size(), "blobs")) {
+            for (BlobId id : wanted) {
+                if (blobCopy.isEmpty()) {
+                    source.blob(id).ifPresentOrElse(content -> out.writeBlob(id, content), () -> absent.add(id));
+                } else if (!blobCopy.get().copy(id, out.blobFile(id))) {
+                    absent.add(id);
+                }
+                meter.advance(1);
             }
         }
         return absent;
@@ -361,6 +377,7 @@ public final class Exporter {
                     .forEach(entry -> follow(log, entry, committee));
         }
         out.append(process, stored);
+        keptEntries.accept(stored.size());
     }
 
     private void follow(Replay<?, ?, ?> log, SealedEntry entry, ProcessId committee) {

@@ -5,6 +5,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.committee.LogHead;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.support.ProgressMeter;
 import computer.autonet.v1.ExportManifest;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -107,13 +108,16 @@ final class ManifestCheck {
             return manifestProblem("its blobs are not those that the logs name");
         }
         Set<String> there = new TreeSet<>(manifest.getBlobsList());
-        for (Map.Entry<String, Place> blob : named.entrySet()) {
-            String id = blob.getKey();
-            if (there.contains(id) && !folder.hasBlob(BlobId.ofHex(id))) {
-                return problem(
-                        blob.getValue().process(),
-                        blob.getValue().slot(),
-                        "it names blob " + id + ", which is missing or does not match its hash");
+        try (var meter = ProgressMeter.start("checking", named.size(), "blobs")) {
+            for (Map.Entry<String, Place> blob : named.entrySet()) {
+                String id = blob.getKey();
+                if (there.contains(id) && !folder.hasBlob(BlobId.ofHex(id))) {
+                    return problem(
+                            blob.getValue().process(),
+                            blob.getValue().slot(),
+                            "it names blob " + id + ", which is missing or does not match its hash");
+                }
+                meter.advance(1);
             }
         }
         return there.stream()

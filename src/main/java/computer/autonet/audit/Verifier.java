@@ -20,6 +20,7 @@ import computer.autonet.protocol.process.Computation;
 import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.ProcessState;
+import computer.autonet.support.ProgressMeter;
 import computer.autonet.v1.ExportManifest;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -149,10 +150,10 @@ public final class Verifier {
                 baseline.id().isPresent(),
                 new HashSet<>(processes),
                 new HashSet<>(manifest.getAbsentBlobsList()));
-        if (manifest.getProcessesList().stream()
-                        .mapToLong(log -> log.getEntries() - log.getFirstSlot())
-                        .sum()
-                >= MANY_ENTRIES) {
+        long statedEntries = manifest.getProcessesList().stream()
+                .mapToLong(log -> log.getEntries() - log.getFirstSlot())
+                .sum();
+        if (statedEntries >= MANY_ENTRIES) {
             SignatureScheme.hasten();
         }
         var stated = new ManifestCheck(folder, manifest);
@@ -163,7 +164,7 @@ public final class Verifier {
                 genesis,
                 scope.isClosed() && processes.contains(ProcessId.committee(genesis.networkId())));
         SortedMap<ProcessId, AuditedLog> logs =
-                problem.isPresent() ? new TreeMap<>() : check(genesis, certificates, scope);
+                problem.isPresent() ? new TreeMap<>() : check(genesis, certificates, scope, statedEntries);
         certificates.conclude();
         SortedMap<Asset, Amount> underWay = new TreeMap<>();
         problem = problem.or(() -> first(logs.values(), AuditedLog::problem))
@@ -305,9 +306,14 @@ public final class Verifier {
         return Optional.empty();
     }
 
-    private SortedMap<ProcessId, AuditedLog> check(Genesis genesis, ExportedCertificates certificates, Scope scope) {
+    private SortedMap<ProcessId, AuditedLog> check(
+            Genesis genesis, ExportedCertificates certificates, Scope scope, long entries) {
         ExportedLaws laws = laws(genesis, certificates, scope);
-        return onAllCores(List.copyOf(scope.logs()), process -> check(genesis, laws, certificates, scope, process));
+        try (var meter = ProgressMeter.start("replaying", entries, "entries")) {
+            return onAllCores(
+                    List.copyOf(scope.logs()),
+                    process -> check(genesis, laws, certificates, scope, process, () -> meter.advance(1)));
+        }
     }
 
     /** Checks the computed results of one log. */
@@ -351,7 +357,12 @@ public final class Verifier {
     }
 
     private AuditedLog check(
-            Genesis genesis, ExportedLaws laws, ExportedCertificates certificates, Scope scope, ProcessId process) {
+            Genesis genesis,
+            ExportedLaws laws,
+            ExportedCertificates certificates,
+            Scope scope,
+            ProcessId process,
+            Runnable afterEntry) {
         Replay<?, ?, ?> replay = Replay.of(genesis, laws.schedule(), process);
         baseline.state(process).ifPresent(replay::from);
         var results = new Results(scope.absent());
@@ -397,6 +408,7 @@ public final class Verifier {
                                     scope.projects() ? ProjectScope.initialModel(entry) : Stream.<BlobId>empty())
                             .forEach(id -> blobs.putIfAbsent(id.toString(), slot));
                     messages += entry.draft().input() instanceof Input.Signed ? 1 : 0;
+                    afterEntry.run();
                 }
             }
             long end = replay.state().nextSlot();
@@ -429,7 +441,7 @@ public final class Verifier {
         boolean there = scope.logs().contains(constitution);
         var first = new ExportedLaws(genesis, LawSchedule.unchanged(genesis.law()), there);
         Optional<ProcessState<?>> end = there
-                ? Optional.of(check(genesis, first, certificates, scope, constitution))
+                ? Optional.of(check(genesis, first, certificates, scope, constitution, () -> {}))
                         .filter(log -> log.problem().isEmpty())
                         .flatMap(AuditedLog::state)
                 : baseline.state(constitution);

@@ -29,15 +29,18 @@ import computer.autonet.cli.project.TaskCommands;
 import computer.autonet.cli.storage.BlobCommands;
 import computer.autonet.cli.storage.OverlayCommands;
 import computer.autonet.cli.storage.ProviderCommands;
+import computer.autonet.support.ProgressScope;
 import computer.autonet.terminal.AttachedValues;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.Errors;
 import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.HelpLayout;
 import computer.autonet.terminal.HyphenatedIds;
+import computer.autonet.terminal.PhaseLine;
 import computer.autonet.terminal.ProfileOption;
 import computer.autonet.terminal.StandardOutput;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import picocli.CommandLine;
@@ -119,7 +122,16 @@ public final class ClientCommands {
 
     private static int run(ParseResult parsed) {
         prepare(parsed);
-        return new RunLast().execute(parsed);
+        // A demo has its own status line, and a benchmark's many short phases mean nothing to its reader.
+        if (parsed.hasSubcommand()
+                && List.of("demo", "bench")
+                        .contains(parsed.subcommand().commandSpec().name())) {
+            return new RunLast().execute(parsed);
+        }
+        try (var scope = ProgressScope.open(
+                new PhaseLine(parsed.commandSpec().commandLine().getErr()))) {
+            return new RunLast().execute(parsed);
+        }
     }
 
     /** Checks a parsed line and applies the profile. Returns false if the line only asks for help or the version. */

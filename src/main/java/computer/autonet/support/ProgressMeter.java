@@ -4,9 +4,12 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +26,7 @@ public final class ProgressMeter implements AutoCloseable {
     private static final long INTERVAL_NANOS = Duration.ofSeconds(1).toNanos();
     private static final double MEBIBYTE = 1 << 20;
 
-    private record Sample(long nanos, long done) {}
+    private record Sample(long nanos, double done) {}
 
     private final @Nullable ProgressScope scope = ProgressScope.current();
     private final String activity;
@@ -33,6 +36,9 @@ public final class ProgressMeter implements AutoCloseable {
     private long reportedNanos;
     private long skipped;
     private long done;
+
+    /** The finished share of the running {@link #part}, in units. */
+    private double partial;
 
     /** The speed is measured from the older sample, over at least the last half of the time, which leaves out the warm-up. */
     private Sample older = new Sample(0, 0);
@@ -52,6 +58,13 @@ public final class ProgressMeter implements AutoCloseable {
             meter.scope.add(meter);
         }
         return meter;
+    }
+
+    /** Runs a phase whose items take about equally long. */
+    public static <T> void forEach(String activity, Collection<T> items, String unit, Consumer<T> work) {
+        try (var meter = start(activity, items.size(), unit)) {
+            items.forEach(item -> meter.run(1, () -> work.accept(item)));
+        }
     }
 
     /** Meters the bytes read from a stream, until it is closed. */
@@ -81,6 +94,39 @@ public final class ProgressMeter implements AutoCloseable {
         };
     }
 
+    /** Delays the first report, for a phase whose end is reported in another way. */
+    public synchronized ProgressMeter quietFor(Duration delay) {
+        reportedNanos = delay.toNanos() - INTERVAL_NANOS;
+        return this;
+    }
+
+    /** Runs and counts one part at a time. A meter that the part starts is not shown, but moves this one. */
+    public <T> T part(long amount, Supplier<T> work) {
+        if (scope == null) {
+            return work.get();
+        }
+        T result;
+        try (var inside =
+                ProgressScope.open(inner -> reach(amount * inner.fraction().orElse(0)))) {
+            result = work.get();
+        }
+        advance(amount);
+        return result;
+    }
+
+    /** A {@link #part} without a result. */
+    public void run(long amount, Runnable work) {
+        part(amount, () -> {
+            work.run();
+            return work;
+        });
+    }
+
+    private synchronized void reach(double units) {
+        partial = Math.max(partial, units);
+        report();
+    }
+
     /** Counts work that took no time now, such as the first part of a resumed download. */
     public synchronized void skip(long amount) {
         skipped += amount;
@@ -88,10 +134,15 @@ public final class ProgressMeter implements AutoCloseable {
 
     /** Counts finished work. It takes a lock and reads the clock, so a hot loop counts in batches. */
     public synchronized void advance(long amount) {
+        done += amount;
+        partial = 0;
+        report();
+    }
+
+    private void report() {
         if (scope == null) {
             return;
         }
-        done += amount;
         long nanos = scope.nanos() - startNanos;
         if (nanos - reportedNanos < INTERVAL_NANOS) {
             return;
@@ -99,7 +150,7 @@ public final class ProgressMeter implements AutoCloseable {
         reportedNanos = nanos;
         if (nanos >= 2 * newer.nanos()) {
             older = newer;
-            newer = new Sample(nanos, done);
+            newer = new Sample(nanos, done + partial);
         }
         scope.report(this, describe(nanos));
     }
@@ -109,26 +160,26 @@ public final class ProgressMeter implements AutoCloseable {
     }
 
     private Activity describe(long nanos) {
-        long count = skipped + done;
+        double count = skipped + done + partial;
+        double measured = done + partial - older.done();
         String shownUnit = unit.equals(BYTES) ? "MiB" : unit;
         if (!hasTotal() || count > total) {
             return Activity.of(activity + ": " + format(count) + " " + shownUnit + " so far");
         }
-        Optional<Duration> left = done == older.done()
+        Optional<Duration> left = measured <= 0
                 ? Optional.empty()
-                : Optional.of(Duration.ofNanos(
-                        Math.round((double) (nanos - older.nanos()) * (total - count) / (done - older.done()))));
+                : Optional.of(Duration.ofNanos(Math.round((nanos - older.nanos()) * (total - count) / measured)));
         return new Activity(
-                activity + ": " + format(count) + " of " + format(total) + " " + shownUnit
+                activity + ": " + format(count) + " of " + format((double) total) + " " + shownUnit
                         + left.map(Activity::clause).orElse(""),
-                OptionalDouble.of((double) count / total),
+                OptionalDouble.of(count / total),
                 left);
     }
 
-    private String format(long amount) {
+    private String format(double amount) {
         return unit.equals(BYTES)
                 ? String.format(Locale.ROOT, "%,.1f", amount / MEBIBYTE)
-                : String.format(Locale.ROOT, "%,d", amount);
+                : String.format(Locale.ROOT, "%,d", (long) amount);
     }
 
     @Override

@@ -2,6 +2,7 @@ package computer.autonet.support;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -38,9 +39,33 @@ public final class ProgressScope implements AutoCloseable {
         return scope;
     }
 
-    /** Wraps work for another thread, so that it reports to this thread's scope. */
+    /** Wraps work for another thread, so that it reports to this thread's scope, if there is one. */
     public static <T> Supplier<T> carry(Supplier<T> work) {
+        return within(CURRENT.get(), work);
+    }
+
+    /** An executor whose tasks report to this thread's scope, whoever submits them. */
+    public static Executor carryTo(Executor executor) {
         ProgressScope scope = CURRENT.get();
+        return task -> executor.execute(() -> {
+            var unused = within(scope, () -> {
+                        task.run();
+                        return task;
+                    })
+                    .get();
+        });
+    }
+
+    /** The listener of this thread's scope, for a caller that receives reports in another form and passes them on. */
+    public static Consumer<Activity> listener() {
+        ProgressScope scope = CURRENT.get();
+        return scope == null ? activity -> {} : scope.listener;
+    }
+
+    private static <T> Supplier<T> within(@Nullable ProgressScope scope, Supplier<T> work) {
+        if (scope == null) {
+            return work;
+        }
         return () -> {
             ProgressScope own = CURRENT.get();
             CURRENT.set(scope);

@@ -72,7 +72,7 @@ public final class OutputOptions {
 
     public void progress(String line) {
         PrintWriter err = command.commandLine().getErr();
-        err.println(TerminalText.escape(line));
+        err.println(PhaseLine.clearing() + TerminalText.escape(line));
         err.flush();
     }
 }

@@ -8,6 +8,7 @@ import computer.autonet.cli.storage.FileTransfer;
 import computer.autonet.client.RefusedException;
 import computer.autonet.codec.Ids;
 import computer.autonet.protocol.storage.Zones;
+import computer.autonet.support.ProgressMeter;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.OutputOptions;
@@ -37,21 +38,25 @@ record UserFiles(int included, int absent, int confined, StoredBlobs.Unlisted ea
             Map<BlobId, List<SpreadBlob>> listed = stored.listed(owner -> storedBy(session, owner));
             int absent = 0;
             int confined = 0;
-            for (Map.Entry<BlobId, List<SpreadBlob>> blob : listed.entrySet()) {
-                BlobId id = blob.getKey();
-                List<SpreadBlob> forms = StoredBlobs.allowedIn(zone.name, blob.getValue());
-                var zones = new Zones(blob.getValue().get(0).getZonesList());
-                if (forms.isEmpty() && stored.has(id)) {
-                    output.progress("warning: blob " + id + " is confined to " + zones
-                            + ", but a process names it, so this copy has its bytes");
-                } else if (forms.isEmpty()) {
-                    confined++;
-                    output.progress("blob " + id + " is left out: it is confined to " + zones
-                            + "; run this command on a machine there, with --zone");
-                } else if (!stored.has(id) && !download(transfer, id, stored.file(id), output)) {
-                    absent++;
-                } else if (!stored.writeClaims(id, forms)) {
-                    output.progress("blob " + id + " is saved without its owners; upgrade the node to include them");
+            try (var meter = ProgressMeter.start("saving", listed.size(), "files")) {
+                for (Map.Entry<BlobId, List<SpreadBlob>> blob : listed.entrySet()) {
+                    BlobId id = blob.getKey();
+                    List<SpreadBlob> forms = StoredBlobs.allowedIn(zone.name, blob.getValue());
+                    var zones = new Zones(blob.getValue().get(0).getZonesList());
+                    if (forms.isEmpty() && stored.has(id)) {
+                        output.progress("warning: blob " + id + " is confined to " + zones
+                                + ", but a process names it, so this copy has its bytes");
+                    } else if (forms.isEmpty()) {
+                        confined++;
+                        output.progress("blob " + id + " is left out: it is confined to " + zones
+                                + "; run this command on a machine there, with --zone");
+                    } else if (!stored.has(id) && !download(transfer, id, stored.file(id), output)) {
+                        absent++;
+                    } else if (!stored.writeClaims(id, forms)) {
+                        output.progress(
+                                "blob " + id + " is saved without its owners; upgrade the node to include them");
+                    }
+                    meter.advance(1);
                 }
             }
             return new UserFiles(

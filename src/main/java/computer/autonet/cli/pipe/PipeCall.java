@@ -140,7 +140,7 @@ final class PipeCall {
     /** Sends the events of CLI-20. */
     void report(Progress event) {
         if (event instanceof Progress.Status) {
-            status = event.text();
+            status = event.text().replace(IN_MEMORY, "");
         } else if (event instanceof Progress.Warning warning) {
             replies.send("warning", TerminalText.escape(warning.message()));
         } else {

@@ -9,6 +9,7 @@ import computer.autonet.cli.ClientCommands;
 import computer.autonet.cli.train.PredictCommand;
 import computer.autonet.cli.train.TrainCommand;
 import computer.autonet.support.JsonMappers;
+import computer.autonet.support.ProgressScope;
 import computer.autonet.terminal.KeystoreOptions;
 import java.io.PrintWriter;
 import java.nio.file.FileSystems;
@@ -58,7 +59,7 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
         if (!ClientCommands.prepare(parsed)) {
             return 0;
         }
-        try {
+        try (var scope = ProgressScope.open(activity -> call.report(new Progress.Status(activity.text())))) {
             if (line.getCommand() instanceof TrainCommand train) {
                 models.makeRoomForTraining();
                 line.getOut().println(train.run(call::report));
@@ -86,7 +87,7 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
     }
 
     /** Streams each input's vector. The command's own result is held in memory, and so has a limit. */
-    private static void printOutputs(Model model, Path input, PredictOptions options, PrintWriter out) {
+    private void printOutputs(Model model, Path input, PredictOptions options, PrintWriter out) {
         Function<Prediction, String> vector = switch (model.task()) {
             case "classification" -> row -> Arrays.toString(row.probabilities());
             case "regression" -> row -> "[" + row.value() + "]";
@@ -103,6 +104,8 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
                         warnings.add(warning.message());
                     } else if (event instanceof Progress.Note note) {
                         warnings.add(note.message());
+                    } else if (event instanceof Progress.Status) {
+                        call.report(event);
                     }
                 },
                 row -> out.append(started.getAndSet(true) ? "," : "").append(vector.apply(row)));

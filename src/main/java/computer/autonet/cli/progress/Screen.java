@@ -1,14 +1,17 @@
 package computer.autonet.cli.progress;
 
+import static computer.autonet.terminal.PhaseLine.CLEAR_ROW;
+import static computer.autonet.terminal.PhaseLine.COLUMNS;
+
 import computer.autonet.api.Progress;
 import computer.autonet.base.TerminalText;
+import computer.autonet.terminal.PhaseLine;
 import java.io.PrintStream;
 import java.util.Locale;
 
 /** What a demo shows while it runs: on a terminal a line that lives below the others, elsewhere a line per round. */
 public final class Screen {
-    private static final int COLUMNS = Integer.getInteger("autonet.columns", 80);
-    private static final String CLEAR_ROW = "\r\u001b[2K";
+
     private static final String DIM = "\u001b[2m";
     private static final String PLAIN = "\u001b[0m";
 
@@ -117,7 +120,7 @@ public final class Screen {
             clear();
             long seconds = (System.nanoTime() - startedNanos) / 1_000_000_000;
             String text = String.format(Locale.ROOT, "%3d s  ", seconds) + activity;
-            status = text.length() > width ? text.substring(0, width) : text;
+            status = PhaseLine.fit(text, width);
             redraw();
         }
     }

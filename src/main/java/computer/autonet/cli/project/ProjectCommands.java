@@ -25,6 +25,7 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Safeguards;
+import computer.autonet.support.ProgressMeter;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.EntryReport;
@@ -117,16 +118,24 @@ public final class ProjectCommands implements Runnable {
             }
             requireBalance(session, owner, funds);
             ProcessId account = session.account(owner);
-            for (byte[] blob : start.blobs()) {
-                output.progress("storing " + blob.length + " bytes");
-                session.await(session.client().putBlob(key, Wish.of(blob).forAccount(owner), blob));
+            try (var meter =
+                    ProgressMeter.start("uploading the model", start.blobs().size(), "blobs")) {
+                for (byte[] blob : start.blobs()) {
+                    output.progress("storing " + blob.length + " bytes");
+                    session.await(session.client().putBlob(key, Wish.of(blob).forAccount(owner), blob));
+                    meter.advance(1);
+                }
             }
-            for (byte[] blob : start.blobs()) {
-                session.client()
-                        .dispersal()
-                        .spread(key, owner, blob, () -> start.tensorSizes().apply(blob), output::progress)
-                        .toCompletableFuture()
-                        .join();
+            try (var meter = ProgressMeter.start(
+                    "erasure-coding the model", start.blobs().size(), "blobs")) {
+                for (byte[] blob : start.blobs()) {
+                    session.client()
+                            .dispersal()
+                            .spread(key, owner, blob, () -> start.tensorSizes().apply(blob), output::progress)
+                            .toCompletableFuture()
+                            .join();
+                    meter.advance(1);
+                }
             }
             var founding = new ProjectCommand.Found(new Identity(owner), terms);
             Receipt receipt = session.submit(key, account, mandate.create(founding, funds));

@@ -3,16 +3,20 @@ package computer.autonet.cli.train;
 import computer.autonet.api.Model;
 import computer.autonet.api.PredictOptions;
 import computer.autonet.api.Prediction;
+import computer.autonet.api.Progress;
 import computer.autonet.base.Hash;
 import computer.autonet.cli.project.PredictionOptions;
 import computer.autonet.ml.training.ComputeEngine;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.service.serve.Predictor;
+import computer.autonet.support.Activity;
+import computer.autonet.support.ProgressScope;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -65,7 +69,7 @@ public final class PredictCommand implements Callable<Integer> {
     public Integer call() {
         PredictOptions options = options();
         try (Model model = input == null
-                ? Model.loadLanguageModel(folder.toString(), event -> output.progress(event.text()))
+                ? Model.loadLanguageModel(folder.toString(), shown(output::progress))
                 : Model.load(folder)) {
             print(model, options);
         }
@@ -111,14 +115,23 @@ public final class PredictCommand implements Callable<Integer> {
         var shape = new PredictionOptions.Shape(model.classes(), model.task().equals("embedding"), model.readsImages());
         prediction.run(
                 shape,
-                (progress, results) -> model.predict(
-                        file,
-                        options,
-                        event -> progress.accept(event.text()),
-                        each -> results.accept(row(shape, each))),
+                (progress, results) ->
+                        model.predict(file, options, shown(progress), each -> results.accept(row(shape, each))),
                 file,
                 new Report().with("model", Hash.ofHex(model.hash())).with("shape", model.toString()),
                 output);
+    }
+
+    /** A status goes to the command's display of phases, and any other event to {@code lines}. */
+    private static Consumer<Progress> shown(Consumer<String> lines) {
+        Consumer<Activity> phases = ProgressScope.listener();
+        return event -> {
+            if (event instanceof Progress.Status) {
+                phases.accept(Activity.of(event.text()));
+            } else {
+                lines.accept(event.text());
+            }
+        };
     }
 
     /** A prediction in the form that {@code infer} also prints. */

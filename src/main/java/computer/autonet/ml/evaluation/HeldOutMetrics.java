@@ -3,6 +3,7 @@ package computer.autonet.ml.evaluation;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelPredictor;
+import computer.autonet.support.ProgressMeter;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -23,13 +24,17 @@ public abstract sealed class HeldOutMetrics permits ClassificationMetrics, Regre
         HeldOutMetrics metrics = schema.target() instanceof ExampleSchema.Classes classes
                 ? new ClassificationMetrics(classes.count())
                 : new RegressionMetrics((ExampleSchema.Regression) schema.target());
-        for (EncodedExamples set : sets) {
-            for (int start = 0; start < set.count(); start += ModelPredictor.MAX_INPUTS) {
-                int end = Math.min(set.count(), start + ModelPredictor.MAX_INPUTS);
-                float[][] predictions =
-                        predict.apply(set.select(IntStream.range(start, end).toArray()));
-                for (int index = start; index < end; index++) {
-                    metrics.add(set, index, predictions[index - start]);
+        try (var meter = ProgressMeter.start(
+                "predicting", sets.stream().mapToLong(EncodedExamples::count).sum(), "examples")) {
+            for (EncodedExamples set : sets) {
+                for (int start = 0; start < set.count(); start += ModelPredictor.MAX_INPUTS) {
+                    int end = Math.min(set.count(), start + ModelPredictor.MAX_INPUTS);
+                    EncodedExamples part =
+                            set.select(IntStream.range(start, end).toArray());
+                    float[][] predictions = meter.part(part.count(), () -> predict.apply(part));
+                    for (int index = start; index < end; index++) {
+                        metrics.add(set, index, predictions[index - start]);
+                    }
                 }
             }
         }

@@ -2,6 +2,8 @@ package computer.autonet.ml.evaluation;
 
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.support.ProgressMeter;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -81,8 +83,14 @@ public final class PermutationImportance {
 
     private List<ColumnEffect> rank(List<String> columns) {
         int count = Math.min(BLOCKS_PER_LEVEL, columns.size());
-        List<Block> best = IntStream.range(0, count)
-                .mapToObj(i -> shuffle(columns.subList(i * columns.size() / count, (i + 1) * columns.size() / count)))
+        List<Block> blocks = new ArrayList<>();
+        ProgressMeter.forEach(
+                "ranking the columns",
+                IntStream.range(0, count).boxed().toList(),
+                "shuffles",
+                i -> blocks.add(
+                        shuffle(columns.subList(i * columns.size() / count, (i + 1) * columns.size() / count))));
+        List<Block> best = blocks.stream()
                 .sorted(Comparator.comparingDouble(
                         block -> -block.lossIncrease().value()))
                 .limit(KEPT)

@@ -12,6 +12,7 @@ import computer.autonet.port.training.TrainedSegment;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
+import computer.autonet.support.ProgressMeter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -55,8 +56,11 @@ public record CpuModel(
     /** Adds the gradient of the batch's mean loss and of the penalty to {@code sum}, and returns that loss. */
     private float addBatchGradient(float[] parameters, EncodedExamples examples, int[] batch, float[] sum) {
         double total = 0;
-        for (int[] part : network.microBatches(examples, batch)) {
-            total += backend.run(ops -> addGradient(ops, parameters, examples, part, 1f / batch.length, sum));
+        try (var meter = ProgressMeter.start("training", batch.length, "examples")) {
+            for (int[] part : network.microBatches(examples, batch)) {
+                total += backend.run(ops -> addGradient(ops, parameters, examples, part, 1f / batch.length, sum));
+                meter.advance(part.length);
+            }
         }
         float loss = TrainingLoop.canonical(total / batch.length);
         addPenalty(parameters, penalty * objective.penaltyFactor(loss), sum);
@@ -118,12 +122,17 @@ public record CpuModel(
     private void infer(float[] parameters, EncodedExamples examples, OutputVisitor visitor) {
         Function<String, FloatMatrix> weights = network.layout().bind(slot -> slot.read(parameters));
         int width = objective.outputs();
-        for (int[] part : network.microBatches(
-                examples, IntStream.range(0, examples.count()).toArray())) {
-            Inferred result = backend.run(ops -> infer(ops, weights, examples, part));
-            for (int i = 0; i < part.length; i++) {
-                visitor.visit(
-                        part[i], Arrays.copyOfRange(result.outputs(), i * width, (i + 1) * width), result.losses()[i]);
+        try (var meter = ProgressMeter.start("evaluating", examples.count(), "examples")) {
+            for (int[] part : network.microBatches(
+                    examples, IntStream.range(0, examples.count()).toArray())) {
+                Inferred result = backend.run(ops -> infer(ops, weights, examples, part));
+                for (int i = 0; i < part.length; i++) {
+                    visitor.visit(
+                            part[i],
+                            Arrays.copyOfRange(result.outputs(), i * width, (i + 1) * width),
+                            result.losses()[i]);
+                }
+                meter.advance(part.length);
             }
         }
     }

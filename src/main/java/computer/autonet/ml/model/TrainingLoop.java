@@ -3,6 +3,8 @@ package computer.autonet.ml.model;
 import computer.autonet.port.training.TrainedSegment;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
+import computer.autonet.support.ProgressMeter;
+import java.time.Duration;
 import java.util.function.Consumer;
 
 /**
@@ -11,6 +13,9 @@ import java.util.function.Consumer;
  * @param afterStep may change the parameters in place after each step of the optimiser
  */
 public record TrainingLoop(BatchLoss batchLoss, Consumer<float[]> afterStep) {
+    /** A solver reports the end of each segment, which is enough for faster ones. */
+    private static final Duration SLOW_SEGMENT = Duration.ofSeconds(5);
+
     /** A model's differentiable loss. */
     @FunctionalInterface
     public interface BatchLoss {
@@ -33,11 +38,16 @@ public record TrainingLoop(BatchLoss batchLoss, Consumer<float[]> afterStep) {
         var sampler = new BatchSampler(plan.seed(), exampleCount);
         float[] losses = new float[plan.nextPoint(from.step()) - from.step()];
         TrainingPoint point = from.copy();
-        for (int i = 0; i < losses.length; i++) {
-            float[] gradient = new float[point.parameters().length];
-            losses[i] = canonical(batchLoss.addGradient(point, sampler.batch(point.step(), plan.batch()), gradient));
-            point = optimizer.step(point, gradient);
-            afterStep.accept(point.parameters());
+        try (var meter = ProgressMeter.start("training", plan.steps(), "steps").quietFor(SLOW_SEGMENT)) {
+            meter.skip(from.step());
+            for (int i = 0; i < losses.length; i++) {
+                float[] gradient = new float[point.parameters().length];
+                TrainingPoint at = point;
+                int[] batch = sampler.batch(at.step(), plan.batch());
+                losses[i] = canonical(meter.part(1, () -> batchLoss.addGradient(at, batch, gradient)));
+                point = optimizer.step(point, gradient);
+                afterStep.accept(point.parameters());
+            }
         }
         return new TrainedSegment(point, losses);
     }

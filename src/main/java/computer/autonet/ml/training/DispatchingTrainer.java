@@ -13,6 +13,7 @@ import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
+import computer.autonet.support.ProgressScope;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -54,10 +55,17 @@ public final class DispatchingTrainer implements Trainer {
 
     /** For a caller without a stake: the environment is checked only when a built-in network is used. */
     public static DispatchingTrainer withLazyPyTorch(int threads) {
+        return withLazyPyTorch(new OpenModels(threads, ComputeEngine.CPU));
+    }
+
+    /** Like {@link #withLazyPyTorch}, for one training: the work of all its roles reports to this thread's {@link ProgressScope}. */
+    public static DispatchingTrainer withProgress(int threads) {
+        return withLazyPyTorch(new OpenModels(threads, ComputeEngine.CPU, ProgressScope::carryTo));
+    }
+
+    private static DispatchingTrainer withLazyPyTorch(OpenModels models) {
         return new DispatchingTrainer(
-                () -> new PyTorchTrainer(PyTorchTrainer.defaultCache()),
-                new OpenModels(threads, ComputeEngine.CPU),
-                BlobSource.of(List.of()));
+                () -> new PyTorchTrainer(PyTorchTrainer.defaultCache()), models, BlobSource.of(List.of()));
     }
 
     /** Drops the waiting work on manifests, and stops a running training after its segment.  */

@@ -8,16 +8,19 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.support.DaemonThreads;
+import computer.autonet.support.ProgressScope;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Opens manifests through their families, keeps the latest ones, and runs all work on them on one thread. */
 final class OpenModels {
@@ -37,14 +40,26 @@ final class OpenModels {
     private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
             1, 1, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(QUEUE_SIZE), DaemonThreads.named("autonet-models"));
 
+    private final Executor jobs;
+    private final Executor loaders;
+
     OpenModels(int threads, ComputeEngine engine) {
+        this(threads, engine, UnaryOperator.identity());
+    }
+
+    /** @param context wraps each executor that opens or runs models */
+    OpenModels(int threads, ComputeEngine engine, UnaryOperator<Executor> context) {
+        this.jobs = context.apply(executor);
+        this.loaders = context.apply(work -> DaemonThreads.start("autonet-model-loader", work));
         this.engine = engine;
         this.threads = threads;
         executor.allowCoreThreadTimeOut(true);
     }
 
     <T> CompletionStage<T> run(ModelManifest manifest, BlobSource blobs, Function<TrainableModel, T> work) {
-        return model(manifest, blobs).thenCompose(model -> submit(() -> work.apply(model)));
+        CompletableFuture<TrainableModel> model = model(manifest, blobs);
+        Supplier<T> job = ProgressScope.carry(() -> work.apply(model.join()));
+        return model.thenCompose(open -> submit(job));
     }
 
     synchronized void shutDown() {
@@ -81,9 +96,7 @@ final class OpenModels {
                 .thenCompose(frozen -> frozen instanceof LazyBlobs
                         // Streamed weights are downloaded while the model is built, which must not hold up other
                         // models' work.
-                        ? CompletableFuture.supplyAsync(
-                                        () -> build(manifest, frozen),
-                                        work -> DaemonThreads.start("autonet-model-loader", work))
+                        ? CompletableFuture.supplyAsync(() -> build(manifest, frozen), loaders)
                                 .thenCompose(model -> submit(() -> engine.apply(model, threads)))
                         : submit(() -> engine.apply(build(manifest, frozen), threads)))
                 .toCompletableFuture();
@@ -106,7 +119,7 @@ final class OpenModels {
     /** Completes on another thread, so that a caller's continuation never delays training. */
     private <T> CompletionStage<T> submit(Supplier<T> work) {
         try {
-            return CompletableFuture.supplyAsync(work, executor).whenCompleteAsync((result, failure) -> {});
+            return CompletableFuture.supplyAsync(work, jobs).whenCompleteAsync((result, failure) -> {});
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(new TrainingException(
                     TrainingException.Reason.TRAINER_BUSY,

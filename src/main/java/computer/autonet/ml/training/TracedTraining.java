@@ -13,6 +13,7 @@ import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
+import computer.autonet.support.ProgressMeter;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
@@ -79,12 +80,14 @@ record TracedTraining(TrainableModel model, TrainingPlan plan, EncodedExamples e
         ThreadMXBean clock = ManagementFactory.getThreadMXBean();
         long fastest = Long.MAX_VALUE;
         long total = 0;
-        for (int i = 0; i < MIN_TIMED_STEPS || (i < MAX_TIMED_STEPS && total < TIMING.toNanos()); i++) {
-            long began = clock.getCurrentThreadCpuTime();
-            var unused = oneStep.segment(start);
-            long took = clock.getCurrentThreadCpuTime() - began;
-            fastest = Math.min(fastest, took);
-            total += took;
+        try (var meter = ProgressMeter.start("timing", MIN_TIMED_STEPS, "steps")) {
+            for (int i = 0; i < MIN_TIMED_STEPS || (i < MAX_TIMED_STEPS && total < TIMING.toNanos()); i++) {
+                long began = clock.getCurrentThreadCpuTime();
+                var unused = meter.part(1, () -> oneStep.segment(start));
+                long took = clock.getCurrentThreadCpuTime() - began;
+                fastest = Math.min(fastest, took);
+                total += took;
+            }
         }
         return Duration.ofNanos(fastest);
     }

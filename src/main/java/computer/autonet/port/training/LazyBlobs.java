@@ -1,5 +1,6 @@
 package computer.autonet.port.training;
 
+import computer.autonet.support.ProgressMeter;
 import java.util.AbstractMap;
 import java.util.AbstractSet;
 import java.util.Collections;
@@ -32,7 +33,17 @@ public final class LazyBlobs extends AbstractMap<String, byte[]> {
 
     /** Like {@link #of}, but reads the sources at once if {@code blobs}, which describes them, is small. */
     public static Map<String, byte[]> keptIfSmall(Map<String, Supplier<byte[]>> sources, Map<String, BlobRef> blobs) {
-        return suits(blobs) ? of(sources) : new TreeMap<>(of(sources));
+        if (suits(blobs)) {
+            return of(sources);
+        }
+        Map<String, byte[]> kept = new TreeMap<>();
+        try (var meter = ProgressMeter.start("fetching the weights", BlobRef.totalSize(blobs), ProgressMeter.BYTES)) {
+            of(sources).forEach((name, content) -> {
+                kept.put(name, content);
+                meter.advance(content.length);
+            });
+        }
+        return kept;
     }
 
     /** Whether these blobs are too large to keep in memory beside the model that is built from them. */

@@ -7,6 +7,7 @@ import computer.autonet.codec.GenesisCodec;
 import computer.autonet.port.file.Folders;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.support.ProgressMeter;
 import computer.autonet.terminal.Program;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.TextFile;
@@ -62,8 +63,11 @@ public final class Migration {
                 staging.resolve("authority"), "autonet " + genesis.networkId().brief());
         Path data = Files.createDirectories(staging.resolve("data"));
         try (DiskBlobs blobs = DiskBlobs.open(data.resolve("blobs"), Long.MAX_VALUE, 1)) {
-            for (Path blob : archive.blobs()) {
-                blobs.put(Files.newInputStream(blob)).toCompletableFuture().join();
+            try (var meter = ProgressMeter.start("copying", archive.blobs().size(), "blobs")) {
+                for (Path blob : archive.blobs()) {
+                    blobs.put(Files.newInputStream(blob)).toCompletableFuture().join();
+                    meter.advance(1);
+                }
             }
         }
         var keys = new MigratedKeys(staging, out, progress);

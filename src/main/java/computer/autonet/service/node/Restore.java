@@ -19,6 +19,7 @@ import computer.autonet.process.host.ProcessRegions;
 import computer.autonet.protocol.storage.Zones;
 import computer.autonet.service.log.LogFile;
 import computer.autonet.service.log.LogOptions;
+import computer.autonet.support.ProgressMeter;
 import computer.autonet.support.UserError;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -221,9 +222,9 @@ public final class Restore {
 
     private void write(RestoredLogs logs) {
         ExecutorService threads = Executors.newFixedThreadPool(LOGS);
-        try {
+        try (var meter = ProgressMeter.start("restoring", backup.entries(), "entries")) {
             CompletableFuture.allOf(backup.processes().stream()
-                            .map(process -> CompletableFuture.runAsync(() -> write(logs, process), threads))
+                            .map(process -> CompletableFuture.runAsync(() -> write(logs, process, meter), threads))
                             .toArray(CompletableFuture[]::new))
                     .join();
         } finally {
@@ -231,9 +232,12 @@ public final class Restore {
         }
     }
 
-    private void write(RestoredLogs logs, ProcessId process) {
+    private void write(RestoredLogs logs, ProcessId process, ProgressMeter meter) {
         try (RestoredLogs.Log log = logs.open(process)) {
-            backup.forEachPart(process, log::append);
+            backup.forEachPart(process, part -> {
+                log.append(part);
+                meter.advance(part.size());
+            });
             log.delivered(backup.delivered(process));
         }
     }
@@ -247,9 +251,13 @@ public final class Restore {
         }
         // These were spread over nodes, where the limit for whole blobs does not apply.
         try (DiskBlobs blobs = NodeStorage.disk(config, data, Long.MAX_VALUE)) {
-            for (Path file : backup.storedFiles()) {
-                try (InputStream in = Files.newInputStream(file)) {
-                    blobs.put(in).toCompletableFuture().join();
+            try (var meter =
+                    ProgressMeter.start("restoring", backup.storedFiles().size(), "files")) {
+                for (Path file : backup.storedFiles()) {
+                    try (InputStream in = Files.newInputStream(file)) {
+                        blobs.put(in).toCompletableFuture().join();
+                    }
+                    meter.advance(1);
                 }
             }
         }

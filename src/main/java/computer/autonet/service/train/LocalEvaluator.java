@@ -12,6 +12,7 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.support.Interruptibly;
+import computer.autonet.support.ProgressMeter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +33,14 @@ final class LocalEvaluator {
 
     /** The schema's metric over all examples. */
     double metric(List<EncodedExamples> sets) {
-        return manifest.schema().metric().over(sets.stream().map(this::measure).toList());
+        long count = sets.stream().mapToLong(EncodedExamples::count).sum();
+        try (var meter = ProgressMeter.start("evaluating", count, "examples")) {
+            return manifest.schema()
+                    .metric()
+                    .over(sets.stream()
+                            .map(set -> meter.part(set.count(), () -> measure(set)))
+                            .toList());
+        }
     }
 
     /** Empty unless the model is supervised and this machine has held-out data. */

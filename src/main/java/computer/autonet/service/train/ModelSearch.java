@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Steers the projects of {@code train --search} through a {@link SuccessiveHalving}. It stores nothing: a repeated command reads the
@@ -28,6 +29,11 @@ final class ModelSearch {
     private final TrainingProgress progress;
     private final SuccessiveHalving schedule;
     private final List<SearchTrial> trials = new ArrayList<>();
+
+    /** The rounds of all trials, in sequence; absent until the first poll has read those of an earlier command. */
+    private @Nullable TimeLeft timeLeft;
+
+    private int timedRounds;
 
     ModelSearch(ProjectLauncher launcher, TrainingOrder order, List<ProcessId> projects, TrainingProgress progress) {
         this.session = launcher.session();
@@ -111,6 +117,19 @@ final class ModelSearch {
         }
     }
 
+    private String estimate() {
+        long now = System.currentTimeMillis();
+        int finished = trials.stream().mapToInt(trial -> trial.rounds().size()).sum();
+        if (timeLeft == null) {
+            timeLeft = new TimeLeft(finished + 1, 1, 0, now);
+        }
+        if (finished != timedRounds) {
+            timedRounds = finished;
+            timeLeft.update(finished + 1, schedule.totalRounds(), List.of(), now);
+        }
+        return timeLeft.describe(now);
+    }
+
     private void pollWhile(Predicate<SearchTrial> isAwaited, int round, String goal) throws InterruptedException {
         while (true) {
             progress.requireWorkable();
@@ -124,8 +143,9 @@ final class ModelSearch {
                     return;
                 }
                 listener.status(
-                        "%s, %s left; trial %d: %s",
+                        "%s%s: %s left; trial %d: %s",
                         goal,
+                        estimate(),
                         Report.count(awaited.size(), "trial"),
                         awaited.get(0).number(),
                         ProjectFollower.describe(

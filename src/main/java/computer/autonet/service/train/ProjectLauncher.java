@@ -22,6 +22,7 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.support.Interruptibly;
+import computer.autonet.support.ProgressMeter;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
@@ -211,16 +212,19 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
 
     private OwnerData uploadData(TrainingOrder order, TrainingOffer offer) {
         List<EncodedExamples> shards = order.first().data().shards();
-        return Interruptibly.join(new DatasetUpload(session.client(), owner, ForkJoinPool.commonPool())
-                .upload(
-                        shards.size(),
-                        index -> {
-                            listener.status("uploading shard %d of %d", index + 1, shards.size());
-                            return shards.get(index);
-                        },
-                        order.first().data().validation(),
-                        offer.members(),
-                        offer.confidential()));
+        try (var meter = ProgressMeter.start("sent", shards.size(), "shards")) {
+            return Interruptibly.join(new DatasetUpload(session.client(), owner, ForkJoinPool.commonPool())
+                    .upload(
+                            shards.size(),
+                            index -> {
+                                listener.status("uploading shards");
+                                meter.advance(index == 0 ? 0 : 1);
+                                return shards.get(index);
+                            },
+                            order.first().data().validation(),
+                            offer.members(),
+                            offer.confidential()));
+        }
     }
 
     private void uploadModels(TrainingOrder order, BlobCipher cipher) {

@@ -1,6 +1,10 @@
 package computer.autonet.service.train;
 
+import computer.autonet.support.Activity;
+import java.time.Duration;
 import java.util.Collection;
+import java.util.Optional;
+import java.util.OptionalDouble;
 
 /**
  * Estimates the time left in a training. Its warm-up does not predict the other rounds, so each is estimated on its own.
@@ -54,11 +58,25 @@ final class TimeLeft {
         }
     }
 
+    /** The time until the warm-up ends, or after it the training. */
+    Optional<Duration> left(long nowMillis) {
+        return Optional.of(Duration.ofMillis(expectedEndMillis - nowMillis)).filter(time -> time.toSeconds() > 0);
+    }
+
+    /** The share of the same period that has passed. */
+    OptionalDouble fraction(long nowMillis) {
+        return left(nowMillis).isEmpty()
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(
+                        Math.max(0, (double) (nowMillis - phaseMillis) / (expectedEndMillis - phaseMillis)));
+    }
+
     /** A clause of the status line; empty without an estimate. */
     String describe(long nowMillis) {
-        long seconds = (expectedEndMillis - nowMillis) / 1_000;
-        String left = seconds < 120 ? seconds + " s" : seconds / 60 + " min";
+
         String warmUp = cachedShards == 0 ? " in this round" : " to compute features";
-        return seconds > 0 ? ", about " + left + " left" + (warmingUp() ? warmUp : "") : "";
+        return left(nowMillis)
+                .map(time -> Activity.clause(time) + (warmingUp() ? warmUp : ""))
+                .orElse("");
     }
 }

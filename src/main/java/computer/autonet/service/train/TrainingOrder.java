@@ -3,7 +3,11 @@ package computer.autonet.service.train;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.support.ProgressMeter;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -51,9 +55,16 @@ record TrainingOrder(List<TrainingJob> jobs) {
     void forEachModelBlob(BiConsumer<SavedModel, byte[]> action) {
         Set<BlobId> seen = new HashSet<>();
         jobs.stream().map(TrainingJob::initial).distinct().forEach(model -> {
-            for (byte[] blob : model.blobs()) {
-                if (seen.add(BlobId.of(blob))) {
-                    action.accept(model, blob);
+            ModelManifest manifest = model.manifest();
+            long size = BlobRef.totalSize(manifest.frozen())
+                    + BlobRef.totalSize(manifest.preprocessing())
+                    + Parameters.size(manifest.parameterCount());
+            try (var meter = ProgressMeter.start("processed", size, ProgressMeter.BYTES)) {
+                for (byte[] blob : model.blobs()) {
+                    if (seen.add(BlobId.of(blob))) {
+                        action.accept(model, blob);
+                    }
+                    meter.advance(blob.length);
                 }
             }
         });

@@ -11,6 +11,7 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.support.Activity;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.ProjectStatus;
 import java.util.HashMap;
@@ -107,12 +108,15 @@ final class TrainingProgress implements WorkListener {
     }
 
     private void show() {
-        listener.status(
+        long now = clockMillis.getAsLong();
+        String text = String.format(
+                Locale.ROOT,
                 "round %d of %d%s%s: %s",
                 Math.min(round, rounds),
                 rounds,
                 pending == 0 ? "" : ", " + pending + " pending",
-                timeLeft.describe(clockMillis.getAsLong()),
+                timeLeft.describe(now),
                 activity);
+        listener.progress(new Activity(text, timeLeft.fraction(now), timeLeft.left(now)));
     }
 }

@@ -24,7 +24,7 @@ public record TrainingRun(TrainSettings settings, TrainingListener listener) {
         if (settings.has(TrainOption.FEDERATION)) {
             return federated();
         }
-        DispatchingTrainer trainer = DispatchingTrainer.withLazyPyTorch(settings.get(TrainOption.THREADS));
+        DispatchingTrainer trainer = DispatchingTrainer.withProgress(settings.get(TrainOption.THREADS));
         try (var importer = new DataImporter(settings.reading(), settings.splitting(), listener::relay)) {
             var locations = new TrainWorkflow.Locations(
                     settings.get(TrainOption.OUT),

@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataSets;
 import computer.autonet.ml.data.NoteTally;
@@ -12,6 +13,7 @@ import computer.autonet.ml.data.image.Resampling;
 import computer.autonet.ml.data.image.SampleRange;
 import computer.autonet.ml.data.image.SplitFolders;
 import computer.autonet.port.training.GreyImages;
+import computer.autonet.support.ProgressMeter;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Locale;
@@ -120,7 +122,7 @@ sealed interface ImageCollection {
 
         @Override
         public ExampleSource scaledTo(Preprocessing.ImageInput input, Consumer<String> notes) {
-            return sink -> {
+            return new ExampleSource.Counted(folder.images().size(), sink -> {
                 var losses = new NoteTally();
                 folder.skipped()
                         .forEach(file -> losses.add(
@@ -137,13 +139,18 @@ sealed interface ImageCollection {
                     sink.accept(new RawExample(name, () -> name, folder.classOf(image), pixels));
                 }
                 losses.forEach(note -> notes.accept("note: " + note));
-            };
+            });
         }
 
         @Override
         public Optional<SampleRange> range(Consumer<String> progress) {
-            Optional<SampleRange> range =
-                    DepthSurvey.range(folder.images(), new ProgressCounter("scanning images", progress)::increment);
+            Optional<SampleRange> range;
+            try (var meter = ProgressMeter.start("scanning", folder.images().size(), "images")) {
+                range = DepthSurvey.range(folder.images(), () -> {
+                    Cancellation.check();
+                    meter.advance(1);
+                });
+            }
             range.ifPresent(
                     used -> progress.accept("note: the images have a depth of more than 8 bits; their values from "
                             + used.describe() + " are scaled to 256 levels"));
@@ -182,10 +189,13 @@ sealed interface ImageCollection {
 
         @Override
         public ExampleSource scaledTo(Preprocessing.ImageInput input, Consumer<String> notes) {
-            return sink -> IntStream.range(0, images.count()).forEach(i -> {
-                String name = ScratchFolder.nameOf(path) + ":" + i;
-                sink.accept(new RawExample(name, () -> name, Integer.toString(images.label(i)), pixels(i, input)));
-            });
+            return new ExampleSource.Counted(
+                    images.count(),
+                    sink -> IntStream.range(0, images.count()).forEach(i -> {
+                        String name = ScratchFolder.nameOf(path) + ":" + i;
+                        sink.accept(
+                                new RawExample(name, () -> name, Integer.toString(images.label(i)), pixels(i, input)));
+                    }));
         }
 
         private byte[] pixels(int index, Preprocessing.ImageInput input) {

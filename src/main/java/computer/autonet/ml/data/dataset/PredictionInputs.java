@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.column.CellInterpreter;
 import computer.autonet.ml.data.column.CellTally;
@@ -9,6 +10,7 @@ import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.ModelSpec;
+import computer.autonet.support.ProgressMeter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,17 +47,19 @@ public final class PredictionInputs {
                     .table()
                     .map(table -> KeptColumns.find(table, keep))
                     .orElse(KeptColumns.NONE);
-            var counter = new ProgressCounter("predicting", progress);
-            List<RawExample> pending = new ArrayList<>();
-            data.source.forEach(example -> {
-                if (pending.size() == InputBatch.capacity(schema.input())) {
-                    batches.accept(batch(schema, pending, kept));
-                    pending.clear();
-                }
-                pending.add(example);
-                counter.increment();
-            });
-            batches.accept(batch(schema, pending, kept));
+            try (var meter = ProgressMeter.start("predicting", data.source.expectedCount(), "inputs")) {
+                List<RawExample> pending = new ArrayList<>();
+                Runnable deliver = () -> batches.accept(batch(schema, pending, kept));
+                data.source.forEach(example -> {
+                    if (pending.size() == InputBatch.capacity(schema.input())) {
+                        meter.run(pending.size(), deliver);
+                        pending.clear();
+                    }
+                    pending.add(example);
+                    Cancellation.check();
+                });
+                meter.run(pending.size(), deliver);
+            }
             return data.source instanceof TableSource table ? table.unknownCategories() : Map.of();
         }
     }

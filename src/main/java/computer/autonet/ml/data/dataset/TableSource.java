@@ -167,6 +167,11 @@ final class TableSource implements ExampleSource {
         });
     }
 
+    @Override
+    public long expectedCount() {
+        return rows.used();
+    }
+
     /** The rows that {@link #open} found. */
     String summary() {
         return rows.summary(table);

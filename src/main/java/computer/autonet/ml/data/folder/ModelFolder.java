@@ -23,6 +23,7 @@ import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.support.ProgressMeter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -107,8 +108,11 @@ public final class ModelFolder {
                 exists ? folder : Objects.requireNonNull(folder.toAbsolutePath().getParent());
         try (var scratch = ScratchFolder.in(Files.isDirectory(parent) ? parent : Files.createDirectories(parent))) {
             Path draft = scratch.newPath();
-            for (var file : LazyBlobs.of(sources).entrySet()) {
-                WholeFile.replace(withParent(draft.resolve(file.getKey())), ByteBuffer.wrap(file.getValue()));
+            try (var meter = ProgressMeter.start("saving", sources.size(), "files")) {
+                for (var file : LazyBlobs.of(sources).entrySet()) {
+                    WholeFile.replace(withParent(draft.resolve(file.getKey())), ByteBuffer.wrap(file.getValue()));
+                    meter.advance(1);
+                }
             }
             if (exists) {
                 replace(folder, draft, sources.keySet());

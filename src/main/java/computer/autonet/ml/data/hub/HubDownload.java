@@ -3,6 +3,7 @@ package computer.autonet.ml.data.hub;
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
+import computer.autonet.support.ProgressMeter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ConnectException;
@@ -30,7 +31,6 @@ final class HubDownload {
     /** The longest Retry-After that is obeyed in full. */
     private static final long MAX_WAIT_SECONDS = 300;
 
-    private static final int PROGRESS_BYTES = 32 << 20;
     private static final Set<Integer> TEMPORARY = Set.of(408, 429, 500, 502, 503, 504);
     private static final Pattern CONTENT_RANGE = Pattern.compile("bytes (\\d{1,18})-\\d+/(\\d{1,18})");
 
@@ -207,7 +207,9 @@ final class HubDownload {
     private void append(HubClient.Answer answer, long from, long total) throws IOException, TransferFailure {
         long size = from;
         byte[] buffer = new byte[1 << 16];
-        try (OutputStream out = Files.newOutputStream(partial, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+        try (OutputStream out = Files.newOutputStream(partial, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                var meter = ProgressMeter.start("downloading " + request.file(), total, ProgressMeter.BYTES)) {
+            meter.skip(from);
             for (int count = read(answer, buffer); count >= 0; count = read(answer, buffer)) {
                 size += count;
                 if (size > request.limit()) {
@@ -215,9 +217,7 @@ final class HubDownload {
                     ModelHub.checkSize(request.name(), size, request.limit());
                 }
                 out.write(buffer, 0, count);
-                if (size % PROGRESS_BYTES < count) {
-                    progress.accept("downloaded " + (size >> 20) + (total < 0 ? "" : " of " + (total >> 20)) + " MiB");
-                }
+                meter.advance(count);
             }
         }
         if (size < total) {

@@ -4,6 +4,7 @@ import computer.autonet.ml.data.DataException;
 import computer.autonet.port.environment.Environment;
 import computer.autonet.port.environment.EnvironmentException;
 import computer.autonet.port.language.ChatTurn;
+import computer.autonet.support.ProgressMeter;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -55,17 +56,19 @@ public record TaskSplit(int levels, List<TaskText> training, List<TaskText> vali
         List<TaskText> training = new ArrayList<>();
         List<TaskText> validation = new ArrayList<>();
         List<TaskText> test = new ArrayList<>();
-        for (int level = 1; level <= levels; level++) {
-            List<TaskText> drawn =
-                    draw(environment, level, each + heldOutEach, TaskText.MAX_TOTAL_CHARS / levels, random);
-            List<TaskText> fresh =
-                    drawn.stream().filter(task -> seen.add(task.prompt())).toList();
-            for (int i = 0; i < Math.min(heldOutEach, fresh.size() / 2); i++) {
-                heldOut.add(fresh.get(i).prompt());
-                (i % (1 + TEST_TASKS / VALIDATION_TASKS) == 0 ? validation : test).add(fresh.get(i));
+        try (var meter = ProgressMeter.start("generating", (long) levels * (each + heldOutEach), "tasks")) {
+            for (int level = 1; level <= levels; level++) {
+                List<TaskText> drawn =
+                        draw(environment, level, each + heldOutEach, TaskText.MAX_TOTAL_CHARS / levels, random, meter);
+                List<TaskText> fresh =
+                        drawn.stream().filter(task -> seen.add(task.prompt())).toList();
+                for (int i = 0; i < Math.min(heldOutEach, fresh.size() / 2); i++) {
+                    heldOut.add(fresh.get(i).prompt());
+                    (i % (1 + TEST_TASKS / VALIDATION_TASKS) == 0 ? validation : test).add(fresh.get(i));
+                }
+                List<TaskText> rest = without(drawn, heldOut);
+                IntStream.range(0, rest.isEmpty() ? 0 : each).forEach(i -> training.add(rest.get(i % rest.size())));
             }
-            List<TaskText> rest = without(drawn, heldOut);
-            IntStream.range(0, rest.isEmpty() ? 0 : each).forEach(i -> training.add(rest.get(i % rest.size())));
         }
         if (validation.isEmpty()) {
             throw new EnvironmentException(
@@ -76,13 +79,19 @@ public record TaskSplit(int levels, List<TaskText> training, List<TaskText> vali
     }
 
     private static List<TaskText> draw(
-            Environment environment, int level, int count, long maxChars, SplittableRandom random) {
+            Environment environment,
+            int level,
+            int count,
+            long maxChars,
+            SplittableRandom random,
+            ProgressMeter meter) {
         List<TaskText> tasks = new ArrayList<>();
         String place = "a task of level " + level;
         long chars = 0;
         while (tasks.size() < count) {
             Environment.Task task = environment.task(level, random.nextLong());
             tasks.add(new TaskText(level, TaskText.asking(task.prompt()), task.truth(), place));
+            meter.advance(1);
             chars += tasks.get(tasks.size() - 1).chars();
             if (chars > maxChars) {
                 throw new EnvironmentException(

@@ -14,6 +14,7 @@ import computer.autonet.port.training.TrainedSegment;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
+import computer.autonet.support.ProgressMeter;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collections;
@@ -121,14 +122,17 @@ record JepaModel(JepaNetwork network, float momentum, boolean stopGradient, Back
         double[] losses = new double[examples.count()];
         byte[] evidence = new byte[losses.length];
         double prediction = 0;
-        for (int[] group : groups(new BatchSampler(random.nextLong(), losses.length).batch(0, losses.length))) {
-            List<PatchMask> masks = Collections.nCopies(group.length, mask(random));
-            GroupLosses found =
-                    backend.run(ops -> measure(ops, weights, network.grid().cut(examples, group), masks));
-            prediction += group.length * JepaLosses.capped(found.prediction());
-            for (int i = 0; i < group.length; i++) {
-                losses[group[i]] = found.matching()[i];
-                evidence[group[i]] = (byte) Double.hashCode(found.matching()[i]);
+        try (var meter = ProgressMeter.start("evaluating", losses.length, "images")) {
+            for (int[] group : groups(new BatchSampler(random.nextLong(), losses.length).batch(0, losses.length))) {
+                List<PatchMask> masks = Collections.nCopies(group.length, mask(random));
+                GroupLosses found =
+                        backend.run(ops -> measure(ops, weights, network.grid().cut(examples, group), masks));
+                prediction += group.length * JepaLosses.capped(found.prediction());
+                for (int i = 0; i < group.length; i++) {
+                    losses[group[i]] = found.matching()[i];
+                    evidence[group[i]] = (byte) Double.hashCode(found.matching()[i]);
+                }
+                meter.advance(group.length);
             }
         }
         return new Trainer.Measured(losses, 0, evidence, prediction / losses.length);
@@ -148,12 +152,15 @@ record JepaModel(JepaNetwork network, float momentum, boolean stopGradient, Back
     public float[][] predict(float[] parameters, EncodedExamples inputs) {
         Function<String, FloatMatrix> weights = network.layout().bind(slot -> slot.read(parameters));
         float[][] embeddings = new float[inputs.count()][];
-        for (int[] group : groups(IntStream.range(0, inputs.count()).toArray())) {
-            float[] values =
-                    backend.run(ops -> embed(ops, weights, network.grid().cut(inputs, group)));
-            int width = values.length / group.length;
-            for (int i = 0; i < group.length; i++) {
-                embeddings[group[i]] = Arrays.copyOfRange(values, i * width, (i + 1) * width);
+        try (var meter = ProgressMeter.start("embedding", inputs.count(), "images")) {
+            for (int[] group : groups(IntStream.range(0, inputs.count()).toArray())) {
+                float[] values =
+                        backend.run(ops -> embed(ops, weights, network.grid().cut(inputs, group)));
+                int width = values.length / group.length;
+                for (int i = 0; i < group.length; i++) {
+                    embeddings[group[i]] = Arrays.copyOfRange(values, i * width, (i + 1) * width);
+                }
+                meter.advance(group.length);
             }
         }
         return embeddings;

@@ -4,6 +4,7 @@ import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.LazyBlobs;
 import computer.autonet.port.training.TrainingException;
+import computer.autonet.support.ProgressMeter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -36,12 +37,12 @@ record DecoderBlobs(Map<String, BlobRef> references, Map<String, byte[]> content
     static DecoderBlobs encode(DecoderShape decoder, TensorSource source) {
         Map<String, BlobRef> references = new TreeMap<>();
         Map<String, Supplier<byte[]>> suppliers = new TreeMap<>();
-        for (List<Piece> pieces : plan(decoder, source)) {
+        ProgressMeter.forEach("hashing the weights", plan(decoder, source), "parts", pieces -> {
             String name = String.format(Locale.ROOT, "%03d.safetensors", references.size() + 1);
             BlobRef reference = BlobRef.of(write(pieces, source));
             references.put(name, reference);
             suppliers.put(name, () -> unchanged(write(pieces, source), reference));
-        }
+        });
         return new DecoderBlobs(references, LazyBlobs.keptIfSmall(suppliers, references));
     }
 

@@ -6,6 +6,7 @@ import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.ml.weights.StoredTensor;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.TrainingException;
+import computer.autonet.support.ProgressMeter;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,20 +32,30 @@ final class DecoderWeights {
     private DecoderWeights(DecoderShape decoder, Map<String, byte[]> blobs) {
         var stream = new PartStream(blobs);
         DecoderTensors tensors = decoder.tensors();
-        tensors.shapes().forEach((name, shape) -> {
-            List<DecoderBlobs.Part> parts = DecoderBlobs.parts(name, shape);
-            if (shape.length == 1) {
-                vectors.put(name, stream.take(parts.get(0)).values());
-                return;
-            }
-            var rows = new PartRows(stream, parts);
-            matrices.put(
-                    name,
-                    tensors.isTransposed(name)
-                            ? transposed(shape[0], shape[1], rows)
-                            : new FrozenMatrix(shape[0], shape[1], rows));
-        });
+        long size = tensors.shapes().values().stream()
+                .mapToLong(DecoderWeights::rows)
+                .sum();
+        try (var meter = ProgressMeter.start("loading the weights", size, "rows")) {
+            tensors.shapes()
+                    .forEach((name, shape) -> meter.run(rows(shape), () -> {
+                        List<DecoderBlobs.Part> parts = DecoderBlobs.parts(name, shape);
+                        if (shape.length == 1) {
+                            vectors.put(name, stream.take(parts.get(0)).values());
+                            return;
+                        }
+                        var rows = new PartRows(stream, parts);
+                        matrices.put(
+                                name,
+                                tensors.isTransposed(name)
+                                        ? transposed(shape[0], shape[1], rows)
+                                        : new FrozenMatrix(shape[0], shape[1], rows));
+                    }));
+        }
         stream.requireEnd();
+    }
+
+    private static int rows(int[] shape) {
+        return shape.length == 1 ? 1 : shape[0];
     }
 
     /** Reads no blob if these weights are already in memory. The contents must have been checked against their references. */

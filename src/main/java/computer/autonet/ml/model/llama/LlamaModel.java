@@ -14,6 +14,7 @@ import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
+import computer.autonet.support.ProgressMeter;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -79,11 +80,14 @@ record LlamaModel(
     /** Adds the gradient of these examples' mean loss to {@code sum}, and returns that loss. */
     double addGradient(float[] parameters, EncodedExamples examples, int[] indices, float[] sum) {
         double total = 0;
-        for (int[] part : microBatches(examples, indices)) {
-            TokenBatch batch = TokenBatch.of(examples, part);
-            for (double loss :
-                    batch.means(backend.run(ops -> backpropagate(ops, parameters, batch, 1f / indices.length, sum)))) {
-                total += loss;
+        try (var meter = ProgressMeter.start("training", indices.length, "examples")) {
+            for (int[] part : microBatches(examples, indices)) {
+                TokenBatch batch = TokenBatch.of(examples, part);
+                for (double loss : batch.means(
+                        backend.run(ops -> backpropagate(ops, parameters, batch, 1f / indices.length, sum)))) {
+                    total += loss;
+                }
+                meter.advance(part.length);
             }
         }
         return total / indices.length;
@@ -109,14 +113,18 @@ record LlamaModel(
     @Override
     public Trainer.Measured evaluate(float[] parameters, EncodedExamples examples) {
         Function<String, FloatMatrix> adapters = layout.bind(slot -> slot.read(parameters));
-        double[] losses = microBatches(
-                        examples, IntStream.range(0, examples.count()).toArray())
-                .stream()
-                .map(part -> TokenBatch.of(examples, part))
-                .flatMapToDouble(
-                        batch -> Arrays.stream(batch.means(backend.run(ops -> tokenLosses(ops, adapters, batch)))))
-                .map(loss -> loss < MAX_LOSS ? loss : MAX_LOSS)
-                .toArray();
+        double[] losses = new double[examples.count()];
+        try (var meter = ProgressMeter.start("evaluating", losses.length, "examples")) {
+            for (int[] part :
+                    microBatches(examples, IntStream.range(0, losses.length).toArray())) {
+                TokenBatch batch = TokenBatch.of(examples, part);
+                double[] means = batch.means(backend.run(ops -> tokenLosses(ops, adapters, batch)));
+                for (int i = 0; i < part.length; i++) {
+                    losses[part[i]] = means[i] < MAX_LOSS ? means[i] : MAX_LOSS;
+                }
+                meter.advance(part.length);
+            }
+        }
         byte[] evidence = new byte[losses.length];
         for (int i = 0; i < evidence.length; i++) {
             evidence[i] = (byte) Float.floatToIntBits((float) losses[i]);

@@ -6,6 +6,7 @@ import computer.autonet.port.environment.Environment;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.EnvironmentModel.Answer;
 import computer.autonet.port.training.EnvironmentModel.Group;
+import computer.autonet.support.ProgressMeter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -31,14 +32,17 @@ record GroupSampler(
     List<Answer> answer(float[] parameters, EncodedExamples tasks) {
         List<Answer> answers = new ArrayList<>();
         int[] all = IntStream.range(0, tasks.count()).toArray();
-        for (int[] part : passes(tasks, all, settings.answerTokens() - 1)) {
-            var rollout = new Rollout(
-                    decoder.begin(parameters, false),
-                    prompts(tasks, part),
-                    limits(1),
-                    (answer, position, distributions, row) -> distributions.mostProbable(row));
-            for (int i = 0; i < part.length; i++) {
-                answers.add(scored(rollout, i, tasks.truth(part[i])));
+        try (var meter = ProgressMeter.start("answering", all.length, "tasks")) {
+            for (int[] part : passes(tasks, all, settings.answerTokens() - 1)) {
+                var rollout = new Rollout(
+                        decoder.begin(parameters, false),
+                        prompts(tasks, part),
+                        limits(1),
+                        (answer, position, distributions, row) -> distributions.mostProbable(row));
+                for (int i = 0; i < part.length; i++) {
+                    answers.add(scored(rollout, i, tasks.truth(part[i])));
+                }
+                meter.advance(part.length);
             }
         }
         return answers;
@@ -53,22 +57,25 @@ record GroupSampler(
             float[] parameters, EncodedExamples tasks, int[] indices, long seed, float @Nullable [] gradient) {
         int size = settings.groupSize();
         List<Group> groups = new ArrayList<>();
-        for (int[] part : passes(tasks, indices, settings.answerNodes())) {
-            int done = groups.size();
-            var rollout = new Rollout(
-                    decoder.begin(parameters, gradient != null),
-                    prompts(tasks, part),
-                    limits(size),
-                    (answer, position, distributions, row) ->
-                            distributions.draw(row, uniform(seed, done + answer / size, answer % size, position)));
-            for (int task = 0; task < part.length; task++) {
-                String truth = tasks.truth(part[task]);
-                groups.add(new Group(IntStream.range(task * size, (task + 1) * size)
-                        .mapToObj(answer -> scored(rollout, answer, truth))
-                        .toList()));
-            }
-            if (gradient != null) {
-                addGradient(rollout, groups.subList(done, groups.size()), indices.length, gradient);
+        try (var meter = ProgressMeter.start("sampling answers", indices.length, "tasks")) {
+            for (int[] part : passes(tasks, indices, settings.answerNodes())) {
+                int done = groups.size();
+                var rollout = new Rollout(
+                        decoder.begin(parameters, gradient != null),
+                        prompts(tasks, part),
+                        limits(size),
+                        (answer, position, distributions, row) ->
+                                distributions.draw(row, uniform(seed, done + answer / size, answer % size, position)));
+                for (int task = 0; task < part.length; task++) {
+                    String truth = tasks.truth(part[task]);
+                    groups.add(new Group(IntStream.range(task * size, (task + 1) * size)
+                            .mapToObj(answer -> scored(rollout, answer, truth))
+                            .toList()));
+                }
+                if (gradient != null) {
+                    addGradient(rollout, groups.subList(done, groups.size()), indices.length, gradient);
+                }
+                meter.advance(part.length);
             }
         }
         return groups;
