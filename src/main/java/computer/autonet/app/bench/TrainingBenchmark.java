@@ -66,6 +66,7 @@ final class TrainingBenchmark implements Benchmark {
     @Override
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException {
         SortedMap<String, Object> figures = new TreeMap<>();
+        figures.put("kernels", CpuFeatures.kernelDescription());
         for (Part part : parts.values()) {
             figures.putAll(part.measure(scratch, seconds));
         }

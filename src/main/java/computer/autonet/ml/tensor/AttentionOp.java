@@ -66,9 +66,7 @@ final class AttentionOp {
     private FloatMatrix forward(Head head, FloatMatrix y) {
         FloatMatrix weights = initialScores(head);
         multiplyAdd(part(queries.matrix(), head), part(keys.matrix(), head).transpose(), weights.view());
-        Reductions.subtractRowMaximum(tape.kernels(), weights.values(), head.length, scale);
-        tape.kernels().exp(weights.values(), 0, weights.values().length);
-        Reductions.normalizeRows(tape.kernels(), weights.values(), head.length);
+        tape.kernels().softmax(weights.view(), false, scale);
         multiplyAdd(weights.view(), part(values.matrix(), head), part(y, head));
         return weights;
     }
@@ -116,6 +114,6 @@ final class AttentionOp {
     }
 
     private void multiplyAdd(MatrixView a, MatrixView b, MatrixView c) {
-        Gemm.multiplyAdd(a, Panels.onDemand(tape.kernels(), b), c, ParallelLoop.SERIAL);
+        tape.kernels().operand(b).multiplyAdd(a, c, ParallelLoop.SERIAL);
     }
 }

@@ -32,12 +32,12 @@ public final class CachedAttention {
     private int rows;
 
     public CachedAttention(int threads) {
-        this(CpuFeatures.KERNELS, threads);
+        this(CpuFeatures.kernels(), threads);
     }
 
     CachedAttention(Kernels kernels, int threads) {
         this.kernels = kernels;
-        this.kernel = PageKernel.of(kernels);
+        this.kernel = kernels.pageKernel();
         this.loop = new ParallelLoop(threads);
     }
 
@@ -132,29 +132,14 @@ public final class CachedAttention {
             int keys = cache.keyOffset(head);
             for (int position = 0; position < end; position += PAGE_TOKENS) {
                 float[] page = cache.page(layer, position);
-                for (int i = 0; i < count; i += ROWS) {
-                    kernel.multiplyAdd(
-                            cache.headSize(),
-                            queries,
-                            i * width,
-                            width,
-                            page,
-                            keys,
-                            scores,
-                            i * stride + position,
-                            stride);
-                }
+                kernel.multiplyRows(count, cache.headSize(), queries, 0, width, page, keys, scores, position, stride);
             }
         }
 
         private void softmax(float[] scores) {
             float scale = (float) (1 / Math.sqrt(cache.headSize()));
             for (int i = 0; i < count; i++) {
-                int from = i * stride;
-                int to = from + visible(i);
-                kernels.shiftAndScale(scores, from, to, kernels.max(scores, from, to), scale);
-                kernels.exp(scores, from, to);
-                kernels.shiftAndScale(scores, from, to, 0, 1 / Reductions.sum(scores, from, to));
+                kernels.softmax(MatrixView.row(scores, i * stride, visible(i)), false, scale);
             }
         }
 
@@ -163,11 +148,13 @@ public final class CachedAttention {
             int end = visible(count - 1);
             for (int position = 0; position < end; position += PAGE_TOKENS) {
                 float[] page = cache.page(layer, position);
-                for (int i = 0; i < count; i += ROWS) {
+                int step = visible(0) - position >= PAGE_TOKENS ? count : ROWS;
+                for (int i = 0; i < count; i += step) {
                     int depth = Math.min(PAGE_TOKENS, visible(i) - position);
                     for (int j = 0; depth > 0 && j < width; j += COLUMNS) {
                         int values = cache.valueOffset(head, position, j);
-                        kernel.multiplyAdd(
+                        kernel.multiplyRows(
+                                Math.min(step, count - i),
                                 depth,
                                 weights,
                                 i * stride + position,

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntUnaryOperator;
 
 /** Causal grouped-query attention (Ainslie et al., 2023). The query heads of a group run in order on one thread. */
 record CausalAttentionOp(Tape tape, int headSize) {
@@ -30,7 +29,7 @@ record CausalAttentionOp(Tape tape, int headSize) {
         }
         FloatMatrix y = FloatMatrix.zeros(queries.rows(), queries.columns());
         Function<Block, FloatMatrix> weightsOf =
-                block -> weights(own(queries.matrix(), block), shared(keys.matrix(), block), i -> block.from + i + 1);
+                block -> weights(own(queries.matrix(), block), shared(keys.matrix(), block));
         var kept = new FloatMatrix[heads.size()];
         forEach(heads, group, block -> {
             FloatMatrix weights = weightsOf.apply(block);
@@ -54,18 +53,15 @@ record CausalAttentionOp(Tape tape, int headSize) {
         });
     }
 
-    /** One head's attention weights; {@code visible} gives the number of keys that a query sees. */
-    private FloatMatrix weights(MatrixView queries, MatrixView keys, IntUnaryOperator visible) {
+    /** One head's attention weights. The last query sees all keys. */
+    private FloatMatrix weights(MatrixView queries, MatrixView keys) {
         FloatMatrix weights = FloatMatrix.zeros(queries.rows(), keys.rows());
         multiplyAdd(queries, keys.transpose(), weights.view());
-        for (int i = 0; i < queries.rows(); i++) {
-            int start = i * keys.rows();
-            int end = start + visible.applyAsInt(i);
-            RowSoftmax.shift(weights.values(), start, end, scale());
-            RowSoftmax.normalize(tape.kernels(), weights.values(), start, end);
-            Arrays.fill(weights.values(), end, start + keys.rows(), 0);
+        tape.kernels().softmax(weights.view(), true, scale());
+        for (int i = 1; i < queries.rows(); i++) {
+            int end = i * keys.rows();
+            Arrays.fill(weights.values(), end - (queries.rows() - i), end, 0);
         }
-
         return weights;
     }
 
@@ -113,6 +109,6 @@ record CausalAttentionOp(Tape tape, int headSize) {
     }
 
     private void multiplyAdd(MatrixView a, MatrixView b, MatrixView c) {
-        Gemm.multiplyAdd(a, Panels.onDemand(tape.kernels(), b), c, ParallelLoop.SERIAL);
+        tape.kernels().operand(b).multiplyAdd(a, c, ParallelLoop.SERIAL);
     }
 }

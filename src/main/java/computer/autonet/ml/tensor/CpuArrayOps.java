@@ -234,7 +234,7 @@ record CpuArrayOps(Tape tape) implements ArrayOps<CpuTensor> {
     }
 
     private void multiplyAdd(MatrixView a, MatrixView b, MatrixView c) {
-        Gemm.multiplyAdd(a, Panels.onDemand(tape.kernels(), b), c, tape.loop());
+        tape.kernels().operand(b).multiplyAdd(a, c, tape.loop());
     }
 
     @Override

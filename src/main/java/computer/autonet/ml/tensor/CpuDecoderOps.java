@@ -15,16 +15,13 @@ record CpuDecoderOps(Tape tape) implements DecoderOps<CpuTensor> {
         for (int i = 0; bias != null && i < x.rows(); i++) {
             System.arraycopy(bias, 0, y.values(), i * y.columns(), y.columns());
         }
-        if (FewRowsProduct.supports(weight, x.rows())) {
-            FewRowsProduct.multiplyAdd(tape.kernels(), x.matrix(), weight, y, tape.loop());
-        } else {
-            FrozenProduct.forward(tape.kernels(), weight).multiplyAdd(x.matrix().view(), y.view(), tape.loop());
-        }
+        tape.kernels().project(x.matrix(), weight, y, tape.loop());
         GradientAccumulator dx = x.accumulator();
         return tape.record(
                 y,
                 List.of(x),
-                dy -> FrozenProduct.backward(tape.kernels(), weight)
+                dy -> tape.kernels()
+                        .backward(weight)
                         .multiplyAdd(dy.view(), dx.sum().view(), tape.loop()));
     }
 

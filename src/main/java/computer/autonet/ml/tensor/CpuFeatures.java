@@ -3,18 +3,24 @@ package computer.autonet.ml.tensor;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 
-/** Detects what this JVM and processor offer, and chooses the kernels. The choice affects speed only. */
+/** Detects what this JVM and processor offer, and names the kernels chosen for them. */
 public final class CpuFeatures {
     private static final String VECTOR_MODULE = "jdk.incubator.vector";
-
-    /** Without C2 the Vector API is far slower than scalar code. */
-    static final Kernels KERNELS = hasC2() && loadVectorModule() ? new VectorKernels() : ScalarKernels.INSTANCE;
 
     private CpuFeatures() {}
 
     /** The width of the vectors in use, in bits; 0 if the scalar kernels are. */
     public static int vectorBits() {
-        return KERNELS.vectorBits();
+        return kernels().vectorBits();
+    }
+
+    /** Names the kernels in use, such as {@code native AVX2}. For Java kernels it adds why the native ones are not used. */
+    public static String kernelDescription() {
+        return KernelChoice.CURRENT.description();
+    }
+
+    static Kernels kernels() {
+        return KernelChoice.CURRENT.kernels();
     }
 
     /** False if the JVM emulates fused multiply-add, which is thousands of times slower. */
@@ -22,7 +28,26 @@ public final class CpuFeatures {
         return !option("UseFMA").equals("false");
     }
 
-    private static boolean hasC2() {
+    /** HotSpot has asked both the processor and the operating system. */
+    static boolean hasAvx2() {
+        return number("UseAVX") >= 2 && hasFma();
+    }
+
+    static boolean allowsWideVectors() {
+        return number("MaxVectorSize") >= 64;
+    }
+
+    /** HotSpot does, except with {@code -Xcheck:jni}. Threads that wrote to copies of an array would undo each other's work. */
+    static boolean pinsArrays() {
+        return option("CheckJNICalls").equals("false");
+    }
+
+    private static int number(String name) {
+        String value = option(name);
+        return value.isEmpty() ? 0 : Integer.parseInt(value);
+    }
+
+    static boolean hasC2() {
         return option("UseCompiler").equals("true")
                 && option("TieredStopAtLevel").equals("4");
     }

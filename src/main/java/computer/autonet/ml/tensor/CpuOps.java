@@ -8,7 +8,7 @@ public final class CpuOps implements Ops<CpuTensor> {
     private final Tape tape;
 
     public CpuOps(int threads) {
-        this(CpuFeatures.KERNELS, threads);
+        this(CpuFeatures.kernels(), threads);
     }
 
     CpuOps(Kernels kernels, int threads) {

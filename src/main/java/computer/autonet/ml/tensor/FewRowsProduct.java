@@ -37,7 +37,7 @@ final class FewRowsProduct {
     /** {@code y += x weightᵀ}. */
     static void multiplyAdd(Kernels kernels, FloatMatrix x, FrozenMatrix weight, FloatMatrix y, ParallelLoop loop) {
         if (x.rows() > 1 && kernels.vectorBits() == 0) {
-            FrozenProduct.forward(kernels, weight).multiplyAdd(x.view(), y.view(), loop);
+            kernels.forward(weight).multiplyAdd(x.view(), y.view(), loop);
             return;
         }
         var product = new FewRowsProduct(kernels, x, weight, y);

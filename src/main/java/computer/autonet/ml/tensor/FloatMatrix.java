@@ -11,8 +11,10 @@ public final class FloatMatrix {
     private final int rows;
     private final int columns;
     private final float[] values;
-    private @Nullable Panels packed;
-    private @Nullable Panels packedTranspose;
+    private @Nullable Packed packed;
+    private @Nullable Packed packedTranspose;
+
+    private record Packed(Kernels kernels, RightOperand operand) {}
 
     /** Wraps {@code values} without copying. */
     public FloatMatrix(int rows, int columns, float[] values) {
@@ -53,17 +55,17 @@ public final class FloatMatrix {
         return new MatrixView(values, 0, rows, columns, columns, 1);
     }
 
-    synchronized Panels packed(Kernels kernels) {
+    synchronized RightOperand packed(Kernels kernels) {
         if (packed == null || !packed.kernels().equals(kernels)) {
-            packed = Panels.cached(kernels, view());
+            packed = new Packed(kernels, kernels.reusedOperand(view()));
         }
-        return packed;
+        return packed.operand();
     }
 
-    synchronized Panels packedTranspose(Kernels kernels) {
+    synchronized RightOperand packedTranspose(Kernels kernels) {
         if (packedTranspose == null || !packedTranspose.kernels().equals(kernels)) {
-            packedTranspose = Panels.cached(kernels, view().transpose());
+            packedTranspose = new Packed(kernels, kernels.reusedOperand(view().transpose()));
         }
-        return packedTranspose;
+        return packedTranspose.operand();
     }
 }

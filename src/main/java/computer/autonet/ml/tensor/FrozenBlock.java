@@ -19,10 +19,16 @@ record FrozenBlock(Format format, int[] words) {
 
     private static final int F16_INFINITY = 0x7C00;
 
+    /** The native kernels know a format by its position here. */
     enum Format {
         BF16,
         F16,
-        F32
+        F32;
+
+        @SuppressWarnings("EnumOrdinal") // the comparison at start would notice another order
+        int code() {
+            return ordinal();
+        }
     }
 
     /** Packs a row-major matrix of {@link #ROWS} rows. */
@@ -91,6 +97,10 @@ record FrozenBlock(Format format, int[] words) {
         float normal = Float.intBitsToFloat(((word >>> 3) & F16_MAGNITUDE) + F16_REBIAS);
         float magnitude = Math.min(normal, normal + normal - F16_MIN_NORMAL);
         return word < 0 ? -magnitude : magnitude;
+    }
+
+    int wordsPerColumn() {
+        return format == Format.F32 ? ROWS : PAIRS;
     }
 
     float get(int row, int column) {

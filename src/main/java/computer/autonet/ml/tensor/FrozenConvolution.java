@@ -12,7 +12,7 @@ record FrozenConvolution(FloatMatrix images, SlidingWindow window) implements Fr
         for (int i = 0; i < y.rows(); i++) {
             System.arraycopy(bias, 0, y.values(), i * y.columns(), y.columns());
         }
-        FrozenProduct.forward(tape.kernels(), weight).multiplyAdd(this, y.view(), tape.loop());
+        tape.kernels().forward(weight).multiplyAdd(this, y.view(), tape.loop());
         return y;
     }
 

@@ -4,7 +4,7 @@ package computer.autonet.ml.tensor;
  * A product with a {@link FrozenMatrix} as its right operand (KERNEL-01). Each panel is widened from the matrix's blocks into a buffer
  * in the L1 cache just before it is used, so neither direction needs a copy of its own.
  */
-final class FrozenProduct {
+final class FrozenProduct implements RightOperand.Frozen {
     /** A multiple of {@link FrozenBlock#ROWS}. */
     private static final int DEPTH = Kernels.DEPTH;
 
@@ -41,14 +41,14 @@ final class FrozenProduct {
     /** One thread's buffers: the left operand's tiles by panel and row, a panel, and a column of results. */
     private record Scratch(int tileRows, int width, float[][][] left, float[] panel, float[] sums) {}
 
-    private final Kernels kernels;
+    private final JavaKernels kernels;
     private final BlockUnpacker unpacker;
     private final FrozenMatrix weight;
     private final boolean transposed;
     private final int tileRows;
     private final int width;
 
-    private FrozenProduct(Kernels kernels, FrozenMatrix weight, boolean transposed) {
+    private FrozenProduct(JavaKernels kernels, FrozenMatrix weight, boolean transposed) {
         this.kernels = kernels;
         this.unpacker = BlockUnpacker.of(kernels);
         this.weight = weight;
@@ -58,21 +58,22 @@ final class FrozenProduct {
     }
 
     /** The right operand is the weight's transpose. */
-    static FrozenProduct forward(Kernels kernels, FrozenMatrix weight) {
+    static FrozenProduct forward(JavaKernels kernels, FrozenMatrix weight) {
         return new FrozenProduct(kernels, weight, true);
     }
 
     /** The right operand is the weight. */
-    static FrozenProduct backward(Kernels kernels, FrozenMatrix weight) {
+    static FrozenProduct backward(JavaKernels kernels, FrozenMatrix weight) {
         return new FrozenProduct(kernels, weight, false);
     }
 
-    /** {@code c += a B}. The rows of {@code c} must be contiguous. */
-    void multiplyAdd(MatrixView a, MatrixView c, ParallelLoop loop) {
+    @Override
+    public void multiplyAdd(MatrixView a, MatrixView c, ParallelLoop loop) {
         multiplyAdd(new Dense(a), c, loop);
     }
 
-    void multiplyAdd(LeftOperand a, MatrixView c, ParallelLoop loop) {
+    @Override
+    public void multiplyAdd(LeftOperand a, MatrixView c, ParallelLoop loop) {
         int panels = Gemm.ceilDiv(c.columns(), width);
         long cost = (long) Math.max(tileRows, c.rows()) * a.columns() * c.columns() / 8;
         if (c.rows() > c.columns()) {

@@ -27,13 +27,7 @@ final class Gemm {
 
     /** The rows of {@code c} must be contiguous. */
     static void multiplyAdd(MatrixView a, Panels b, MatrixView c, ParallelLoop loop) {
-        if (a.columns() != b.source().rows()
-                || a.rows() != c.rows()
-                || b.source().columns() != c.columns()) {
-            throw new IllegalArgumentException("cannot multiply %d x %d by %d x %d into %d x %d"
-                    .formatted(
-                            a.rows(), a.columns(), b.source().rows(), b.source().columns(), c.rows(), c.columns()));
-        }
+        RightOperand.checkShapes(a, b.source().rows(), b.source().columns(), c);
         int panels = b.columnBlocks();
         long cost = (long) a.rows() * b.source().rows() * panels * b.kernels().tileColumns() / 8;
         if (a.rows() >= b.source().columns()) {
@@ -53,7 +47,7 @@ final class Gemm {
     }
 
     private void multiplyPanels(MatrixView a, Panels b, MatrixView c, int fromPanel, int toPanel) {
-        Kernels kernels = b.kernels();
+        JavaKernels kernels = b.kernels();
         int width = kernels.tileColumns();
         if (tileRows != kernels.tileRows()) {
             tileRows = kernels.tileRows();
@@ -83,7 +77,7 @@ final class Gemm {
         }
     }
 
-    private void multiplyPanel(Kernels kernels, int depth, float[] panel, MatrixView c) {
+    private void multiplyPanel(JavaKernels kernels, int depth, float[] panel, MatrixView c) {
 
         int width = kernels.tileColumns();
         int i = 0;

@@ -8,15 +8,22 @@ interface Kernels {
     /** The width of a vector register in bits, or 0 for scalar code. */
     int vectorBits();
 
-    int tileRows();
+    /** A right operand for one product. */
+    RightOperand operand(MatrixView matrix);
 
-    int tileColumns();
+    /** A right operand for many products, which may keep a packed copy. */
+    RightOperand reusedOperand(MatrixView matrix);
 
-    /** Rearranges up to {@link #DEPTH} rows and {@link #tileColumns} columns into the layout that {@link #tile} reads. */
-    void pack(MatrixView source, float[] panel);
+    /** The weight's transpose as a right operand. */
+    RightOperand.Frozen forward(FrozenMatrix weight);
 
-    /** {@code c += a b} for one tile, where {@code b} is a packed panel. */
-    void tile(int depth, float[] a, float[] b, float[] c, int cOffset, int cStride);
+    /** The weight as a right operand. */
+    RightOperand backward(FrozenMatrix weight);
+
+    /** {@code y += x weightᵀ}, by the fastest method for the number of rows. */
+    void project(FloatMatrix x, FrozenMatrix weight, FloatMatrix y, ParallelLoop loop);
+
+    PageKernel pageKernel();
 
     /** Replaces each value in the range, which must be at most 88, by its exponential. */
     void exp(float[] values, int from, int to);
@@ -38,4 +45,13 @@ interface Kernels {
 
     /** Writes GELU of {@code x} to {@code y} and its derivative to {@code slope}; if they are one array, only GELU. */
     void gelu(float[] x, float[] y, float[] slope, int from, int to);
+
+    /** Replaces each contiguous row by the softmax of its scaled values. If causal, each row ends one value before the next. */
+    void softmax(MatrixView scores, boolean causal, float scale);
+
+    /** {@code y = sigmoid(gate) gate x} for a range that fits the L1 cache. */
+    void swiGlu(float[] gate, float[] x, float[] y, int from, int to);
+
+    /** Turns {@code dx} from the gradient of {@link #swiGlu}'s result into that of {@code x}, and writes the gate's to {@code dg}. */
+    void swiGluGradient(float[] gate, float[] x, float[] dg, float[] dx, int from, int to);
 }

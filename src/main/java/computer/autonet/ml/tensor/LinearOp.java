@@ -18,21 +18,18 @@ final class LinearOp {
         }
         MatrixView w = weight.matrix().view();
         boolean frozen = !weight.needsGradient();
-        Panels transposed = frozen ? weight.matrix().packedTranspose(kernels) : Panels.onDemand(kernels, w.transpose());
-        Gemm.multiplyAdd(x.matrix().view(), transposed, y.view(), tape.loop());
+        RightOperand transposed = frozen ? weight.matrix().packedTranspose(kernels) : kernels.operand(w.transpose());
+        transposed.multiplyAdd(x.matrix().view(), y.view(), tape.loop());
         GradientAccumulator dx = x.accumulator();
         MatrixView savedInput = frozen ? null : x.matrix().view();
         return tape.record(y, bias == null ? List.of(x, weight) : List.of(x, weight, bias), dy -> {
             if (dx.isNeeded()) {
-                Panels panels = frozen ? weight.matrix().packed(kernels) : Panels.onDemand(kernels, w);
-                Gemm.multiplyAdd(dy.view(), panels, dx.sum().view(), tape.loop());
+                RightOperand operand = frozen ? weight.matrix().packed(kernels) : kernels.operand(w);
+                operand.multiplyAdd(dy.view(), dx.sum().view(), tape.loop());
             }
             if (savedInput != null) {
-                Gemm.multiplyAdd(
-                        dy.view().transpose(),
-                        Panels.onDemand(kernels, savedInput),
-                        weight.gradient().view(),
-                        tape.loop());
+                kernels.operand(savedInput)
+                        .multiplyAdd(dy.view().transpose(), weight.gradient().view(), tape.loop());
             }
             if (bias != null && bias.needsGradient()) {
                 Reductions.addRows(dy.values(), bias.gradient().values());

@@ -2,6 +2,27 @@ package computer.autonet.ml.tensor;
 
 /** A strided window into an array: element (i, j) is at {@code offset + i * rowStride + j * columnStride}. */
 record MatrixView(float[] values, int offset, int rows, int columns, int rowStride, int columnStride) {
+    static MatrixView row(float[] values, int offset, int length) {
+        return new MatrixView(values, offset, 1, length, length, 1);
+    }
+
+    /** Throws unless the window has elements, and all are inside the array. */
+    void checkBounds() {
+        long last = offset + (rows - 1L) * rowStride + (columns - 1L) * columnStride;
+        if (rows < 1 || columns < 1 || (offset | rowStride | columnStride) < 0 || last >= values.length) {
+            throw new IndexOutOfBoundsException("%d x %d values at %d with strides %d and %d in an array of %d"
+                    .formatted(rows, columns, offset, rowStride, columnStride, values.length));
+        }
+    }
+
+    /** As {@link #checkBounds}, and each row must be contiguous. */
+    void checkContiguousRows() {
+        checkBounds();
+        if (columnStride != 1) {
+            throw new IllegalArgumentException("the values of a row are " + columnStride + " apart");
+        }
+    }
+
     int index(int row, int column) {
         return offset + row * rowStride + column * columnStride;
     }

@@ -20,6 +20,23 @@ class PageKernel {
         }
     }
 
+    /** As {@link #multiplyAdd} for any number of rows. It may also compute further rows, up to a multiple of {@link #ROWS}. */
+    void multiplyRows(
+            int rows,
+            int depth,
+            float[] a,
+            int aFrom,
+            int aStride,
+            float[] b,
+            int bFrom,
+            float[] c,
+            int cFrom,
+            int cStride) {
+        for (int i = 0; i < rows; i += ROWS) {
+            multiplyAdd(depth, a, aFrom + i * aStride, aStride, b, bFrom, c, cFrom + i * cStride, cStride);
+        }
+    }
+
     /** {@code c += factor b} for one row. */
     static void addMultiple(float factor, float[] b, int bFrom, float[] c, int cFrom) {
         for (int j = 0; j < COLUMNS; j++) {

@@ -4,17 +4,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The right operand of a matrix product, in panels that fit the L1 cache. A panel has up to {@link
- * Kernels#DEPTH} rows of {@link Kernels#tileColumns} values; columns past the matrix hold arbitrary values.
+ * Kernels#DEPTH} rows of {@link JavaKernels#tileColumns} values; columns past the matrix hold arbitrary values.
  *
  * @param cache all panels by row block and column block, or null if each is packed when it is needed
  */
-record Panels(Kernels kernels, MatrixView source, float @Nullable [][][] cache) {
+record Panels(JavaKernels kernels, MatrixView source, float @Nullable [][][] cache) implements RightOperand {
     /** For an operand that is used once. */
-    static Panels onDemand(Kernels kernels, MatrixView source) {
+    static Panels onDemand(JavaKernels kernels, MatrixView source) {
         return new Panels(kernels, source, null);
     }
 
-    static Panels cached(Kernels kernels, MatrixView source) {
+    static Panels cached(JavaKernels kernels, MatrixView source) {
         Panels panels = onDemand(kernels, source);
         var cache = new float[panels.rowBlocks()][panels.columnBlocks()][];
         for (int p = 0; p < cache.length; p++) {
@@ -23,6 +23,11 @@ record Panels(Kernels kernels, MatrixView source, float @Nullable [][][] cache) 
             }
         }
         return new Panels(kernels, source, cache);
+    }
+
+    @Override
+    public void multiplyAdd(MatrixView a, MatrixView c, ParallelLoop loop) {
+        Gemm.multiplyAdd(a, this, c, loop);
     }
 
     int rowBlocks() {

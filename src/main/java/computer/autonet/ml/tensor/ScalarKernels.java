@@ -1,7 +1,7 @@
 package computer.autonet.ml.tensor;
 
 /** The kernels in plain Java: the definition of their results, and the fallback without the Vector API (KERNEL-02). */
-final class ScalarKernels implements Kernels {
+final class ScalarKernels implements JavaKernels {
     static final ScalarKernels INSTANCE = new ScalarKernels();
 
     /** Keeps results and their products clear of subnormal numbers, which are slow on some processors. */

@@ -12,23 +12,11 @@ final class SwiGluOp {
     static CpuTensor apply(Tape tape, CpuTensor gate, CpuTensor x) {
         float[] g = gate.values();
         float[] y = new float[g.length];
-        inChunks(tape, g.length, (from, to) -> {
-            sigmoid(tape.kernels(), g, y, from, to);
-            ElementwiseOps.multiply(y, g, y, from, to);
-            ElementwiseOps.multiply(y, x.values(), y, from, to);
-        });
+        inChunks(tape, g.length, (from, to) -> tape.kernels().swiGlu(g, x.values(), y, from, to));
         return tape.record(new FloatMatrix(x.rows(), x.columns(), y), List.of(gate, x), dy -> {
             float[] dx = dy.values();
             float[] dg = new float[g.length];
-            inChunks(tape, g.length, (from, to) -> {
-                sigmoid(tape.kernels(), g, dg, from, to);
-                ElementwiseOps.multiply(dx, dg, dx, from, to);
-                for (int i = from; i < to; i++) {
-                    dg[i] = (1 + g[i] * (1 - dg[i])) * dx[i];
-                }
-                ElementwiseOps.multiply(dg, x.values(), dg, from, to);
-                ElementwiseOps.multiply(dx, g, dx, from, to);
-            });
+            inChunks(tape, g.length, (from, to) -> tape.kernels().swiGluGradient(g, x.values(), dg, dx, from, to));
             gate.accumulate(dg);
             x.accumulate(dx);
         });

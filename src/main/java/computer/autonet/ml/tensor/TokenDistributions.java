@@ -10,6 +10,7 @@ public final class TokenDistributions {
     /** A term {@code weight × -log p(token)} of a loss. */
     public record WeightedToken(int row, int token, float weight) {}
 
+    private final Kernels kernels;
     private final CpuTensor logits;
     private final float[] probabilities;
     private final int width;
@@ -18,18 +19,19 @@ public final class TokenDistributions {
     /** Overwrites the logits. */
     public TokenDistributions(CpuOps ops, CpuTensor logits) {
         Tape tape = ((CpuDecoderOps) ops.decoder()).tape();
+        this.kernels = tape.kernels();
         this.logits = logits;
         this.probabilities = logits.values();
         this.width = logits.columns();
         this.best = new int[logits.rows()];
         tape.loop().run(best.length, probabilities.length, (from, to) -> {
             for (int row = from; row < to; row++) {
-                normalize(tape.kernels(), row);
+                normalize(row);
             }
         });
     }
 
-    private void normalize(Kernels kernels, int row) {
+    private void normalize(int row) {
         int start = row * width;
         float max = kernels.max(probabilities, start, start + width);
         int first = 0;
@@ -68,7 +70,7 @@ public final class TokenDistributions {
         float[] totals = new float[best.length];
         terms.forEach(term -> totals[term.row] += term.weight);
         for (int row = 0; row < totals.length; row++) {
-            RowSoftmax.scale(probabilities, row * width, (row + 1) * width, totals[row]);
+            kernels.shiftAndScale(probabilities, row * width, (row + 1) * width, 0, totals[row]);
         }
         terms.forEach(term -> probabilities[term.row * width + term.token] -= term.weight);
         logits.accumulate(probabilities);

@@ -29,13 +29,15 @@ record TokenLossOp(Tape tape, CpuTensor x, FrozenMatrix head, int[] labels) {
         int rows = Math.min(chunk, labels.length - first);
         int width = head.rows();
         FloatMatrix logits = FloatMatrix.zeros(rows, width);
-        FrozenProduct.forward(tape.kernels(), head)
+        tape.kernels()
+                .forward(head)
                 .multiplyAdd(x.matrix().view().block(first, 0, rows, x.columns()), logits.view(), tape.loop());
         float[] values = logits.values();
         tape.loop().run(rows, values.length, (from, to) -> {
             for (int i = from; i < to; i++) {
                 int label = i * width + Objects.checkIndex(labels[first + i], width);
-                RowSoftmax.shift(values, i * width, (i + 1) * width, 1);
+                float max = tape.kernels().max(values, i * width, (i + 1) * width);
+                tape.kernels().shiftAndScale(values, i * width, (i + 1) * width, max, 1);
                 float shifted = values[label];
                 float sum = RowSoftmax.normalize(tape.kernels(), values, i * width, (i + 1) * width);
                 losses[first + i] = (float) StrictMath.log(sum) - shifted;
@@ -48,9 +50,9 @@ record TokenLossOp(Tape tape, CpuTensor x, FrozenMatrix head, int[] labels) {
     private void backward(int first, FloatMatrix errors, float[] weights) {
         int width = errors.columns();
         for (int i = 0; i < errors.rows(); i++) {
-            RowSoftmax.scale(errors.values(), i * width, (i + 1) * width, weights[first + i]);
+            tape.kernels().shiftAndScale(errors.values(), i * width, (i + 1) * width, 0, weights[first + i]);
         }
         MatrixView dx = x.gradient().view().block(first, 0, errors.rows(), x.columns());
-        FrozenProduct.backward(tape.kernels(), head).multiplyAdd(errors.view(), dx, tape.loop());
+        tape.kernels().backward(head).multiplyAdd(errors.view(), dx, tape.loop());
     }
 }

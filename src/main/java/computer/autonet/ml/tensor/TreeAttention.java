@@ -186,8 +186,7 @@ public final class TreeAttention {
                 for (int i = 0; i < visible.length; i++) {
                     path[i] = all[start + visible[i]];
                 }
-                RowSoftmax.shift(path, 0, visible.length, scale);
-                RowSoftmax.normalize(tape.kernels(), path, 0, visible.length);
+                tape.kernels().softmax(MatrixView.row(path, 0, visible.length), false, scale);
                 Arrays.fill(all, start, start + k.rows(), 0);
                 for (int i = 0; i < visible.length; i++) {
                     all[start + visible[i]] = path[i];
@@ -236,7 +235,7 @@ public final class TreeAttention {
 
         private FloatMatrix product(MatrixView a, MatrixView b) {
             FloatMatrix c = FloatMatrix.zeros(a.rows(), b.columns());
-            Gemm.multiplyAdd(a, Panels.onDemand(tape.kernels(), b), c.view(), ParallelLoop.SERIAL);
+            tape.kernels().operand(b).multiplyAdd(a, c.view(), ParallelLoop.SERIAL);
             return c;
         }
     }

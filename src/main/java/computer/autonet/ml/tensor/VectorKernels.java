@@ -28,7 +28,7 @@ import jdk.incubator.vector.VectorSpecies;
  * {@link #FLOAT} or {@link #INT}. Otherwise C2 takes the class from type profiles inside the Vector API. If those are immature when
  * it compiles a kernel, the calls stay virtual and allocate their vectors for the rest of the run.
  */
-final class VectorKernels implements Kernels {
+final class VectorKernels implements JavaKernels {
     static final VectorSpecies<Float> SPECIES = FloatVector.SPECIES_PREFERRED;
     static final int LANES = SPECIES.length();
     static final Class<? extends FloatVector> FLOAT = FloatVector.zero(SPECIES).getClass();

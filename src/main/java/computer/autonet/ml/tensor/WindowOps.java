@@ -14,40 +14,39 @@ record WindowOps(Tape tape, CpuTensor images, SlidingWindow window) {
 
     CpuTensor convolution(CpuTensor weight) {
         FloatMatrix y = FloatMatrix.zeros(pixels(), weight.rows());
-        Panels filters = panels(weight, true);
+        RightOperand filters = operand(weight, true);
         float[] buffer = new float[Math.min(BLOCK, pixels()) * weight.columns()];
         for (int from = 0; from < y.rows(); from += BLOCK) {
             int count = Math.min(BLOCK, y.rows() - from);
-            Gemm.multiplyAdd(
-                    patches(buffer, from, count), filters, y.view().block(from, 0, count, y.columns()), tape.loop());
+            filters.multiplyAdd(patches(buffer, from, count), y.view().block(from, 0, count, y.columns()), tape.loop());
         }
         return tape.record(y, List.of(images, weight), dy -> backward(weight, dy));
     }
 
-    private Panels panels(CpuTensor weight, boolean transposed) {
+    private RightOperand operand(CpuTensor weight, boolean transposed) {
         FloatMatrix matrix = weight.matrix();
         if (!weight.needsGradient()) {
             return transposed ? matrix.packedTranspose(tape.kernels()) : matrix.packed(tape.kernels());
         }
         MatrixView view = transposed ? matrix.view().transpose() : matrix.view();
-        return pixels() > BLOCK ? Panels.cached(tape.kernels(), view) : Panels.onDemand(tape.kernels(), view);
+        return pixels() > BLOCK
+                ? tape.kernels().reusedOperand(view)
+                : tape.kernels().operand(view);
     }
 
     private void backward(CpuTensor weight, FloatMatrix dy) {
-        Panels filters = images.needsGradient() ? panels(weight, false) : null;
+        RightOperand filters = images.needsGradient() ? operand(weight, false) : null;
         float[] buffer = new float[Math.min(BLOCK, pixels()) * weight.columns()];
         for (int from = 0; from < dy.rows(); from += BLOCK) {
             int count = Math.min(BLOCK, dy.rows() - from);
             MatrixView block = dy.view().block(from, 0, count, dy.columns());
             if (weight.needsGradient()) {
-                Gemm.multiplyAdd(
-                        block.transpose(),
-                        Panels.onDemand(tape.kernels(), patches(buffer, from, count)),
-                        weight.gradient().view(),
-                        tape.loop());
+                tape.kernels()
+                        .operand(patches(buffer, from, count))
+                        .multiplyAdd(block.transpose(), weight.gradient().view(), tape.loop());
             }
             if (filters != null) {
-                Gemm.multiplyAdd(block, filters, cleared(buffer, count), tape.loop());
+                filters.multiplyAdd(block, cleared(buffer, count), tape.loop());
                 addPatches(buffer, from, count);
             }
         }

@@ -3,7 +3,6 @@ package computer.autonet.ml.tensor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
-import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,8 +30,7 @@ class CachedAttentionTest {
                 .causalAttention(
                         ops.constant(queries), ops.constant(keys), ops.constant(values), headSize, new int[] {TOKENS})
                 .matrix();
-        assertThat(CpuFeatures.loadVectorModule()).isTrue();
-        for (Kernels kernels : List.of(ScalarKernels.INSTANCE, new VectorKernels())) {
+        for (Kernels kernels : KernelsTest.kernels().toList()) {
             var cache = new KeyValueCache(1, HEADS, headSize);
             int from = 0;
             for (int to : new int[] {1, 4, 38, 39, 66, TOKENS}) {

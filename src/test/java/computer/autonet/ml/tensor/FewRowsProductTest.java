@@ -2,7 +2,6 @@ package computer.autonet.ml.tensor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,11 +28,10 @@ class FewRowsProductTest {
             }
         }
         assertThat(FewRowsProduct.supports(weight, rows)).isTrue();
-        assertThat(CpuFeatures.loadVectorModule()).isTrue();
-        for (Kernels kernels : List.of(ScalarKernels.INSTANCE, new VectorKernels())) {
+        for (Kernels kernels : KernelsTest.kernels().toList()) {
             for (int threads : new int[] {1, 3}) {
                 var y = new FloatMatrix(rows, outputs, bias.clone());
-                FewRowsProduct.multiplyAdd(kernels, x, weight, y, new ParallelLoop(threads));
+                kernels.project(x, weight, y, new ParallelLoop(threads));
                 assertThat(y.values()).isEqualTo(expected);
             }
         }

@@ -102,7 +102,7 @@ class FrozenMatrixTest {
         float[] weights = FloatMatrix.uniform(11, 1, 1, random).values();
         float[][][] results = IntStream.of(DecoderOps.MAX_LOGITS, 4 * 301, 1)
                 .mapToObj(maxLogits -> {
-                    var tape = new Tape(CpuFeatures.KERNELS, ParallelLoop.SERIAL);
+                    var tape = new Tape(CpuFeatures.kernels(), ParallelLoop.SERIAL);
                     var x = new CpuTensor(input, true);
                     CpuTensor losses = new TokenLossOp(tape, x, head, labels).apply(maxLogits);
                     losses.accumulate(weights.clone());

@@ -14,7 +14,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class KernelsTest {
     static Stream<Kernels> kernels() {
         assertThat(CpuFeatures.loadVectorModule()).isTrue();
-        return Stream.of(ScalarKernels.INSTANCE, new VectorKernels());
+        return Stream.concat(
+                Stream.of(ScalarKernels.INSTANCE, new VectorKernels()), NativeKernelsTest.library().stream());
     }
 
     /** KERNEL-01 */
@@ -39,7 +40,7 @@ class KernelsTest {
                     }
                 }
             }
-            Gemm.multiplyAdd(a, Panels.onDemand(kernels, b), c, ParallelLoop.SERIAL);
+            kernels.operand(b).multiplyAdd(a, c, ParallelLoop.SERIAL);
             assertThat(c.values()).as(Arrays.toString(size)).isEqualTo(expected);
         }
     }
@@ -120,6 +121,6 @@ class KernelsTest {
                 })
                 .toList();
         assertThat(results.get(0)[0][0]).isNaN();
-        assertThat(Arrays.deepEquals(results.get(0), results.get(1))).isTrue();
+        assertThat(results).allMatch(result -> Arrays.deepEquals(results.get(0), result));
     }
 }

@@ -1,0 +1,116 @@
+/*
+ * The native methods of NativeCalls.java. They work on Java's arrays in place, and garbage collection waits meanwhile.
+ * The library is loaded only into a JVM that pins an array without copying it, so pinning cannot fail.
+ */
+#include <jni.h>
+#include <stdint.h>
+
+#include "kernels.h"
+
+#define METHOD(type, name, ...)                                                \
+    JNIEXPORT type JNICALL Java_computer_autonet_ml_tensor_NativeCalls_##name( \
+        JNIEnv *env, __attribute__((unused)) jclass owner, __VA_ARGS__)
+
+typedef struct {
+    JNIEnv *env;
+    jarray array;
+    float *values;
+} pinned;
+
+static void unpin(const pinned *p) { (*p->env)->ReleasePrimitiveArrayCritical(p->env, p->array, p->values, 0); }
+
+/* Declares `name` as the values of `name_array`, until the end of the block. */
+#define PIN(name)                                                             \
+    float *name = (*env)->GetPrimitiveArrayCritical(env, name##_array, NULL); \
+    __attribute__((cleanup(unpin), unused)) const pinned name##_pin = {env, name##_array, name}
+
+static float *at(jlong address) { return (float *)(intptr_t)address; }
+
+METHOD(jlong, address, jobject buffer) { return (jlong)(intptr_t)(*env)->GetDirectBufferAddress(env, buffer); }
+
+METHOD(void, pack, jfloatArray b_array, jint from, jint row_stride, jint column_stride, jint depth, jint columns,
+       jlong target, jint panel_stride) {
+    PIN(b);
+    pack((matrix){b + from, row_stride, column_stride}, depth, columns, at(target), panel_stride);
+}
+
+METHOD(void, widen, jint format, jintArray words_array, jint from, jint columns, jboolean transposed, jlong target,
+       jint panel_stride) {
+    PIN(words);
+    (transposed ? widen_transposed : widen)((block_format)format, words + from, columns, at(target), panel_stride);
+}
+
+METHOD(void, multiplyPacked, jint rows, jint depth, jint columns, jfloatArray a_array, jint a_from, jint row_stride,
+       jint column_stride, jlong b, jint panel_stride, jfloatArray c_array, jint c_from, jint c_stride) {
+    PIN(a);
+    PIN(c);
+    multiply_add(rows, depth, columns, (matrix){a + a_from, row_stride, column_stride},
+                 (panels){at(b), PANEL_COLUMNS, panel_stride}, c + c_from, c_stride);
+}
+
+METHOD(void, multiplyInPlace, jint rows, jint depth, jint columns, jfloatArray a_array, jint a_from, jint a_stride,
+       jfloatArray b_array, jint b_from, jfloatArray c_array, jint c_from, jint c_stride) {
+    PIN(a);
+    PIN(b);
+    PIN(c);
+    multiply_add(rows, depth, columns, (matrix){a + a_from, a_stride, 1}, (panels){b + b_from, columns, PANEL_COLUMNS},
+                 c + c_from, c_stride);
+}
+
+METHOD(void, multiplyBlocks, jint rows, jint depth, jint count, jfloatArray a_array, jint a_from, jint a_stride,
+       jint format, jobjectArray words, jfloatArray c_array, jint c_from, jint c_stride) {
+    /* JNI guarantees 16 local references, and allows no other call once an array is pinned. */
+    jarray arrays[MAX_BLOCKS];
+    float *blocks[MAX_BLOCKS] = {0};
+    for (int j = 0; j < count; j++) arrays[j] = (*env)->GetObjectArrayElement(env, words, j);
+    PIN(a);
+    PIN(c);
+    for (int j = 0; j < count; j++) blocks[j] = (*env)->GetPrimitiveArrayCritical(env, arrays[j], NULL);
+    multiply_blocks(rows, depth, count, (matrix){a + a_from, a_stride, 1}, (block_format)format, blocks, c + c_from,
+                    c_stride);
+    for (int j = 0; j < count; j++) unpin(&(pinned){env, arrays[j], blocks[j]});
+}
+
+METHOD(void, exp, jfloatArray x_array, jint from, jint count) {
+    PIN(x);
+    exponentials(x + from, count);
+}
+
+METHOD(jfloat, max, jfloatArray x_array, jint from, jint count) {
+    PIN(x);
+    return maximum(x + from, count);
+}
+
+METHOD(void, shiftAndScale, jfloatArray x_array, jint from, jint count, jfloat shift, jfloat scale) {
+    PIN(x);
+    shift_and_scale(x + from, count, shift, scale);
+}
+
+METHOD(void, softmax, jfloatArray x_array, jint from, jint rows, jint stride, jint first_length, jint growth,
+       jfloat scale) {
+    PIN(x);
+    for (int i = 0; i < rows; i++) softmax(x + from + i * stride, first_length + i * growth, scale);
+}
+
+METHOD(void, gelu, jfloatArray x_array, jfloatArray y_array, jfloatArray slope_array, jint from, jint count) {
+    PIN(x);
+    PIN(y);
+    PIN(slope);
+    gelu(x + from, y + from, slope + from, count);
+}
+
+METHOD(void, swiGlu, jfloatArray gate_array, jfloatArray x_array, jfloatArray y_array, jint from, jint count) {
+    PIN(gate);
+    PIN(x);
+    PIN(y);
+    swiglu(gate + from, x + from, y + from, count);
+}
+
+METHOD(void, swiGluGradient, jfloatArray gate_array, jfloatArray x_array, jfloatArray dg_array, jfloatArray dx_array,
+       jint from, jint count) {
+    PIN(gate);
+    PIN(x);
+    PIN(dg);
+    PIN(dx);
+    swiglu_gradient(gate + from, x + from, dg + from, dx + from, count);
+}
