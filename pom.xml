@@ -492,7 +492,11 @@
               <target>
                 <pathconvert property="generators" refid="maven.plugin.classpath"/>
                 <pathconvert property="libraries" refid="maven.runtime.classpath"/>
-                <ant antfile="src/main/codegen/build.xml"/>
+                <parallel>
+                  <ant antfile="src/main/codegen/build.xml"/>
+                  <ant antfile="src/main/c/build.xml" target="compile"/>
+                </parallel>
+                <ant antfile="src/main/c/build.xml" target="install"/>
               </target>
             </configuration>
           </execution>

@@ -17,11 +17,35 @@ typedef struct {
     float *values;
 } pinned;
 
+#ifdef EXACT_COPIES
+/* AddressSanitizer sees no bounds inside Java's heap, so its build works on copies of exactly the arrays' sizes. */
+#include <stdlib.h>
+#include <string.h>
+
+static size_t size_of(JNIEnv *env, jarray array) { return sizeof(float) * (size_t)(*env)->GetArrayLength(env, array); }
+
+static float *pin(JNIEnv *env, jarray array) {
+    size_t size = size_of(env, array);
+    void *original = (*env)->GetPrimitiveArrayCritical(env, array, NULL);
+    float *copy = memcpy(malloc(size), original, size);
+    (*env)->ReleasePrimitiveArrayCritical(env, array, original, 0);
+    return copy;
+}
+
+static void unpin(const pinned *p) {
+    size_t size = size_of(p->env, p->array);
+    void *original = (*p->env)->GetPrimitiveArrayCritical(p->env, p->array, NULL);
+    (*p->env)->ReleasePrimitiveArrayCritical(p->env, p->array, memcpy(original, p->values, size), 0);
+    free(p->values);
+}
+#else
+static float *pin(JNIEnv *env, jarray array) { return (*env)->GetPrimitiveArrayCritical(env, array, NULL); }
 static void unpin(const pinned *p) { (*p->env)->ReleasePrimitiveArrayCritical(p->env, p->array, p->values, 0); }
+#endif
 
 /* Declares `name` as the values of `name_array`, until the end of the block. */
-#define PIN(name)                                                             \
-    float *name = (*env)->GetPrimitiveArrayCritical(env, name##_array, NULL); \
+#define PIN(name)                         \
+    float *name = pin(env, name##_array); \
     __attribute__((cleanup(unpin), unused)) const pinned name##_pin = {env, name##_array, name}
 
 static float *at(jlong address) { return (float *)(intptr_t)address; }
@@ -65,7 +89,7 @@ METHOD(void, multiplyBlocks, jint rows, jint depth, jint count, jfloatArray a_ar
     for (int j = 0; j < count; j++) arrays[j] = (*env)->GetObjectArrayElement(env, words, j);
     PIN(a);
     PIN(c);
-    for (int j = 0; j < count; j++) blocks[j] = (*env)->GetPrimitiveArrayCritical(env, arrays[j], NULL);
+    for (int j = 0; j < count; j++) blocks[j] = pin(env, arrays[j]);
     multiply_blocks(rows, depth, count, (matrix){a + a_from, a_stride, 1}, (block_format)format, blocks, c + c_from,
                     c_stride);
     for (int j = 0; j < count; j++) unpin(&(pinned){env, arrays[j], blocks[j]});

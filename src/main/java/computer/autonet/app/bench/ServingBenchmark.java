@@ -100,6 +100,7 @@ final class ServingBenchmark implements Benchmark {
             figures.put("peerOneStreamTokensPerSecond", NEW_TOKENS / times[1]);
             figures.put("peerEightStreamsTokensPerSecond", STREAMS * NEW_TOKENS / times[3]);
             figures.put("oneStreamSpeedRatio", times[1] / times[0]);
+            figures.put("eightStreamsSpeedRatio", times[3] / times[2]);
         }
     }
 

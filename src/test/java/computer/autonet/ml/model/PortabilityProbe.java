@@ -43,15 +43,20 @@ public final class PortabilityProbe {
 
     private PortabilityProbe() {}
 
-    /** Runs the probe with the launcher's flag for the Vector API; {@code java} is the command with its options. */
+    /** Runs the probe on the Java kernels, with the launcher's flag for the Vector API; {@code java} is the command with its options. */
     static String run(String... java) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(java));
+        return runOn("java", System.getProperty("java.class.path"), java);
+    }
+
+    static String runOn(String kernels, String classPath, String... java) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of("env", "AUTONET_KERNELS=" + kernels));
+        command.addAll(List.of(java));
         command.addAll(List.of(
                 "-XX:+UseSerialGC",
                 "-Xmx256m",
                 "--add-exports=java.base/jdk.internal.module=ALL-UNNAMED",
                 "-cp",
-                System.getProperty("java.class.path"),
+                classPath,
                 PortabilityProbe.class.getName()));
         return Subprocess.output(command);
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import computer.autonet.ml.tensor.KernelLibraries;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +38,18 @@ class PortabilityTest {
         assumeTrue(
                 bits == 128 || System.getProperty("os.arch").equals("amd64"), "this processor has no 256-bit vectors");
         assertThat(PortabilityProbe.run(java(jdk), "-XX:MaxVectorSize=" + bits / 8))
+                .isEqualTo(bits + " bits\n" + PortabilityProbe.HASHES.repeat(2));
+    }
+
+    /** Without C2, only the native kernels have vectors. */
+    @Test
+    void theNativeKernelsGiveTheSameHashes() throws Exception {
+        int bits = KernelLibraries.assumeLoaded();
+        assertThat(PortabilityProbe.runOn(
+                        "native",
+                        System.getProperty("java.class.path"),
+                        HOME.resolve("bin/java").toString(),
+                        "-XX:TieredStopAtLevel=1"))
                 .isEqualTo(bits + " bits\n" + PortabilityProbe.HASHES.repeat(2));
     }
 

@@ -26,7 +26,7 @@ final class RandomTrials {
                     List.of(FrozenBlock.Format.values()).get(seed % 3),
                     seed);
             new KernelComparison(trial)
-                    .difference(kernels, new ParallelLoop(random.nextInt(1, 4)))
+                    .difference(kernels, new ParallelLoop(Integer.getInteger("trials.threads", random.nextInt(1, 4))))
                     .ifPresent(name -> differences.add(name + " in " + trial));
         }
         return differences;
@@ -35,6 +35,6 @@ final class RandomTrials {
     /** Prints the chosen kernels, and their differences in the given number of trials. */
     public static void main(String[] arguments) {
         System.out.print(CpuFeatures.kernelDescription() + " "
-                + differences(CpuFeatures.kernels(), Integer.parseInt(arguments[0]), 1_000));
+                + differences(CpuFeatures.kernels(), Integer.parseInt(arguments[0]), 3_000));
     }
 }
