@@ -25,7 +25,7 @@ from .trained import TrainedModel
 from .training import FIXING_OPTIONS, column_list, train
 
 # Options that fit sets itself, or that give no model.
-RESERVED_OPTIONS = ("detach", "estimate", "federation", "label", "out", "resume", "task")
+RESERVED_OPTIONS = ("detach", "dry_run", "estimate", "federation", "label", "out", "resume", "task")
 
 # The program's codes for data that it cannot learn from.
 DATA_CODES = ("DATASET_MALFORMED", "DATASET_TOO_SMALL")

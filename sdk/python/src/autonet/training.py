@@ -22,6 +22,14 @@ COLUMN_LIST_OPTIONS = ("categorical", "ignore", "numeric")
 
 @overload
 def train(
+    data: PathLike | pd.DataFrame | None = None, *, dry_run: Literal[True], **options: Any
+) -> dict[str, Any]: ...
+@overload
+def train(
+    data: PathLike | pd.DataFrame | None = None, *, federation: PathLike, from_: PathLike, **options: Any
+) -> dict[str, Any]: ...
+@overload
+def train(
     data: PathLike | pd.DataFrame | None = None, *, estimate: Literal[True], **options: Any
 ) -> dict[str, Any]: ...
 @overload
@@ -59,7 +67,8 @@ def train(
             as_="alice", test=frame. The default model is "auto".
 
     Returns:
-        The model. With estimate=True or detach=True there is none, and the command's JSON result is returned.
+        The model. With estimate=True, detach=True or dry_run=True, and in a federation that evaluates the model from_,
+        there is none, and the command's JSON result is returned.
 
     Raises:
         AutonetError: With the program's code, or PROGRAM_MISSING.
@@ -79,7 +88,8 @@ def train(
     options |= {name: data_argument(value, name) for name, value in options.items() if is_frame(value)}
     arguments = [] if data is None else [data_argument(data, "frame")]
     result = run(launcher, "train", arguments, options, listener(progress), password)
-    if options.get("estimate") or options.get("detach"):
+    evaluates = "federation" in options and "from" in options
+    if evaluates or any(options.get(name) for name in ("estimate", "detach", "dry_run")):
         return result
     model = TrainedModel(out, program=program)
     if result.get("model", model.hash) != model.hash:

@@ -12,7 +12,6 @@ import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.lang.ArchRule;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.service.train.BenchmarkProject;
-import computer.autonet.service.train.FederatedTraining;
 import computer.autonet.service.train.TrainingRun;
 import computer.autonet.terminal.OutputOptions;
 import java.util.Set;
@@ -43,7 +42,7 @@ final class LibraryRules {
             .resideOutsideOfPackages(packages("api", "service.train"))
             .should()
             .dependOnClassesThat()
-            .belongToAnyOf(TrainingRun.class, FederatedTraining.class)
+            .belongToAnyOf(TrainingRun.class)
             .because("front ends call api.Autonet");
 
     static final ArchRule NO_PRINTING = noClasses()

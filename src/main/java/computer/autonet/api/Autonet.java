@@ -58,6 +58,18 @@ public final class Autonet {
                 json);
     }
 
+    /** Checks a member's data against its study file, and reports what taking part would disclose. It needs no gateway or key. */
+    public static StudyDryRun dryRun(TrainOptions options, Consumer<? super Progress> listener) {
+        var call = new TrainingCall(listener);
+        String json = call.run(options.settings.with(TrainOption.DRY_RUN, true));
+        JsonNode budget = parse(json).required("budget");
+        return new StudyDryRun(
+                budget.path("epsilonBefore").asDouble(Double.POSITIVE_INFINITY),
+                budget.path("epsilonAfter").asDouble(Double.POSITIVE_INFINITY),
+                call.warnings(),
+                json);
+    }
+
     /** Creates and funds a project on a network, without waiting for its model. A repeated call pays nothing again. */
     public static FundedProject submit(TrainOptions options, Consumer<? super Progress> listener) {
         String json = new TrainingCall(listener).run(options.settings.with(TrainOption.DETACH, true));

@@ -25,7 +25,7 @@ public interface Keyring {
         };
     }
 
-    /** The keystore's file. A federation's member keeps its privacy ledger beside it. */
+    /** The keystore's file. A federation's member keeps its work folders and a copy of its ledger entries beside it. */
     Path file();
 
     /** The signing key with this name. */

@@ -350,6 +350,21 @@ public final class TrainOptions {
         return with(TrainOption.FEDERATION, value);
     }
 
+    /** Refuses a study that would take the data's total in the privacy ledger past this epsilon, at delta 1e-6. */
+    public TrainOptions maxEpsilon(double value) {
+        return with(TrainOption.MAX_EPSILON, value);
+    }
+
+    /** Names the people in the data, so that the privacy ledger adds up their studies across files. */
+    public TrainOptions cohort(String value) {
+        return with(TrainOption.COHORT, value);
+    }
+
+    /** Consents to a federation's protocol. Members on release d98cdfe3 have only protocol 1. */
+    public TrainOptions studyProtocol(int value) {
+        return with(TrainOption.STUDY_PROTOCOL, value);
+    }
+
     /** Trains on this network. Without it, no data leaves the machine. */
     public TrainOptions gateway(RemoteNetwork network) {
         Objects.requireNonNull(network);

@@ -19,6 +19,7 @@ class FlagBindingTest {
             "--json",
             "--estimate",
             "--detach",
+            "--dry-run",
             "--gateway",
             "--ca",
             "--client-certificate",

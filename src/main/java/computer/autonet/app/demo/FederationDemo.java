@@ -195,6 +195,11 @@ final class FederationDemo {
             }
 
             @Override
+            public List<String> absent(int number) {
+                return sums.absent(number);
+            }
+
+            @Override
             public long[] sum(Request request, Supplier<long[]> contribution) throws InterruptedException {
                 if (request.number() == SUMS_BEFORE_LEAVING) {
                     throw new Dropout();

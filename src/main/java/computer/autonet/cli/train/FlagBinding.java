@@ -109,6 +109,9 @@ final class FlagBinding {
         set("--wait-for-workers", network.waitsForWorkers, TrainOptions::waitForWorkers);
         set("--resume", network.resume, TrainOptions::resume);
         set("--federation", command.federation.study, TrainOptions::federation);
+        set("--max-epsilon", command.federation.maxEpsilon, TrainOptions::maxEpsilon);
+        set("--cohort", command.federation.cohort, TrainOptions::cohort);
+        set("--study-protocol", command.federation.protocol, TrainOptions::studyProtocol);
         options = options.keystore(new FlagKeyring(command.keystore));
         if (command.usesNetwork() && command.hasGateway()) {
             options = command.keystore

@@ -142,6 +142,9 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
                 listener.accept(new Progress.Info("resume     " + resumeCommand(funded.project())));
             }
         };
+        if (federation.dryRun) {
+            return Autonet.dryRun(options(), withHint).json();
+        }
         // A detached search is refused, so there is nothing to estimate.
         if (network.detach && (!estimate || recipe.trials > 1)) {
             return Autonet.submit(options(), withHint).json();

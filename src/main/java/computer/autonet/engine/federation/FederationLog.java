@@ -79,6 +79,10 @@ final class FederationLog {
                 : OptionalInt.of(newestSummed);
     }
 
+    boolean isStopped() {
+        return stop.isPresent();
+    }
+
     void requireRunning() {
         if (stop.isPresent()) {
             throw stop.get();
@@ -148,7 +152,8 @@ final class FederationLog {
                     "STUDY_DIFFERS",
                     "a study of this name has begun, and yours differs from it in "
                             + String.join(", ", study.differences(begun)),
-                    "use the file that it began with, or give a changed study a new name");
+                    study.protocolAdvice(begun)
+                            .orElse("use the file that it began with, or give a changed study a new name"));
         }
         if (!terms.isJoinedByAll(joins)) {
             throw FederationException.invalidLog("the study begins without the signed key of every member");

@@ -28,9 +28,6 @@ import java.util.function.Supplier;
  * A member that is opened again with the same store continues where it stopped. Failures are {@link FederationException}s.
  */
 public final class FederationMember implements SecureSums, AutoCloseable {
-    /** FED-16: a vector has at most 32 MiB, and all that a member computes for one deal at most twice that. */
-    private static final int MAX_LENGTH = 1 << 22;
-
     private final MemberContext member;
     private final SigningKey key;
     private final ProcessId federation;
@@ -56,7 +53,7 @@ public final class FederationMember implements SecureSums, AutoCloseable {
                 study.terms(),
                 link,
                 new FederationLog(network, study),
-                new MemberRecords(store),
+                new MemberRecords(store, key, study),
                 withoutRepeats(listener),
                 new SecureRandom());
     }
@@ -78,11 +75,6 @@ public final class FederationMember implements SecureSums, AutoCloseable {
                 client.timer().await(client.network().toCompletableFuture()).id();
         var link = new GatewayLink(client, key, FederationRules.id(network, study.nameHash()), listener);
         return new FederationMember(network, link, key, study, store, listener);
-    }
-
-    /** Whether a member has begun to join with this store. */
-    public static boolean hasBegun(WorkStore store) {
-        return new MemberRecords(store).hasSecret();
     }
 
     /** Fails unless the study lists this identity. */
@@ -159,7 +151,7 @@ public final class FederationMember implements SecureSums, AutoCloseable {
 
     @Override
     public int maxLength() {
-        return Math.min(MAX_LENGTH, 2 * MAX_LENGTH / (member.terms().sharing().sentShares() + 1));
+        return member.study().maxLength();
     }
 
     @Override
@@ -203,11 +195,20 @@ public final class FederationMember implements SecureSums, AutoCloseable {
             if (!readsOnly()) {
                 member.link().submit(fault.stop);
             }
+            member.records().eraseSecret();
             throw FederationException.stopped(member.self(), fault.stop);
+        } catch (FederationException failure) {
+            if (member.log().isStopped()) {
+                member.records().eraseSecret();
+            }
+            throw failure;
         }
         Hash read = Hash.digest(MersenneField.toBytes(total));
         if (!member.records().pinTotal(nextSum, read)) {
             throw FederationException.invalidLog("sum " + nextSum + " has another total than it had before");
+        }
+        if (request.last()) {
+            member.records().eraseSecret();
         }
         reportAbsences(request);
         previous = read;
@@ -218,7 +219,9 @@ public final class FederationMember implements SecureSums, AutoCloseable {
     /** FED-09. */
     private void attend(SessionKeys session) throws InterruptedException {
         OptionalInt missed = member.log().missedBy(member.self());
-        if (missed.isPresent() && missed.getAsInt() != lastMissed && !readsOnly()) {
+        if (missed.isPresent()
+                && missed.getAsInt() != lastMissed
+                && member.records().maySend()) {
             lastMissed = missed.getAsInt();
             member.link().submit(new FederationCommand.Attend(session.session()));
         }

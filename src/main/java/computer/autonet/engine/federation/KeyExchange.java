@@ -18,7 +18,7 @@ import java.util.SortedMap;
 final class KeyExchange implements MemberPhase<SessionKeys> {
     private final MemberContext member;
     private final HybridKey ownKey;
-    private final Salt secret;
+    private final Optional<Salt> secret;
     private final FederationCommand.Join join;
     private boolean joinSent;
     private boolean keysSent;
@@ -26,9 +26,12 @@ final class KeyExchange implements MemberPhase<SessionKeys> {
     KeyExchange(MemberContext member, HybridKey ownKey) {
         this.member = member;
         this.ownKey = ownKey;
-        this.secret = member.records().secret(member::freshSalt);
+        this.secret = member.records().secret();
         this.join = new FederationCommand.Join(
-                member.study().nameHash(), member.terms(), ownKey.publicKey(), secret.hash());
+                member.study().nameHash(),
+                member.terms(),
+                ownKey.publicKey(),
+                member.records().nonce());
     }
 
     @Override
@@ -56,9 +59,9 @@ final class KeyExchange implements MemberPhase<SessionKeys> {
         }
         if (!log.keys.containsKey(member.self())
                 && !keysSent
-                && !member.records().readsOnly()) {
+                && member.records().maySend()) {
             keysSent = true;
-            member.link().submit(SessionKeys.offer(member, session, secret));
+            member.link().submit(SessionKeys.offer(member, session, secret.orElseThrow()));
         }
         List<Identity> missing = member.missing(log.keys.keySet());
         if (!missing.isEmpty()) {
@@ -81,13 +84,15 @@ final class KeyExchange implements MemberPhase<SessionKeys> {
         groups.forEach((terms, group) -> {
             String difference = "differs from that of " + member.names(group) + " in "
                     + String.join(", ", member.study().differences(terms));
+            Optional<String> advice = member.study().protocolAdvice(terms);
             if (2 * group.size() > size || (joins.size() == size && group.size() >= agreeing.size())) {
                 throw new FederationException(
                         "STUDY_DIFFERS",
                         "your study file " + difference,
-                        "get the file that the members agreed on, and run the same command again");
+                        advice.orElse("get the file that the members agreed on, and run the same command again"));
             }
-            differences.add("; your study file " + difference);
+            differences.add("; your study file " + difference
+                    + advice.map(text -> "; " + text).orElse(""));
         });
         String waiting = agreeing.size() + " of " + size + " members have joined; waiting for "
                 + member.names(member.missing(agreeing)) + String.join("", differences);

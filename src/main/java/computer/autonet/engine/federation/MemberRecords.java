@@ -1,10 +1,17 @@
 package computer.autonet.engine.federation;
 
 import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
+import computer.autonet.port.federation.StudyProtocol;
 import computer.autonet.port.training.WorkStore;
 import computer.autonet.protocol.crypto.Salt;
+import computer.autonet.protocol.crypto.Sealing;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.federation.FederationRules;
+import java.nio.ByteBuffer;
+import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * What a member must not forget in a crash (FED-14). Each record is written once, before anything that depends on it is sent. A
@@ -12,23 +19,72 @@ import java.util.function.Supplier;
  */
 final class MemberRecords {
     private static final String READER = "reads-only";
+    private static final String SESSION = "session";
+    private static final String PROTOCOL = "protocol";
+    private static final String SECRET = "secret";
+    private static final String DEAL = "deal-";
+
+    /** Holds the nonce of the member's join, once its secret is erased. */
+    private static final String ENDED = "ended";
+
+    /** Marks an encrypted record. Release d98cdfe3 wrote the same records unencrypted, without this suffix. */
+    private static final String SEALED = "-sealed";
 
     private final WorkStore store;
+    private final Salt recordKey;
+    private final StudyProtocol protocol;
+    private final SecureRandom random = new SecureRandom();
     private boolean readsOnly;
+    private boolean ended;
 
-    MemberRecords(WorkStore store) {
+    MemberRecords(WorkStore store, SigningKey key, Study study) {
         this.store = store;
+        // Like the store, this key does not depend on the network.
+        this.recordKey = key.salt(new ProcessId(FederationRules.KIND, study.nameHash()), 0, "federation-records");
+        this.protocol = study.settings().protocol();
         this.readsOnly = store.load(READER).isPresent();
+        this.ended = store.load(ENDED).isPresent();
     }
 
-    boolean hasSecret() {
-        return store.load("secret").isPresent();
+    /** Release d98cdfe3 recorded no protocol. Its unencrypted secret shows that the member has joined with protocol 1. */
+    static StudyHistory history(WorkStore store) {
+        if (store.load(SESSION).isEmpty()) {
+            return store.load(SECRET).isPresent() ? new StudyHistory(false, StudyProtocol.V1) : StudyHistory.NONE;
+        }
+        int number = store.load(PROTOCOL)
+                .map(saved -> saved.length == 1 ? (int) saved[0] : 0)
+                .orElse(1);
+        return new StudyHistory(
+                true,
+                StudyProtocol.numbered(number)
+                        .orElseThrow(() -> new FederationException(
+                                "STUDY_DIFFERS",
+                                "this study has begun with protocol " + number + ", which this release lacks",
+                                "use the release that you began it with")));
     }
 
-    /** The random secret of this folder, from which the member's nonce and pairwise keys follow. */
-    Salt secret(Supplier<Salt> fresh) {
-        store.save("secret", fresh.get().toArray());
-        return Salt.of(store.load("secret").orElseThrow());
+    /** The random secret from which the member's outgoing keys follow. It is created on first use, and empty once erased. */
+    Optional<Salt> secret() {
+        if (!ended && loadSealed(SECRET).isEmpty()) {
+            saveSealed(SECRET, randomBytes());
+        }
+        return ended ? Optional.empty() : loadSealed(SECRET).map(Salt::of);
+    }
+
+    /** Tells this store's join from any other by the same member. */
+    Hash nonce() {
+        return secret().map(Salt::hash).or(() -> hash(ENDED)).orElseThrow();
+    }
+
+    /** FED-18: with the nodes' ciphertexts, the secret could give this member's own vector in every sum. */
+    void eraseSecret() {
+        store.save(ENDED, nonce().toArray());
+        ended = true;
+        removeSealed(SECRET);
+    }
+
+    boolean maySend() {
+        return !readsOnly && !ended;
     }
 
     boolean readsOnly() {
@@ -45,8 +101,18 @@ final class MemberRecords {
         }
     }
 
+    /** Fixes the session and its protocol. Returns false if the member has been in another session. */
     boolean pinSession(Hash session) {
-        return pin("session", session);
+        if (hash(SESSION).isEmpty()) {
+            store.remove(PROTOCOL);
+            store.save(PROTOCOL, new byte[] {(byte) protocol.number()});
+        }
+        boolean same = pin(SESSION, session);
+        store.load(SECRET).ifPresent(unencrypted -> {
+            saveSealed(SECRET, unencrypted);
+            store.remove(SECRET);
+        });
+        return same;
     }
 
     /** Whether this is the data that the member has dealt from, or it has dealt nothing. */
@@ -59,11 +125,11 @@ final class MemberRecords {
     }
 
     Optional<byte[]> deal(int sum) {
-        return store.load("deal-" + sum);
+        return loadSealed(DEAL + sum);
     }
 
     void saveDeal(int sum, byte[] deal) {
-        store.save("deal-" + sum, deal);
+        saveSealed(DEAL + sum, deal);
     }
 
     /** Whether this is the first set of dealers that the member accepts for the sum, or the same again. */
@@ -78,9 +144,51 @@ final class MemberRecords {
     /** Ends the member's part in a sum. Returns false if it read another total before. */
     boolean pinTotal(int sum, Hash total) {
         boolean same = pin("total-" + sum, total);
-        store.remove("deal-" + sum);
+        removeSealed(DEAL + sum);
         store.remove("dealers-" + sum);
         return same;
+    }
+
+    private byte[] randomBytes() {
+        byte[] bytes = new byte[Salt.SIZE];
+        random.nextBytes(bytes);
+        return bytes;
+    }
+
+    /** FED-18. A random prefix gives each record its own key, because {@link Sealing} has a fixed nonce. */
+    private void saveSealed(String key, byte[] content) {
+        byte[] prefix = randomBytes();
+        byte[] sealed = Sealing.seal(recordKey.bound(Hash.of(prefix)), content);
+        store.save(
+                key + SEALED,
+                ByteBuffer.allocate(prefix.length + sealed.length)
+                        .put(prefix)
+                        .put(sealed)
+                        .array());
+    }
+
+    private Optional<byte[]> loadSealed(String key) {
+        return store.load(key + SEALED)
+                .map(saved -> unseal(saved)
+                        .orElseThrow(() -> new FederationException(
+                                "WORK_DAMAGED",
+                                "the record " + key + SEALED
+                                        + " in the work folder is damaged, or belongs to another key",
+                                "move the folder away, and run again; a study that has begun can then only be read")))
+                .or(() -> store.load(key));
+    }
+
+    private Optional<byte[]> unseal(byte[] saved) {
+        return saved.length < Salt.SIZE
+                ? Optional.empty()
+                : SessionKeys.decrypt(
+                        recordKey.bound(Hash.of(Arrays.copyOf(saved, Salt.SIZE))),
+                        Arrays.copyOfRange(saved, Salt.SIZE, saved.length));
+    }
+
+    private void removeSealed(String key) {
+        store.remove(key + SEALED);
+        store.remove(key);
     }
 
     private boolean pin(String key, Hash value) {

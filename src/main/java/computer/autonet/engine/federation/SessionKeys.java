@@ -52,8 +52,8 @@ final class SessionKeys {
                 member.position(member.self()) == 0 ? Bytes.of(SaltShares.of(group, publicKeys(member))) : Bytes.EMPTY);
     }
 
-    /** Reads the keys of all members from the log. */
-    static SessionKeys receive(MemberContext member, Hash session, Salt secret, HybridKey own) {
+    /** Reads the keys of all members from the log. Without its secret, a member can read sums but not deal. */
+    static SessionKeys receive(MemberContext member, Hash session, Optional<Salt> secret, HybridKey own) {
         int self = member.position(member.self());
         SortedMap<Identity, FederationCommand.ShareKeys> offers = member.log().keys;
         offers.forEach((sender, offer) -> {
@@ -75,7 +75,8 @@ final class SessionKeys {
                 session,
                 self,
                 group,
-                encapsulations(member, session, secret).stream()
+                secret.stream()
+                        .flatMap(known -> encapsulations(member, session, known).stream())
                         .map(sent -> Salt.of(sent.secret().toArray()))
                         .toList(),
                 offers.values().stream()

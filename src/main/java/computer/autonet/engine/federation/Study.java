@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -26,6 +27,12 @@ import java.util.stream.IntStream;
  */
 public record Study(
         StudySettings settings, List<Identity> members, int colluders, boolean waitsForAll, Duration patience) {
+    /** The number of settings that protocol 1 hashes. Later protocols hash their number next. */
+    private static final int FIRST_SETTINGS = 16;
+
+    /** FED-16: a vector has at most 32 MiB, and all that a member computes for one deal at most twice that. */
+    private static final int MAX_LENGTH = 1 << 22;
+
     public Study {
         members = members.stream().sorted().toList();
     }
@@ -33,6 +40,11 @@ public record Study(
     public SecureSums.Quorum quorum() {
         int size = members.size();
         return new SecureSums.Quorum(size, waitsForAll ? size : FederationTerms.threshold(size, colluders), colluders);
+    }
+
+    /** The longest vector that a sum can have. */
+    public int maxLength() {
+        return Math.min(MAX_LENGTH, 2 * MAX_LENGTH / (members.size() - quorum().threshold() + 1));
     }
 
     /** Stands for the name on the network. */
@@ -59,6 +71,25 @@ public record Study(
                 .mapToObj(i -> own.get(i).getKey())
                 .toList();
         return keys.isEmpty() ? List.of("the version of Autonet") : keys;
+    }
+
+    /** What to do if other terms have another protocol (FED-19). */
+    Optional<String> protocolAdvice(FederationTerms other) {
+        boolean ownIsFirst = settings.protocol() == StudyProtocol.V1;
+        if (other.settings().size() <= FIRST_SETTINGS) {
+            return ownIsFirst
+                    ? Optional.empty()
+                    : Optional.of(
+                            "they use the older protocol 1, which protects less:"
+                                    + " have them upgrade and add --study-protocol 2, or consent to it with --study-protocol 1");
+        }
+        if (ownIsFirst) {
+            return Optional.of(
+                    "you use the older protocol 1: change to theirs with --study-protocol 2, unless each of them consents to yours");
+        }
+        return differences(other).contains("protocol")
+                ? Optional.of("they use a newer protocol: upgrade Autonet")
+                : Optional.empty();
     }
 
     /** The order is part of the protocol. Each hash includes the name, so a random name keeps nodes from guessing values. */

@@ -79,7 +79,7 @@ final class SumRound implements MemberPhase<long[]> {
             return Optional.of(read());
         }
         member.log().requireRunning();
-        boolean acts = !wasRead && !member.records().readsOnly();
+        boolean acts = !wasRead && member.records().maySend();
         if (messages.dealers.isEmpty()) {
             if (acts && logged == null && !dealSent) {
                 deal();

@@ -3,9 +3,11 @@ package computer.autonet.ml.federation;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.port.federation.SecureSums;
+import computer.autonet.port.federation.StudyProtocol;
 import computer.autonet.port.federation.StudySettings;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -31,13 +33,14 @@ public final class FederatedLearner implements AutoCloseable {
     private final Hash fingerprint;
     private final PrivacyLedger ledger;
 
-    private FederatedLearner(StudySettings study, DataImporter importer, StudyRows rows, Path data, Path ledger) {
+    private FederatedLearner(
+            StudySettings study, DataImporter importer, StudyRows rows, Path data, LedgerOptions ledger) {
         this.study = study;
         this.budget = PrivacyBudget.of(study);
         this.importer = importer;
         this.rows = rows;
         this.fingerprint = rows.fingerprint();
-        this.ledger = PrivacyLedger.of(ledger, data, fingerprint);
+        this.ledger = PrivacyLedger.of(ledger, study, data, fingerprint);
     }
 
     /**
@@ -50,8 +53,20 @@ public final class FederatedLearner implements AutoCloseable {
      */
     public static FederatedLearner open(
             StudySettings study, Path data, ReadOptions reading, Path ledger, int threads, Consumer<String> lines) {
+        return open(study, data, reading, LedgerOptions.in(ledger), threads, lines);
+    }
+
+    /** The same, with the member's own rules for its ledger. */
+    public static FederatedLearner open(
+            StudySettings study,
+            Path data,
+            ReadOptions reading,
+            LedgerOptions ledger,
+            int threads,
+            Consumer<String> lines) {
         StudyChecks.check(study, reading);
-        ReadOptions options = StudyRowsOpener.options(study, reading);
+        ReadOptions options = StudyRowsOpener.options(
+                study, study.protocol() == StudyProtocol.V1 ? reading.atMost(ReaderRevision.SECOND) : reading);
         var importer = new DataImporter(options, lines);
         try {
             StudyRows rows = new StudyRowsOpener(study, data, importer, threads, lines).open(options);
@@ -89,20 +104,17 @@ public final class FederatedLearner implements AutoCloseable {
         }
     }
 
+    public PrivacySpending spending() {
+        return ledger.spending();
+    }
+
     /** Lines that say what will leave this machine, what is guaranteed, and what this data has spent before. */
     public List<String> disclosure(SecureSums.Quorum quorum) {
         List<String> lines = new ArrayList<>();
         lines.add("shares     encrypted parts of sums: the row count, " + rows.shared() + " and held-out scores");
-        lines.add("keeps      every row, and the spelling of every value");
+        lines.add("keeps      every row; categories are counted by hash, so members can test a guessed value");
         guarantee(quorum).forEach(line -> lines.add("privacy    " + line));
-        PrivacyLedger.Entry current = ledger.entry(study.name(), budget);
-        List<PrivacyLedger.Entry> studies = new ArrayList<>(ledger.entries());
-        if (!studies.contains(current)) {
-            studies.add(current);
-        }
-        if (studies.size() > 1) {
-            lines.add("ledger     with this study, " + PrivacyLedger.describe(studies, study.delta()));
-        }
+        lines.addAll(spending().lines());
         double expected = (double) quorum.members() * rows.count() * (HELD_OUT_ONE_IN - 1) / HELD_OUT_ONE_IN;
         noiseWarning(expected, quorum)
                 .ifPresent(warning ->
@@ -149,7 +161,7 @@ public final class FederatedLearner implements AutoCloseable {
                 .with(sums.runId())
                 .with(fingerprint)
                 .hash();
-        ledger.charge(run, study.name(), budget);
+        ledger.charge(run);
         List<PrivacyLedger.Entry> studies = ledger.entries();
         Map<Boolean, List<Integer>> split = IntStream.range(0, rows.count())
                 .boxed()

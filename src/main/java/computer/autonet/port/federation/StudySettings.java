@@ -116,6 +116,25 @@ public record StudySettings(
                 value);
     }
 
+    public StudySettings withModel(String value) {
+        return new StudySettings(
+                name,
+                label,
+                classes,
+                text,
+                value,
+                columns,
+                ignored,
+                categorical,
+                loraRank,
+                rounds,
+                steps,
+                epsilon,
+                delta,
+                protocol,
+                options);
+    }
+
     public boolean trainsTrees() {
         return model.equals(TREES);
     }

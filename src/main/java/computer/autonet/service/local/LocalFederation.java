@@ -11,6 +11,7 @@ import computer.autonet.client.NetworkClient;
 import computer.autonet.engine.federation.FederationListener;
 import computer.autonet.engine.federation.FederationMember;
 import computer.autonet.engine.federation.Study;
+import computer.autonet.engine.federation.StudyHistory;
 import computer.autonet.port.federation.StudySettings;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.protocol.crypto.Ed25519Key;
@@ -29,6 +30,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
@@ -113,9 +115,11 @@ public final class LocalFederation implements AutoCloseable {
                 List.of(key(0).identity()));
     }
 
-    /** A study among all members, with the default quorum. */
+    /** A study among all members, with the default quorum. One that has begun in this folder keeps its protocol. */
     public Study study(StudySettings settings, Duration patience) {
-        return new Study(settings, identities(members), 1, false, patience);
+        var study = new Study(settings, identities(members), 1, false, patience);
+        StudyHistory history = StudyHistory.of(new WorkFolder(workFolder(0, study)));
+        return history.equals(StudyHistory.NONE) ? study : history.applyTo(study, Optional.empty());
     }
 
     public GatewayApi gateway() {

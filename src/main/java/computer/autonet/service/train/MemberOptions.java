@@ -1,13 +1,24 @@
 package computer.autonet.service.train;
 
+import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.support.UserError;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 
 /** The options that a member of a federation may give. */
 final class MemberOptions {
+    /** A member's own choices, which no other training has. */
+    static final List<TrainOption<?>> OWN =
+            List.of(TrainOption.MAX_EPSILON, TrainOption.COHORT, TrainOption.STUDY_PROTOCOL);
+
     /** A list of what is allowed, so that a later flag is never silently ignored. */
     private static final Set<TrainOption<?>> ALLOWED = Set.of(
             TrainOption.FEDERATION,
+            TrainOption.DRY_RUN,
+            TrainOption.FROM,
             TrainOption.DATA,
             TrainOption.AS,
             TrainOption.OUT,
@@ -44,7 +55,7 @@ final class MemberOptions {
                         flag + " cannot be used with --federation, because all members must agree on it",
                         "write " + flag.substring(2) + "=... in the study file instead");
             }
-            if (!ALLOWED.contains(option)) {
+            if (!ALLOWED.contains(option) && !OWN.contains(option)) {
                 throw new UserError(
                         "FLAG_INVALID",
                         flag + " cannot be used with --federation",
@@ -53,11 +64,41 @@ final class MemberOptions {
         }
         boolean hasData = settings.has(TrainOption.DATA);
         boolean hasGateway = settings.has(TrainOption.GATEWAY);
-        if (!hasData || !hasGateway || !settings.has(TrainOption.AS)) {
+        if (!hasData || (!settings.has(TrainOption.DRY_RUN) && (!hasGateway || !settings.has(TrainOption.AS)))) {
             throw new UserError(
                     "FLAG_MISSING",
                     "--federation needs " + (!hasData ? "your data" : !hasGateway ? "--gateway" : "--as"),
                     "write train DATA --federation FILE --gateway HOST:PORT --as NAME, or --profile NAME for both");
+        }
+        checkValues(settings);
+        checkOut(settings);
+    }
+
+    private static void checkValues(TrainSettings settings) {
+        double ceiling = settings.find(TrainOption.MAX_EPSILON).orElse(1.0);
+        if (!Double.isFinite(ceiling) || ceiling <= 0) {
+            throw new UserError(
+                    "FLAG_INVALID", "--max-epsilon " + ceiling + " is out of range", "give a positive number");
+        }
+        if (settings.find(TrainOption.COHORT).filter(String::isBlank).isPresent()) {
+            throw new UserError("FLAG_INVALID", "--cohort is empty", "give a name, or leave it out");
+        }
+    }
+
+    private static void checkOut(TrainSettings settings) {
+        Path out = settings.get(TrainOption.OUT);
+        if (settings.has(TrainOption.DRY_RUN)) {
+            return;
+        }
+        if (!settings.has(TrainOption.FROM)) {
+            ModelFolder.requireWritable(out);
+        } else if (Files.exists(out.resolve(ModelHub.CONFIG))) {
+            throw new UserError(
+                    "FLAG_INVALID",
+                    "an evaluation would replace the report of the model in " + out,
+                    "name another folder with --out");
+        } else if (!Files.isDirectory(out) || !Files.isWritable(out)) {
+            ModelFolder.requireWritable(out);
         }
     }
 }

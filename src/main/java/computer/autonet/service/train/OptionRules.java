@@ -4,6 +4,7 @@ import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.data.tasks.TaskSplit;
 import computer.autonet.ml.model.llama.grpo.GrpoSettings;
 import computer.autonet.port.environment.Environment;
+import computer.autonet.port.federation.StudyProtocol;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.project.TaskProposers;
@@ -58,9 +59,14 @@ record OptionRules(TrainSettings settings) {
         if (settings.has(TrainOption.FEDERATION)) {
             MemberOptions.check(settings);
             requireRange(TrainOption.THREADS, 1, MAX_THREADS);
-            ModelFolder.requireWritable(settings.get(TrainOption.OUT));
+            requireRange(TrainOption.STUDY_PROTOCOL, 1, StudyProtocol.LATEST.number());
             return;
         }
+        refuse(
+                List.of(TrainOption.DRY_RUN),
+                "applies only to --federation",
+                "use --estimate to preview another training");
+        refuse(MemberOptions.OWN, "applies only to --federation", "name a study file, or leave it out");
         boolean estimate = settings.has(TrainOption.ESTIMATE);
         if (settings.has(TrainOption.DETACH) && settings.isSearch()) {
             throw new UserError(

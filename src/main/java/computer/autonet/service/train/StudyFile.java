@@ -89,6 +89,12 @@ public final class StudyFile {
         if (values.has("delta") && !values.has("epsilon")) {
             throw values.invalid("delta", "delta has no effect without epsilon", "add epsilon, or remove it");
         }
+        if (values.has("evaluate") && values.has("model")) {
+            throw values.invalid(
+                    "model",
+                    "an evaluation trains no model",
+                    "remove the line; each member names its copy with --from");
+        }
         var settings = new StudySettings(
                 name,
                 values.text("label"),

@@ -2,9 +2,7 @@ package computer.autonet.service.train;
 
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
-import computer.autonet.engine.federation.Study;
 import computer.autonet.ml.data.dataset.DataImporter;
-import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.service.local.EmbeddedHost;
@@ -22,7 +20,10 @@ public record TrainingRun(TrainSettings settings, TrainingListener listener) {
     public Report run() throws IOException, InterruptedException {
         new OptionRules(settings).check();
         if (settings.has(TrainOption.FEDERATION)) {
-            return federated();
+            var member = new FederatedTraining(settings, listener);
+            return settings.has(TrainOption.DRY_RUN)
+                    ? member.dryRun()
+                    : member.run(owner().orElseThrow(), this::connect);
         }
         DispatchingTrainer trainer = DispatchingTrainer.withProgress(settings.get(TrainOption.THREADS));
         try (var importer = new DataImporter(settings.reading(), settings.splitting(), listener::relay)) {
@@ -68,24 +69,6 @@ public record TrainingRun(TrainSettings settings, TrainingListener listener) {
         }
         try (Session session = connect()) {
             return training.estimate(Optional.of(session));
-        }
-    }
-
-    /** The member's records go beside its keystore, so that it can resume from any directory. */
-    private Report federated() throws IOException, InterruptedException {
-        ReadOptions reading = settings.reading();
-        Study study = StudyFile.read(settings.get(TrainOption.FEDERATION));
-        SigningKey key = owner().orElseThrow();
-        Path keystore = keys().file();
-        var files = new FederatedTraining.Locations(
-                settings.get(TrainOption.DATA),
-                settings.get(TrainOption.OUT),
-                settings.find(TrainOption.DATA_DIR).orElse(keystore.resolveSibling("federations")),
-                keystore.resolveSibling("privacy-ledger"),
-                settings.find(TrainOption.TEST));
-        try (Session session = connect()) {
-            return new FederatedTraining(study, key, files, listener)
-                    .run(session, reading, settings.get(TrainOption.THREADS));
         }
     }
 

@@ -9,28 +9,31 @@ import computer.autonet.service.settings.Settings;
 import computer.autonet.testkit.Local;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 
 /** A real node for the members of {@link LocalFederation}, which keeps its address when it restarts. */
 final class RestartableNode implements AutoCloseable {
-    private final Path folder;
+    private final Map<String, Object> settings;
     private final int members;
     private final int port;
     private Node node;
 
     RestartableNode(Path folder, int members) throws IOException {
-        this.folder = folder;
+        this(folder, members, Map.of());
+    }
+
+    RestartableNode(Path folder, int members, Map<String, Object> more) throws IOException {
+        this.settings = new HashMap<>(more);
         this.members = members;
         this.port = Local.freePort();
+        settings.putAll(Map.of("data-dir", folder.toString(), "gateway.port", port, "operator.port", -1));
         this.node = start();
     }
 
     private Node start() {
         Node started = Node.start(
-                Settings.load(
-                        null,
-                        Map.of("data-dir", folder.toString(), "gateway.port", port, "operator.port", -1),
-                        Map.of()),
+                Settings.load(null, settings, Map.of()),
                 LocalFederation.genesis(members),
                 DispatchingTrainer.withThreads(1));
         Local.await(started.joined(), 60);

@@ -1,12 +1,15 @@
 package computer.autonet.engine.federation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Tables;
 import computer.autonet.port.federation.SecureSums;
+import computer.autonet.port.federation.StudyOptions;
+import computer.autonet.port.federation.StudyProtocol;
 import computer.autonet.port.federation.StudySettings;
 import computer.autonet.protocol.crypto.HybridKey;
 import computer.autonet.protocol.federation.FederationCommand;
@@ -29,6 +32,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members against the real rules, on one thread and virtual time. */
@@ -127,6 +131,15 @@ class FederationMemberTest {
                 contributed.put(sum, values);
                 return values;
             }));
+        }
+
+        MemberRecords records() {
+            return new MemberRecords(store, node.keys.get(index), study);
+        }
+
+        void restartWith(Optional<StudyProtocol> requested) {
+            study = StudyHistory.of(store).applyTo(node.study, requested);
+            restart();
         }
 
         long count(Class<?> type) {
@@ -357,6 +370,103 @@ class FederationMemberTest {
         assertThat(victim.failure()).startsWith("LOG_INVALID").contains("second set of dealers for sum 1");
     }
 
+    @Test
+    void fed18TheSecretAndTheDealsCannotBeReadWithoutTheSigningKey() throws InterruptedException {
+        settleAfter(1);
+        Runner member = members.get(0);
+        member.run();
+        String secret =
+                Bytes.of(member.records().secret().orElseThrow().toArray()).toHex();
+        String deal = Bytes.of(member.records().deal(1).orElseThrow()).toHex();
+        assertThat(member.store.records.values())
+                .allSatisfy(saved -> assertThat(Bytes.of(saved).toHex()).doesNotContain(secret, deal));
+        assertThatThrownBy(new MemberRecords(member.store, node.keys.get(1), node.study)::secret)
+                .hasMessageStartingWith("WORK_DAMAGED");
+    }
+
+    @ParameterizedTest
+    @EnumSource(StudyProtocol.class)
+    void fed18AFinishedStudyHasNoSecretAndKeepsItsProtocolAndTotals(StudyProtocol protocol)
+            throws InterruptedException {
+        members.forEach(member -> member.restartWith(Optional.of(protocol)));
+        settle();
+        Runner member = members.get(0);
+        member.sent.clear();
+        member.restartWith(Optional.empty());
+        settle();
+        assertExactTotals(members);
+        assertThat(member.sent).isEmpty();
+        assertThat(member.records().readsOnly()).isFalse();
+        assertThat(member.store.records.keySet()).noneMatch(key -> key.startsWith("secret"));
+    }
+
+    @Test
+    void fed19AFolderOfTheFirstReleaseContinuesInTheMiddleOfASum() throws InterruptedException {
+        members.forEach(member -> member.restartWith(Optional.of(StudyProtocol.V1)));
+        settleAfter(1);
+        Runner member = members.get(0);
+        member.run();
+        member.store.save("secret", member.records().secret().orElseThrow().toArray());
+        member.store.save("deal-1", member.records().deal(1).orElseThrow());
+        List.of("secret-sealed", "deal-1-sealed", "protocol").forEach(member.store::remove);
+
+        assertThatThrownBy(() -> member.restartWith(Optional.of(StudyProtocol.V2)))
+                .hasMessageContaining("begun with protocol 1");
+        member.restartWith(Optional.empty());
+        member.run();
+        assertThat(member.store.records).doesNotContainKey("secret");
+        settle();
+        assertExactTotals(members);
+        assertThat(member.count(FederationCommand.Deal.class)).isEqualTo(SUMS);
+    }
+
+    @Test
+    void fed19NoSumOfAnOlderProtocolStartsUntilEveryMemberConsents() throws InterruptedException {
+        members.subList(1, 5).forEach(member -> member.restartWith(Optional.of(StudyProtocol.V1)));
+        settle();
+        assertThat(members.get(0).failure())
+                .startsWith("STUDY_DIFFERS")
+                .contains("consent to it with --study-protocol 1");
+        assertThat(members.get(1).status).contains("you use the older protocol 1");
+        assertThat(members).allMatch(member -> member.contributed.isEmpty());
+
+        members.get(0).restartWith(Optional.of(StudyProtocol.V1));
+        settle();
+        assertExactTotals(members);
+    }
+
+    @Test
+    void everyOptionIsComparedByNameAndRefusedUnderTheFirstProtocol() {
+        StudyOptions none = StudyOptions.NONE;
+        var range = new StudyOptions.Range(0, 1);
+        Map.of(
+                        "person",
+                        none.withPerson("id"),
+                        "ranges",
+                        none.withRanges(Map.of("x", range)),
+                        "categories",
+                        none.withCategories(Map.of("x", List.of("a", "b"))),
+                        "identifiers",
+                        none.withIdentifiers(List.of("id")),
+                        "training",
+                        none.withTraining(StudyOptions.Training.GRADIENTS),
+                        "sample-range",
+                        none.withSampleRange(range),
+                        "evaluate",
+                        none.withEvaluate(Hash.digest("model")))
+                .forEach((key, options) -> {
+                    var other = new Study(
+                            node.study.settings().withOptions(options),
+                            node.study.members(),
+                            1,
+                            false,
+                            node.study.patience());
+                    assertThat(node.study.differences(other.terms())).containsExactly(key);
+                    assertThatThrownBy(() -> StudyHistory.NONE.applyTo(other, Optional.of(StudyProtocol.V1)))
+                            .hasMessageContaining(key);
+                });
+    }
+
     private BlobId damaged(BlobId id) {
         byte[] blob = Tables.at(node.blobs, id).clone();
         blob[0] ^= 1;
@@ -369,6 +479,7 @@ class FederationMemberTest {
                 .allSatisfy(
                         member -> assertThat(member.failure()).startsWith(code).contains(cause));
         assertThat(node.state().phase()).isEqualTo(FederationPhase.STOPPED);
+        assertThat(members).allMatch(member -> member.records().secret().isEmpty());
     }
 
     @Test
@@ -403,7 +514,10 @@ class FederationMemberTest {
         settleAfter(1);
         Runner faulty = members.get(4);
         faulty.run();
-        Tables.at(faulty.store.records, "deal-1")[2 * Hash.SIZE] ^= 1;
+        byte[] deal = faulty.records().deal(1).orElseThrow();
+        deal[2 * Hash.SIZE] ^= 1;
+        faulty.store.remove("deal-1-sealed");
+        faulty.records().saveDeal(1, deal);
         faulty.restart();
         settle();
         assertAllStopWith("OPENINGS_DISAGREE", "openings that disagree");

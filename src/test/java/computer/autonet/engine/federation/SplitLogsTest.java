@@ -70,7 +70,7 @@ class SplitLogsTest {
                 node.study.terms(),
                 link,
                 new FederationLog(node.network, node.study),
-                new MemberRecords(store),
+                new MemberRecords(store, node.keys.get(member), node.study),
                 FederationListener.NONE,
                 new SecureRandom());
     }

@@ -261,7 +261,7 @@ class FederatedLearnerTest {
         var quorum = new SecureSums.Quorum(3, 3, 1);
         try (FederatedLearner grown = open(outcome("name=third"), write("a.csv", rows(310, 1)));
                 FederatedLearner other = open(outcome("name=third"), write("other.csv", rows(10, 5)))) {
-            assertThat(grown.disclosure(quorum)).anyMatch(line -> line.contains("2 studies, 1 without epsilon"));
+            assertThat(grown.disclosure(quorum)).anyMatch(line -> line.contains("3 studies, 1 without epsilon"));
             assertThat(other.disclosure(quorum)).noneMatch(line -> line.startsWith("ledger"));
             Files.writeString(folder.resolve("ledger-0/torn.json"), "{");
             assertThatThrownBy(() -> other.disclosure(quorum)).hasMessageContaining("torn.json");

@@ -2,14 +2,11 @@ package computer.autonet.service.train;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.cli.train.TrainRuns;
-import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.testkit.LocalModels;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -37,16 +34,6 @@ class PreviousReadingTest {
                             .order())
                     .matches(released.negate());
         }
-    }
-
-    @Test
-    void aStudyKeepsTheRevisionThatItBeganWith() {
-        var earlier = new WorkFolder(temp.resolve("earlier"));
-        var fresh = new WorkFolder(temp.resolve("fresh"));
-        assertThat(FederatedTraining.revision(fresh)).isEqualTo(ReaderRevision.THIRD);
-        List.of(earlier, fresh).forEach(folder -> folder.save("secret", new byte[32]));
-        assertThat(FederatedTraining.revision(earlier)).isEqualTo(ReaderRevision.SECOND);
-        assertThat(FederatedTraining.revision(fresh)).isEqualTo(ReaderRevision.THIRD);
     }
 
     @Test

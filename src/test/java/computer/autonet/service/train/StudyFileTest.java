@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import computer.autonet.base.Identity;
 import computer.autonet.engine.federation.Study;
 import computer.autonet.port.federation.SecureSums;
+import computer.autonet.port.federation.StudyOptions;
 import computer.autonet.port.federation.StudySettings;
 import computer.autonet.port.file.FileTooLargeException;
 import computer.autonet.service.local.LocalFederation;
@@ -96,6 +97,27 @@ class StudyFileTest {
     }
 
     @Test
+    void rangesAndCategoriesAreReadAsPeopleWriteThem() throws IOException {
+        StudyOptions expected = StudyOptions.NONE
+                .withRanges(
+                        Map.of("a:b ratio", new StudyOptions.Range(-2, -0.5), "age", new StudyOptions.Range(0, 120)))
+                .withCategories(Map.of("shift", List.of("14:00", "6:00")));
+        for (String text : List.of(
+                "ranges=[age: 0 to 120, a:b ratio: -2 to -0.5]\ncategories=[shift: 6:00 | 14:00]",
+                "ranges=[\n a:b ratio : −2..−.5\n age:0–1.2E2 # years\n]\ncategories=shift:14:00|6:00")) {
+            assertThat(read(CLEAN + text).settings().options()).as(text).isEqualTo(expected);
+        }
+    }
+
+    @Test
+    void treesNeedAnAcknowledgement() throws IOException {
+        String trees = CLEAN.replace("epsilon=0.5", "model=trees");
+        assertThatThrownBy(() -> read(trees)).hasMessageContainingAll("single rows", "members-see-rows=true");
+        assertThat(read(trees + "members-see-rows=yes").settings().trainsTrees())
+                .isTrue();
+    }
+
+    @Test
     void twoMembersMustAcknowledgeTheLeak() throws IOException {
         String pair = "name=a\nlabel=y\nmembers=[" + IDS.get(0) + "," + IDS.get(1) + "]\n";
         assertThatThrownBy(() -> read(pair))
@@ -125,6 +147,13 @@ class StudyFileTest {
                 Map.entry(CLEAN.replace(IDS.get(1), IDS.get(0)), "twice"),
                 Map.entry(CLEAN.replace(IDS.get(1), IDS.get(1).substring(0, 8)), "is not a whole address"),
                 Map.entry(CLEAN.replace(MEMBERS, "members=" + IDS + "\n"), "too many members"),
+                Map.entry(CLEAN + "model=trees", "model=mlp"),
+                Map.entry(CLEAN + "ranges=[dose: 0 to 1,500]", "without commas inside a number"),
+                Map.entry(CLEAN + "ranges=[dose: 5 to 1]", "line 6: ranges has the item"),
+                Map.entry(CLEAN + "ranges=[x: 0 to 1, x: 0 to 2]", "lists 'x' twice"),
+                Map.entry(CLEAN + "categories=[sex: f, m]", "sex: f | m"),
+                Map.entry(CLEAN + "evaluate=model", "64 digits"),
+                Map.entry(CLEAN + "max-epsilon=9", "there is no setting"),
                 Map.entry("", "does not set name"));
         mistakes.forEach((text, message) -> assertThatThrownBy(() -> read(text))
                 .as(message)

@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +45,9 @@ public final class ModelHub {
     private static final Map<String, Long> MAX_BYTES =
             Map.of(CONFIG, 1L << 20, TOKENIZER, 32L << 20, WEIGHTS, 2L << 30);
     private static final int MAX_HEADER_BYTES = 8 << 20;
+    private static final ThreadLocal<Boolean> DRY_RUN = ThreadLocal.withInitial(() -> false);
 
+    private final boolean dryRun = DRY_RUN.get();
     private final HubEnvironment environment;
     private final Consumer<String> progress;
     private final Consumer<Duration> pause;
@@ -65,6 +68,16 @@ public final class ModelHub {
         this.environment = new HubEnvironment(environment);
         this.progress = progress;
         this.pause = pause;
+    }
+
+    /** Runs a task whose hubs, if created on this thread, use only cached files. */
+    public static <T> T inDryRun(Supplier<T> task) {
+        DRY_RUN.set(true);
+        try {
+            return task.get();
+        } finally {
+            DRY_RUN.remove();
+        }
     }
 
     private static void sleep(Duration time) {
@@ -213,6 +226,11 @@ public final class ModelHub {
         Optional<Path> cached = cache.find(request.file());
         if (cached.isPresent()) {
             return cached;
+        }
+        if (dryRun) {
+            throw notFound(
+                    request.name() + " is not cached, and a dry run downloads nothing",
+                    "download the model first, such as by a local training with it");
         }
         if (environment.isOffline()) {
             throw notFound(request.name() + " is not cached and HF_HUB_OFFLINE is set", "unset it, or give a folder");

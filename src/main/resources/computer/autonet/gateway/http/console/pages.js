@@ -3,6 +3,7 @@
 import { KEPT, atn, brief, get, hex, kindNames, log, process, processes, processId, size, time, words } from './api.js';
 import { bridge } from './bridge.js';
 import { cloud, deployment } from './deployment.js';
+import { federation } from './federation.js';
 import { identityTree } from './identity.js';
 import { market, markets } from './market.js';
 import { projectOverview } from './project.js';
@@ -354,7 +355,8 @@ async function one(id) {
     section('State', facts([['id', el('code', {}, id)], ['phase', words(phase ?? '')], ['entries', String(entries)]]), tree(state, 'state')),
     ...read.length ? [newest(read.slice(-Math.min(SHOWN + since, MOST_SHOWN)))] : []];
   const service = kind === 'project' && state.terms ? await project(id, state, read)
-    : kind === 'market' && state.terms ? await market(id) : kind === 'deployment' && state.circle ? await deployment(id) : undefined;
+    : kind === 'market' && state.terms ? await market(id) : kind === 'deployment' && state.circle ? await deployment(id)
+    : kind === 'federation' && (state.terms || state.joins?.length) ? federation(id, state) : undefined;
   if (service) return { ...service, process: id, entries, body: [service.body, el('div', { class: 'raw' }, part('Show the log and the raw state', raw))] };
   const special = kind === 'bridge' && state.terms ? await bridge(id)
     : kind === 'autoid' && state.rows?.length ? await identityTree(id, state)

@@ -170,6 +170,8 @@ class ModelHubTest {
         var offline = new ModelHub(
                 Map.of("HF_ENDPOINT", endpoint, "HF_HOME", temp.toString(), "HF_HUB_OFFLINE", "1"), line -> {});
         assertThatThrownBy(() -> offline.file("org/other", ModelHub.CONFIG)).hasMessageContaining("HF_HUB_OFFLINE");
+        assertThatThrownBy(() -> ModelHub.inDryRun(() -> hub(endpoint).file("org/other", ModelHub.CONFIG)))
+                .hasMessageContaining("a dry run downloads nothing");
         assertThat(requests).isEmpty();
     }
 }
