@@ -36,6 +36,9 @@ final class EncodingDetector {
         });
         var text = new EncodingDetector();
         Optional<Charset> marked = fromHead(new String(file.head(), StandardCharsets.ISO_8859_1));
+        if (marked.isEmpty() && file.options().rowByRow()) {
+            return file.options().encoding().map(Charset::forName).orElse(StandardCharsets.UTF_8);
+        }
         if (marked.isEmpty()) {
             text.scan(file);
         }

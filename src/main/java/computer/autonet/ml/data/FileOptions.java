@@ -12,12 +12,22 @@ import java.util.Optional;
  * @param sheet the name or number of a workbook's sheet
  * @param maxBytes the limit on the file's size once unpacked
  * @param revision an earlier one reads the file for a model or a run of that release
+ * @param rowByRow whether no row may affect how another is read, as differential privacy requires (FEDL-12)
  */
-public record FileOptions(Optional<String> encoding, Optional<String> sheet, long maxBytes, ReaderRevision revision) {
+public record FileOptions(
+        Optional<String> encoding, Optional<String> sheet, long maxBytes, ReaderRevision revision, boolean rowByRow) {
     public static final FileOptions DEFAULTS = of(Optional.empty(), Optional.empty());
 
     public FileOptions {
         encoding = encoding.map(FileOptions::canonicalName);
+    }
+
+    public FileOptions(Optional<String> encoding, Optional<String> sheet, long maxBytes, ReaderRevision revision) {
+        this(encoding, sheet, maxBytes, revision, false);
+    }
+
+    public FileOptions asRowByRow() {
+        return new FileOptions(encoding, sheet, maxBytes, revision, true);
     }
 
     public static FileOptions of(Optional<String> encoding, Optional<String> sheet) {
@@ -26,7 +36,7 @@ public record FileOptions(Optional<String> encoding, Optional<String> sheet, lon
 
     /** With another size limit, such as a server's for a request. */
     public FileOptions limitedTo(long bytes) {
-        return new FileOptions(encoding, sheet, bytes, revision);
+        return new FileOptions(encoding, sheet, bytes, revision, rowByRow);
     }
 
     public FileOptions asLegacy() {
@@ -35,7 +45,7 @@ public record FileOptions(Optional<String> encoding, Optional<String> sheet, lon
 
     /** With the earlier of its own revision and this one. */
     public FileOptions atMost(ReaderRevision latest) {
-        return revision.compareTo(latest) <= 0 ? this : new FileOptions(encoding, sheet, maxBytes, latest);
+        return revision.compareTo(latest) <= 0 ? this : new FileOptions(encoding, sheet, maxBytes, latest, rowByRow);
     }
 
     /** Whether it resumes a training of the first revision. */

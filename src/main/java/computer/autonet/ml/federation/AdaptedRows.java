@@ -1,6 +1,7 @@
 package computer.autonet.ml.federation;
 
 import computer.autonet.base.Hash;
+import computer.autonet.ml.data.dataset.MemberReading;
 import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
 import computer.autonet.ml.data.dataset.Preprocessing.TargetEncoding;
 import computer.autonet.port.federation.SecureSums;
@@ -43,13 +44,25 @@ final class AdaptedRows implements StudyRows {
     }
 
     @Override
+    public MemberReading reading() {
+        return examples.reading();
+    }
+
+    @Override
+    public List<String> used() {
+        return examples.used();
+    }
+
+    @Override
     public Hash fingerprint() {
         return examples.fingerprint();
     }
 
     @Override
     public long longestSum() {
-        return Math.max(JointHistograms.length(1), 1L + start.manifest().parameterCount());
+        return Math.max(
+                JointHistograms.length(1),
+                1L + BestRound.VALUES + start.manifest().parameterCount());
     }
 
     @Override
@@ -77,29 +90,37 @@ final class AdaptedRows implements StudyRows {
     public Fitted fit(BudgetedSums sums, int[] rows, int[] heldOut) throws InterruptedException {
         TargetEncoding unscaled = start.preprocessing().target();
         boolean regression = unscaled instanceof NumberTarget;
-        var histograms = JointHistograms.sum(sums, regression ? List.of(examples.labels()) : List.of(), rows);
+        var histograms = JointHistograms.sum(
+                sums, PublicSchema.of(study).withLabel(List.of(), examples.labels(), unscaled), rows);
         TargetEncoding target = regression ? scaled(sums, histograms, rows) : unscaled;
         var rounds = AveragingRounds.of(study, start.manifest(), Math.max(1, histograms.rows()), sums.members());
-        float[] parameters = rounds.train(
+        int[] sample = spaced(heldOut);
+        RoundSums.Kept kept = rounds.train(
+                StudyPolicy.of(study),
                 sums,
                 model,
                 model.initial(SEED),
-                rows.length == 0 ? Optional.empty() : Optional.of(select(target, rows)));
+                rows.length == 0 ? Optional.empty() : Optional.of(select(target, rows)),
+                new RoundSums.HeldOut(
+                        sample,
+                        candidate -> model.evaluate(candidate, select(target, sample))
+                                .losses()));
+        float[] parameters = kept.parameters();
         return new Fitted(
                 start.finish(target, parameters),
                 histograms.rows(),
                 List.of(start.manifest().schema().input() + ", read by a pretrained model with LoRA adapters"),
                 List.of(),
-                TrainingHistory.of(rounds.describe()),
-                scored -> StudyRows.scores(model, parameters, select(target, spaced(scored))));
+                kept.history(),
+                scored -> RowScore.of(model, parameters, select(target, spaced(scored))));
     }
 
     private NumberTarget scaled(BudgetedSums sums, JointHistograms histograms, int[] rows) throws InterruptedException {
-        BoundedColumn label = histograms.require(0, examples.labels(), "the label");
-        return JointMoments.sum(sums, List.of(label), JointMoments.Vectors.NONE, rows)
-                .columns()
-                .get(0)
-                .asTarget(examples.labels().key());
+        BoundedColumn label = PublicSchema.of(study).label(examples.labels(), histograms);
+        var moments = JointMoments.sum(sums, List.of(label), JointMoments.Vectors.NONE, rows);
+        new ColumnWarnings(sums, rows, examples.progress())
+                .checkUnit(label, moments.columns().get(0), moments.rows());
+        return moments.columns().get(0).asTarget(examples.labels().key());
     }
 
     /** Evenly spaced, because a file may be sorted by its label. */

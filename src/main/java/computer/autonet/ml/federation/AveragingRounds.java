@@ -1,7 +1,5 @@
 package computer.autonet.ml.federation;
 
-import computer.autonet.ml.federation.PrivacyBudget.Release;
-import computer.autonet.ml.federation.PrivacyBudget.Stage;
 import computer.autonet.port.federation.StudySettings;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily;
@@ -34,16 +32,22 @@ record AveragingRounds(TrainingPlan plan, int rounds) {
     }
 
     /** A member's {@code own} rows are absent if the split left it none. */
-    float[] train(BudgetedSums sums, TrainableModel model, float[] initial, Optional<EncodedExamples> own)
+    RoundSums.Kept train(
+            StudyPolicy policy,
+            BudgetedSums sums,
+            TrainableModel model,
+            float[] initial,
+            Optional<EncodedExamples> own,
+            RoundSums.HeldOut heldOut)
             throws InterruptedException {
-        var release = new Release(Stage.TRAINING, rounds, Double.POSITIVE_INFINITY);
+        RoundSums totals = RoundSums.of(policy, sums, rounds, Double.POSITIVE_INFINITY, heldOut);
         float[] parameters = initial.clone();
         int length = 1 + parameters.length;
         for (int round = 1; round <= rounds; round++) {
             TrainingPlan current = planOf(round);
-            double[] total = sums.sum(
-                    release,
-                    "round " + round + " of " + rounds,
+            double[] total = totals.sum(
+                    round,
+                    parameters,
                     length,
                     () -> own.map(rows -> weightedChange(model, current, parameters, rows))
                             .orElseGet(() -> new long[length]));
@@ -51,7 +55,7 @@ record AveragingRounds(TrainingPlan plan, int rounds) {
                 parameters[i] += (float) (total[1 + i] / Math.max(1, total[0]));
             }
         }
-        return parameters;
+        return totals.finish(parameters, describe());
     }
 
     private TrainingPlan planOf(int round) {
@@ -70,7 +74,7 @@ record AveragingRounds(TrainingPlan plan, int rounds) {
         return vector;
     }
 
-    String describe() {
+    private String describe() {
         return String.format(
                 Locale.ROOT,
                 "%d rounds of federated averaging, each of %,d steps of %d rows; learning rate from %.3g",

@@ -1,6 +1,7 @@
 package computer.autonet.ml.federation;
 
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.dataset.Persons;
 import computer.autonet.ml.federation.PrivacyBudget.Release;
 import computer.autonet.ml.federation.PrivacyBudget.Stage;
 import computer.autonet.port.federation.SecureSums;
@@ -10,6 +11,8 @@ import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** The only way in which a member's data leaves it. With a budget, it adds noise to every sum and refuses a sum too many (FEDL-06). */
@@ -18,9 +21,16 @@ final class BudgetedSums {
     private final Optional<PrivacyBudget> budget;
     private final DiscreteGaussian noise;
     private final Map<Stage, Double> spentShare = new EnumMap<>(Stage.class);
+    private final Persons persons;
+    private final SortedMap<String, Integer> missed = new TreeMap<>();
     private int next;
 
     BudgetedSums(SecureSums sums, Optional<PrivacyBudget> budget, SecureRandom random) {
+        this(sums, budget, random, Persons.EACH_ROW);
+    }
+
+    BudgetedSums(SecureSums sums, Optional<PrivacyBudget> budget, SecureRandom random, Persons persons) {
+        this.persons = persons;
         this.sums = sums;
         this.budget = budget;
         this.noise = new DiscreteGaussian(random);
@@ -28,6 +38,15 @@ final class BudgetedSums {
 
     boolean isPrivate() {
         return budget.isPresent();
+    }
+
+    /** The factor for all that a row adds to a sum. With a budget a person adds the mean of its rows, which has one row's bound (FEDL-13). */
+    double weight(int row) {
+        return isPrivate() ? persons.share(row) : 1;
+    }
+
+    Attendance attendance() {
+        return new Attendance(next, new TreeMap<>(missed));
     }
 
     int members() {
@@ -47,12 +66,8 @@ final class BudgetedSums {
                         || !Double.isFinite(release.sensitivity()))) {
             throw new IllegalStateException("the privacy budget does not cover the sum " + name);
         }
-        long[] total = request(
-                name,
-                length,
-                stage == Stage.HISTOGRAMS || stage == Stage.MOMENTS,
-                stage == Stage.METRICS,
-                () -> withNoise(own.get(), release));
+        long[] total =
+                request(name, length, stage.needsEveryone(), stage.isLast(), () -> withNoise(own.get(), release));
         return Arrays.stream(total).mapToDouble(FixedPoint::toReal).toArray();
     }
 
@@ -73,7 +88,23 @@ final class BudgetedSums {
         if (length > maxLength()) {
             throw tooLong(length, maxLength());
         }
-        return sums.sum(new SecureSums.Request(next++, name, length, needsEveryone, last), own);
+        int number = next++;
+        long[] total = sums.sum(new SecureSums.Request(number, name, length, needsEveryone, last), own);
+        sums.absent(number).forEach(member -> missed.merge(member, 1, Integer::sum));
+        return total;
+    }
+
+    /** Like {@link #count}, for rows that count by their {@link #weight}, in {@link FixedPoint}. */
+    double[] countWeighted(Release release, String name, int length, Supplier<long[]> own) throws InterruptedException {
+        return isPrivate()
+                ? sum(release, name, length, own)
+                : count(
+                        release,
+                        name,
+                        length,
+                        () -> Arrays.stream(own.get())
+                                .mapToInt(rows -> (int) (rows / FixedPoint.ONE))
+                                .toArray());
     }
 
     /** Like {@link #sum}, for counts of rows. Without noise, two counts share a value, which halves the largest sum of most runs. */

@@ -14,10 +14,24 @@ final class ClassCoverage {
     /** No way of training learns a class with fewer rows. */
     private static final int MIN_CLASS_ROWS = 5;
 
+    /** A member matters if it has this share of an average member's rows. */
+    private static final double MIN_SIZE = 0.5;
+
     private ClassCoverage() {}
 
-    static boolean isUneven(BudgetedSums sums, ParsedColumn labels, int classes, int[] rows)
+    static StudyPreview.Sum preview(StudyPolicy policy) {
+        return new StudyPreview.Sum(
+                "classes",
+                "the rows of each class, and "
+                        + (policy.hidesMemberSizes()
+                                ? "how many of the larger members lack it"
+                                : "the rows of the members that lack it, which can be one member's row count"));
+    }
+
+    static boolean isUneven(
+            BudgetedSums sums, StudyPolicy policy, ParsedColumn labels, int classes, int[] rows, double jointRows)
             throws InterruptedException {
+        int vote = rows.length >= MIN_SIZE * jointRows / sums.members() ? 1 : 0;
         var release = new PrivacyBudget.Release(PrivacyBudget.Stage.MOMENTS, 1, Double.POSITIVE_INFINITY);
         double[] total = sums.sum(release, "classes", 2 * classes, () -> {
             long[] own = new long[2 * classes];
@@ -25,12 +39,14 @@ final class ClassCoverage {
                 own[(int) labels.value(row, ParsedColumn.CellKind.NUMBER)] += FixedPoint.ONE;
             }
             for (int label = 0; label < classes; label++) {
-                own[classes + label] = own[label] == 0 ? FixedPoint.of(rows.length) : 0;
+                own[classes + label] =
+                        own[label] == 0 ? FixedPoint.of(policy.hidesMemberSizes() ? vote : rows.length) : 0;
             }
             return own;
         });
         double all = Arrays.stream(total, 0, classes).reduce(0, Double::sum);
+        double tolerated = policy.hidesMemberSizes() ? 0 : MAX_UNCOVERED * all;
         return IntStream.range(0, classes)
-                .anyMatch(label -> total[label] >= MIN_CLASS_ROWS && total[classes + label] > MAX_UNCOVERED * all);
+                .anyMatch(label -> total[label] >= MIN_CLASS_ROWS && total[classes + label] > tolerated);
     }
 }

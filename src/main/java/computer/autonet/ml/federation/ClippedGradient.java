@@ -35,8 +35,13 @@ record ClippedGradient(DenseNetwork network, ExampleSchema.Target target, double
     private static final double ERROR_ONE = 1 << (FixedPoint.FRACTION_BITS - INPUT_BITS);
     private static final int BATCH = 128;
 
-    /** Gives the inputs of the rows with some indices, and the class or standardized value of a row. */
-    record Examples(int count, Function<int[], FloatMatrix> inputs, IntToDoubleFunction targets) {}
+    /** Gives the inputs of the rows with some indices, and the class or standardized value of a row, and its weight after clipping. */
+    record Examples(
+            int count, Function<int[], FloatMatrix> inputs, IntToDoubleFunction targets, IntToDoubleFunction weights) {
+        Examples(int count, Function<int[], FloatMatrix> inputs, IntToDoubleFunction targets) {
+            this(count, inputs, targets, row -> 1);
+        }
+    }
 
     /** One layer's input, and the gradient of the losses by its output. */
     private record Factors(String layer, boolean biased, float[] inputs, float[] errors) {}
@@ -50,6 +55,7 @@ record ClippedGradient(DenseNetwork network, ExampleSchema.Target target, double
                     .toArray();
             List<Factors> layers = backward(new CpuOps(1), weights, examples, rows);
             double[] scales = scales(layers, rows.length);
+            Arrays.setAll(scales, i -> scales[i] * examples.weights().applyAsDouble(rows[i]));
             layers.forEach(layer -> add(layer, scales, sums));
         }
         return flatten(sums);

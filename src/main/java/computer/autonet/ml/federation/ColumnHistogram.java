@@ -124,7 +124,7 @@ final class ColumnHistogram {
             return Optional.empty();
         }
         return Optional.of(new BoundedColumn(
-                column, kind, edge(bins[0], false), edge(bins[bins.length - 1], true), rowsOtherThan(kind)));
+                column, kind, edge(bins[0], false), edge(bins[bins.length - 1], true), rowsOtherThan(kind), false));
     }
 
     private static double edge(int bin, boolean upper) {

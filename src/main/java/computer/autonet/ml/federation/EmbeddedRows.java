@@ -1,6 +1,7 @@
 package computer.autonet.ml.federation;
 
 import computer.autonet.base.Hash;
+import computer.autonet.ml.data.dataset.MemberReading;
 import computer.autonet.ml.data.dataset.ParsedColumn;
 import computer.autonet.ml.data.dataset.Preprocessing.ClassTarget;
 import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
@@ -17,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Texts or images, on whose frozen embeddings the members train a linear head (FEDL-05). They add gradients also without a budget,
@@ -69,13 +71,23 @@ final class EmbeddedRows implements StudyRows {
     }
 
     @Override
+    public MemberReading reading() {
+        return examples.reading();
+    }
+
+    @Override
+    public List<String> used() {
+        return examples.used();
+    }
+
+    @Override
     public Hash fingerprint() {
         return examples.fingerprint();
     }
 
     @Override
     public long longestSum() {
-        return Math.max(JointHistograms.length(2), head.layout().size());
+        return Math.max(JointHistograms.length(2), head.layout().size() + (long) BestRound.VALUES);
     }
 
     @Override
@@ -106,15 +118,19 @@ final class EmbeddedRows implements StudyRows {
     public Fitted fit(BudgetedSums sums, int[] rows, int[] heldOut) throws InterruptedException {
         ParsedColumn lengths = embed();
         boolean classes = unscaled instanceof ClassTarget;
+        PublicSchema declared = PublicSchema.of(study);
         var histograms =
-                JointHistograms.sum(sums, classes ? List.of(lengths) : List.of(lengths, examples.labels()), rows);
+                JointHistograms.sum(sums, declared.withLabel(List.of(lengths), examples.labels(), unscaled), rows);
         BoundedColumn length = histograms.require(0, lengths, "the embeddings");
+        List<BoundedColumn> bounded =
+                classes ? List.of(length) : List.of(length, declared.label(examples.labels(), histograms));
         var moments = JointMoments.sum(
-                sums,
-                classes ? List.of(length) : List.of(length, histograms.require(1, examples.labels(), "the label")),
-                new JointMoments.Vectors(head.width(), length.high(), embeddings::get),
-                rows);
+                sums, bounded, new JointMoments.Vectors(head.width(), length.high(), embeddings::get), rows);
         TargetEncoding target = classes ? unscaled : moments.columns().get(1).asTarget(unscaled.column());
+        if (!classes) {
+            new ColumnWarnings(sums, rows, examples.progress())
+                    .checkUnit(bounded.get(1), moments.columns().get(1), moments.rows());
+        }
         double[] centre = moments.meanVector();
         double factor = LENGTH / spread(moments.columns().get(0), centre);
 
@@ -125,18 +141,25 @@ final class EmbeddedRows implements StudyRows {
                 tuning.rate() * Math.sqrt(USUAL_WIDTH / head.width()),
                 tuning.prior());
         var own = new ClippedGradient.Examples(
-                rows.length, batch -> standardized(rows, batch, centre, factor), i -> examples.target(target, rows[i]));
-        float[] parameters = head.unstandardized(
-                rounds.train(sums, new float[head.layout().size()], own, moments.rows()), centre, factor);
+                rows.length,
+                batch -> standardized(rows, batch, centre, factor),
+                i -> examples.target(target, rows[i]),
+                i -> sums.weight(rows[i]));
+        var validation = new RoundSums.HeldOut(
+                heldOut,
+                candidate -> scores(head.unstandardized(candidate, centre, factor), target, heldOut).stream()
+                        .mapToDouble(RowScore::loss)
+                        .toArray());
+        RoundSums.Kept kept = rounds.train(
+                StudyPolicy.of(study), sums, new float[head.layout().size()], own, moments.rows(), validation);
+        float[] parameters = head.unstandardized(kept.parameters(), centre, factor);
         return new Fitted(
                 start.finish(target, parameters),
                 moments.rows(),
                 List.of(start.manifest().schema().input() + ", embedded by a frozen encoder"),
                 List.of(),
-                TrainingHistory.of(rounds.describe()),
-                scored -> Arrays.stream(scored)
-                        .mapToDouble(row -> score(parameters, target, row))
-                        .toArray());
+                kept.history(),
+                scored -> scores(parameters, target, scored));
     }
 
     /** Runs the encoder, unless it has run. Returns the embeddings' lengths. */
@@ -175,13 +198,32 @@ final class EmbeddedRows implements StudyRows {
         return inputs;
     }
 
-    private double score(float[] parameters, TargetEncoding target, int row) {
+    private List<RowScore> scores(float[] parameters, TargetEncoding target, int[] rows) {
+        return Arrays.stream(rows)
+                .mapToObj(row -> score(parameters, target, row))
+                .toList();
+    }
+
+    private RowScore score(float[] parameters, TargetEncoding target, int row) {
         float[] outputs = head.outputs(parameters, embeddings.get(row));
         float truth = examples.target(target, row);
         if (target instanceof ClassTarget) {
-            return TrainableModel.mostProbable(outputs) == (int) truth ? 1 : 0;
+            return new RowScore(TrainableModel.mostProbable(outputs) == (int) truth ? 1 : 0, truth, softmax(outputs));
         }
         double error = (double) outputs[0] - truth;
-        return error * error;
+        return new RowScore(error * error, truth, outputs);
+    }
+
+    private static float[] softmax(float[] logits) {
+        double largest = logits[TrainableModel.mostProbable(logits)];
+        double[] powers = IntStream.range(0, logits.length)
+                .mapToDouble(i -> StrictMath.exp(logits[i] - largest))
+                .toArray();
+        double sum = Arrays.stream(powers).sum();
+        float[] probabilities = new float[logits.length];
+        for (int i = 0; i < logits.length; i++) {
+            probabilities[i] = (float) (powers[i] / sum);
+        }
+        return probabilities;
     }
 }

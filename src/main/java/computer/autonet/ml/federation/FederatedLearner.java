@@ -3,21 +3,23 @@ package computer.autonet.ml.federation;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
-import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.dataset.Persons;
+import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.federation.PrivacyBudget.Stage;
 import computer.autonet.port.federation.SecureSums;
-import computer.autonet.port.federation.StudyProtocol;
 import computer.autonet.port.federation.StudySettings;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -25,20 +27,30 @@ import java.util.stream.IntStream;
 /** One member's part in a study: it reads the member's data, and trains the joint model from secure sums alone. */
 public final class FederatedLearner implements AutoCloseable {
     private static final int HELD_OUT_ONE_IN = 10;
+    private static final String WARNING = "warning: ";
 
     private final StudySettings study;
     private final Optional<PrivacyBudget> budget;
     private final DataImporter importer;
     private final StudyRows rows;
+    private final Persons persons;
+    private final Set<String> warnings;
     private final Hash fingerprint;
     private final PrivacyLedger ledger;
 
     private FederatedLearner(
-            StudySettings study, DataImporter importer, StudyRows rows, Path data, LedgerOptions ledger) {
+            StudySettings study,
+            DataImporter importer,
+            StudyRows rows,
+            Set<String> warnings,
+            Path data,
+            LedgerOptions ledger) {
         this.study = study;
         this.budget = PrivacyBudget.of(study);
         this.importer = importer;
         this.rows = rows;
+        this.persons = rows.reading().persons();
+        this.warnings = warnings;
         this.fingerprint = rows.fingerprint();
         this.ledger = PrivacyLedger.of(ledger, study, data, fingerprint);
     }
@@ -66,11 +78,17 @@ public final class FederatedLearner implements AutoCloseable {
             Consumer<String> lines) {
         StudyChecks.check(study, reading);
         ReadOptions options = StudyRowsOpener.options(
-                study, study.protocol() == StudyProtocol.V1 ? reading.atMost(ReaderRevision.SECOND) : reading);
-        var importer = new DataImporter(options, lines);
+                study, reading.atMost(StudyPolicy.of(study).reader()));
+        Set<String> warnings = new LinkedHashSet<>();
+        Consumer<String> recorded = lines.andThen(line -> {
+            if (line.startsWith(WARNING)) {
+                warnings.add(line.substring(WARNING.length()));
+            }
+        });
+        var importer = new DataImporter(options, recorded);
         try {
-            StudyRows rows = new StudyRowsOpener(study, data, importer, threads, lines).open(options);
-            return new FederatedLearner(study, importer, rows, data, ledger);
+            StudyRows rows = new StudyRowsOpener(study, data, importer, threads, recorded).open(options);
+            return new FederatedLearner(study, importer, rows, warnings, data, ledger);
         } catch (RuntimeException e) {
             importer.close();
             throw e;
@@ -84,7 +102,7 @@ public final class FederatedLearner implements AutoCloseable {
 
     /** Identifies the data as it was read. A run must not resume with another. */
     public Hash fingerprint() {
-        return fingerprint;
+        return persons.extend(fingerprint);
     }
 
     /** The number of labelled rows, images or text examples. */
@@ -94,7 +112,7 @@ public final class FederatedLearner implements AutoCloseable {
 
     /** The columns that are used and left out, and what each sum discloses. */
     public StudyPreview preview() {
-        return new StudyPreview(rows.columns(), new TreeMap<>(), rows.sums());
+        return new StudyDisclosure(study, rows).preview();
     }
 
     /** Throws DATASET_TOO_LARGE if a sum would be longer than {@code maxLength}, as far as that is known before the first. */
@@ -115,7 +133,8 @@ public final class FederatedLearner implements AutoCloseable {
         lines.add("keeps      every row; categories are counted by hash, so members can test a guessed value");
         guarantee(quorum).forEach(line -> lines.add("privacy    " + line));
         lines.addAll(spending().lines());
-        double expected = (double) quorum.members() * rows.count() * (HELD_OUT_ONE_IN - 1) / HELD_OUT_ONE_IN;
+        double expected =
+                (double) quorum.members() * persons.countAmong(rows.count()) * (HELD_OUT_ONE_IN - 1) / HELD_OUT_ONE_IN;
         noiseWarning(expected, quorum)
                 .ifPresent(warning ->
                         lines.add("warning    if the other members have as many rows as this one, " + warning));
@@ -123,19 +142,7 @@ public final class FederatedLearner implements AutoCloseable {
     }
 
     private List<String> guarantee(SecureSums.Quorum quorum) {
-        String sums = "nodes see only ciphertext; members see sums over at least " + quorum.threshold() + " of the "
-                + quorum.members() + " members";
-        if (budget.isEmpty()) {
-            return List.of(
-                    sums, "no differential privacy: the sums and the model can reveal rare values and single rows");
-        }
-        return List.of(
-                sums,
-                "differential privacy with " + budget.get().describe()
-                        + " for one added or removed row, covering the schema, the model and its metric",
-                "this holds if at most " + quorum.colluders()
-                        + " of the members collude or leave out their noise; a person with several rows is protected less",
-                "it does not cover timing, column names, or a decimal mark, date order, form of durations or row of totals that is inferred from the rows");
+        return new StudyDisclosure(study, rows).guarantee(quorum);
     }
 
     private Optional<String> noiseWarning(double trainingRows, SecureSums.Quorum quorum) {
@@ -163,27 +170,44 @@ public final class FederatedLearner implements AutoCloseable {
                 .hash();
         ledger.charge(run);
         List<PrivacyLedger.Entry> studies = ledger.entries();
+        boolean evaluates = study.options().evaluate().isPresent();
         Map<Boolean, List<Integer>> split = IntStream.range(0, rows.count())
                 .boxed()
-                .collect(Collectors.partitioningBy(row -> isHeldOut(secret, row)));
+                .collect(Collectors.partitioningBy(row -> evaluates || isHeldOut(secret, persons.firstRow(row))));
         int[] training = indices(split, false);
         int[] heldOut = indices(split, true);
 
-        var budgeted = new BudgetedSums(sums, budget, noise);
+        var budgeted = new BudgetedSums(sums, budget, noise, persons);
         StudyRows.Fitted joint = rows.fit(budgeted, training, heldOut);
-        double[] scores = heldOut.length == 0 ? new double[0] : joint.scores().apply(heldOut);
-        var score = JointScore.sum(budgeted, joint.model().manifest().schema(), scores);
+        List<RowScore> scores = heldOut.length == 0 ? List.of() : joint.scores().apply(heldOut);
+        Optional<Diagnostics> diagnostics =
+                Diagnostics.of(Preprocessing.from(joint.model().preprocessing()).target(), budget.isPresent());
+        Optional<JointFindings> findings = diagnostics.isPresent()
+                        && StudyPolicy.of(study).reportsDetails()
+                ? diagnostics
+                        .get()
+                        .sum(budgeted, evaluates ? Stage.EVALUATION_DIAGNOSTICS : Stage.DIAGNOSTICS, heldOut, scores)
+                : Optional.empty();
+        var score = JointScore.sum(
+                budgeted,
+                evaluates ? Stage.EVALUATION_METRICS : Stage.METRICS,
+                joint.model().manifest().schema(),
+                heldOut,
+                scores);
         var shared = new StudyReport(
                 study,
                 sums.quorum(),
                 joint,
                 score,
+                findings,
+                budgeted.attendance(),
                 guarantee(sums.quorum()),
                 noiseWarning(joint.rows(), sums.quorum()));
-        return new StudyResult(shared, new LocalBaseline(rows, training, heldOut, scores), studies);
+        return new StudyResult(
+                shared, new LocalBaseline(rows, training, heldOut, scores), List.copyOf(warnings), studies);
     }
 
-    /** FEDL-08: an independent, secret coin for each row, so that no row's side depends on the other rows. */
+    /** FEDL-08: an independent, secret coin for each person, so that no person's side depends on the others. */
     private static boolean isHeldOut(Bytes secret, int row) {
         Hash coin = Commitment.tagged("autonet/study-split/1")
                 .with(secret)

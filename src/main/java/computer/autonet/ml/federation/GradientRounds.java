@@ -1,7 +1,5 @@
 package computer.autonet.ml.federation;
 
-import computer.autonet.ml.federation.PrivacyBudget.Release;
-import computer.autonet.ml.federation.PrivacyBudget.Stage;
 import computer.autonet.ml.model.ParameterLayout;
 import java.util.Locale;
 
@@ -22,18 +20,20 @@ record GradientRounds(ClippedGradient gradient, int rounds, double rate, double 
     private static final double EPSILON = 1e-8;
 
     /** Trains on {@code rows} rows in all, of which this member has {@code own}. */
-    float[] train(BudgetedSums sums, float[] initial, ClippedGradient.Examples own, double rows)
+    RoundSums.Kept train(
+            StudyPolicy policy,
+            BudgetedSums sums,
+            float[] initial,
+            ClippedGradient.Examples own,
+            double rows,
+            RoundSums.HeldOut heldOut)
             throws InterruptedException {
-        var release = new Release(Stage.TRAINING, rounds, gradient.norm());
+        RoundSums totals = RoundSums.of(policy, sums, rounds, gradient.norm(), heldOut);
         float[] parameters = initial.clone();
         double[] first = new double[parameters.length];
         double[] second = new double[parameters.length];
         for (int round = 1; round <= rounds; round++) {
-            double[] total = sums.sum(
-                    release,
-                    "round " + round + " of " + rounds,
-                    parameters.length,
-                    () -> gradient.sum(parameters, own));
+            double[] total = totals.sum(round, parameters, parameters.length, () -> gradient.sum(parameters, own));
             double size = rate * (rounds - round + 1) / rounds / (1 - StrictMath.pow(BETA_1, round));
             double correction = 1 - StrictMath.pow(BETA_2, round);
             for (ParameterLayout.Slot slot : gradient.network().layout().slots()) {
@@ -45,10 +45,10 @@ record GradientRounds(ClippedGradient gradient, int rounds, double rate, double 
                 }
             }
         }
-        return parameters;
+        return totals.finish(parameters, describe());
     }
 
-    String describe() {
+    private String describe() {
         return String.format(
                 Locale.ROOT,
                 "%d Adam steps on the sum of all rows' gradients, each clipped to norm %.3g; learning rate from %.3g",

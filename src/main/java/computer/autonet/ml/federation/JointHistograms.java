@@ -38,12 +38,13 @@ record JointHistograms(double rows, List<ColumnHistogram> columns, double thresh
     static JointHistograms sum(BudgetedSums sums, List<ParsedColumn> columns, int[] rows) throws InterruptedException {
         Release release = release(columns.size());
         int length = Math.toIntExact(length(columns.size()));
-        double[] total = sums.count(release, "histograms", length, () -> {
-            int[] counts = new int[length];
-            counts[0] = rows.length;
-            for (int i = 0; i < columns.size(); i++) {
-                for (int row : rows) {
-                    counts[(int) length(i) + ColumnHistogram.bin(columns.get(i), row)]++;
+        double[] total = sums.countWeighted(release, "histograms", length, () -> {
+            long[] counts = new long[length];
+            for (int row : rows) {
+                long weight = FixedPoint.of(sums.weight(row));
+                counts[0] += weight;
+                for (int i = 0; i < columns.size(); i++) {
+                    counts[(int) length(i) + ColumnHistogram.bin(columns.get(i), row)] += weight;
                 }
             }
             return counts;

@@ -11,19 +11,19 @@ import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
 import computer.autonet.ml.data.dataset.Preprocessing.NumericColumn;
 import computer.autonet.ml.data.dataset.Preprocessing.TableInput;
 import computer.autonet.ml.data.dataset.Preprocessing.TargetEncoding;
-import computer.autonet.ml.data.table.Cells;
+import computer.autonet.port.federation.StudySettings;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import java.util.function.Consumer;
 
 /** Decides from two sums how the members' tables become a model's inputs (FEDL-02, FEDL-03). */
 final class JointSchema {
-    private static final int MAX_CATEGORIES = 255;
+    static final int MAX_CATEGORIES = 255;
     /** With more categories than this that cover less than half of the rows, they are collisions among identifiers. */
     private static final int FEW_CATEGORIES = 20;
 
@@ -34,34 +34,57 @@ final class JointSchema {
     private final List<String> dropped = new ArrayList<>();
     private final JointHistograms histograms;
     private final MemberTable table;
-    private final List<String> warnings = new ArrayList<>();
+    private final ColumnWarnings warnings;
+    private final StudyPolicy policy;
+    private final double countError;
     private final double rows;
     private final Optional<BoundedColumn> label;
     private final Preprocessing preprocessing;
 
     /** The columns of the first sum. */
-    static List<ParsedColumn> counted(MemberTable table, TargetEncoding target) {
-        return Stream.concat(
-                        table.inputs().stream(),
-                        Stream.of(table.label()).filter(label -> target instanceof NumberTarget))
-                .toList();
+    static List<ParsedColumn> counted(PublicSchema declared, MemberTable table, TargetEncoding target) {
+        return declared.withLabel(
+                table.inputs().stream()
+                        .filter(column -> !declared.declares(column.key()))
+                        .toList(),
+                table.label(),
+                target);
     }
 
     /** Takes a regression's target with any mean and scale. */
-    JointSchema(BudgetedSums sums, MemberTable table, TargetEncoding target, int[] own) throws InterruptedException {
+    JointSchema(
+            BudgetedSums sums,
+            StudySettings study,
+            MemberTable table,
+            TargetEncoding target,
+            int[] own,
+            Consumer<String> lines)
+            throws InterruptedException {
         this.table = table;
-        histograms = JointHistograms.sum(sums, counted(table, target), own);
+        policy = StudyPolicy.of(study);
+        warnings = new ColumnWarnings(sums, own, lines);
+        PublicSchema declared = PublicSchema.of(study);
+        histograms = JointHistograms.sum(sums, counted(declared, table, target), own);
+        countError = sums.isPrivate() ? histograms.threshold() / 2 : 0;
         List<BoundedColumn> bounded = new ArrayList<>();
-        for (int i = 0; i < table.inputs().size(); i++) {
-            classify(table.inputs().get(i), histograms.columns().get(i)).ifPresent(bounded::add);
+        Iterator<ColumnHistogram> counts = histograms.columns().iterator();
+        for (ParsedColumn column : table.inputs()) {
+            Optional<BoundedColumn> numbers =
+                    declared.declares(column.key()) ? adopt(column, declared) : classify(column, counts.next());
+            numbers.ifPresent(bounded::add);
         }
         int inputs = bounded.size();
         if (target instanceof NumberTarget) {
-            bounded.add(histograms.require(table.inputs().size(), table.label(), "the label"));
+            bounded.add(declared.label(table.label(), histograms));
         }
         var moments = JointMoments.sum(sums, bounded, JointMoments.Vectors.NONE, own);
         for (int i = 0; i < inputs; i++) {
             useNumbers(bounded.get(i), moments.columns().get(i));
+        }
+        for (int i = 0; i < bounded.size(); i++) {
+            if (!moments.columns().get(i).constant()) {
+                warnings.checkUnit(bounded.get(i), moments.columns().get(i), moments.rows());
+            }
         }
         if (numeric.isEmpty() && categorical.isEmpty()) {
             throw histograms.tooFewRows("no column is left to learn from");
@@ -84,17 +107,9 @@ final class JointSchema {
     /** Returns a numeric column, and settles any other. */
     private Optional<BoundedColumn> classify(ParsedColumn column, ColumnHistogram histogram) {
         CellKind kind = histogram.kind();
-        long others = IntStream.range(0, column.size())
-                .mapToObj(column::kind)
-                .filter(own -> own != kind && own != CellKind.MISSING)
-                .count();
-        if (kind != CellKind.MISSING && others * 2 > column.size()) {
-            warnings.add("warning: most rows of the study have a " + kind.name().toLowerCase(Locale.ROOT)
-                    + " in the column " + Cells.quote(column.key()) + ", but " + others
-                    + " of yours do not, and count as missing; write it as the other members do");
-        }
+        warnings.checkKind(column, kind);
         if (kind == CellKind.WORD) {
-            useWords(column.key(), histogram);
+            useWords(column, histogram);
             return Optional.empty();
         }
         Optional<BoundedColumn> bounded = kind == CellKind.MISSING ? Optional.empty() : histogram.bounded(column, kind);
@@ -104,16 +119,28 @@ final class JointSchema {
         return bounded;
     }
 
-    private void useWords(String key, ColumnHistogram histogram) {
+    /** Like {@link #classify}, for a declared column. */
+    private Optional<BoundedColumn> adopt(ParsedColumn column, PublicSchema declared) {
+        List<Integer> buckets = declared.buckets(column.key());
+        if (buckets.isEmpty()) {
+            warnings.checkKind(column, CellKind.NUMBER);
+        } else {
+            useBuckets(column, buckets, true);
+            uses.put(column.key(), "categorical, " + buckets.size() + " declared values");
+        }
+        return declared.bounded(column);
+    }
+
+    private void useWords(ParsedColumn column, ColumnHistogram histogram) {
+        String key = column.key();
         List<Integer> buckets = histogram.buckets(MAX_CATEGORIES);
         double present = histograms.rows() - histogram.frequentRows(CellKind.MISSING);
         if (buckets.size() > FEW_CATEGORIES && histogram.rowsIn(buckets) < present / 2) {
             drop(key, "too many distinct values, such as identifiers or free text");
             return;
         }
-        categorical.add(
-                new CategoricalColumn(key, buckets.stream().map(String::valueOf).toList(), true));
-        formats.put(key, MemberTable.format(CellKind.WORD, histogram.frequentRows(CellKind.MISSING) > 0));
+        useBuckets(column, buckets, histogram.frequentRows(CellKind.MISSING) > 0);
+        warnings.checkShared(column, histogram, buckets, countError);
         uses.put(
                 key,
                 "categorical, " + buckets.size() + (buckets.size() == 1 ? " frequent value" : " frequent values")
@@ -122,13 +149,21 @@ final class JointSchema {
                                 : ""));
     }
 
+    private void useBuckets(ParsedColumn column, List<Integer> buckets, boolean optional) {
+        categorical.add(new CategoricalColumn(
+                column.key(), buckets.stream().map(String::valueOf).toList(), true));
+        formats.put(column.key(), MemberTable.format(CellKind.WORD, optional));
+        warnings.checkKnown(column, buckets);
+    }
+
     private void useNumbers(BoundedColumn column, JointMoments.Spread spread) {
         String key = column.cells().key();
+        warnings.checkRange(column);
         if (spread.constant()) {
             drop(key, "the same value in every row");
             return;
         }
-        boolean optional = column.absent() >= histograms.threshold();
+        boolean optional = spread.absent() >= histograms.threshold();
         var range = new ValueAdjustment(List.of(), null, column.low(), column.high());
         numeric.add(new NumericColumn(key, spread.mean(), spread.scale(), optional, range, null));
         formats.put(key, table.jointFormat(column.kind(), optional));
@@ -138,6 +173,10 @@ final class JointSchema {
                         ? String.format(
                                 Locale.ROOT, "numeric, mean %.4g, deviation %.4g", spread.mean(), spread.scale())
                         : column.kind().name().toLowerCase(Locale.ROOT));
+        if (policy.reportsDetails() && column.kind() != CellKind.TIME) {
+            uses.merge(
+                    key, ", clamped to " + column.range() + (column.declared() ? " as declared" : ""), String::concat);
+        }
     }
 
     private void drop(String key, String reason) {
@@ -147,11 +186,6 @@ final class JointSchema {
 
     Preprocessing preprocessing() {
         return preprocessing;
-    }
-
-    /** About this member's own rows, so they are not for the shared report. */
-    List<String> warnings() {
-        return warnings;
     }
 
     /** A regression's label, with its range. */

@@ -6,6 +6,7 @@ import computer.autonet.ml.federation.PrivacyBudget.Stage;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.Metric;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
@@ -17,51 +18,61 @@ import java.util.stream.DoubleStream;
  * @param capped whether large errors were capped
  */
 record JointScore(Metric metric, Optional<ConfidenceInterval> interval, double rows, boolean capped) {
-    private static final double Z = 1.959963984540054;
+    static final double Z = 1.959963984540054;
     /** With a budget, a standardized error counts as at most 2. */
     private static final double MAX_SQUARED_ERROR = 4;
 
     /** Takes this member's {@link StudyRows.Fitted#scores}. */
-    static JointScore sum(BudgetedSums sums, ExampleSchema schema, double[] scores) throws InterruptedException {
+    static JointScore sum(BudgetedSums sums, Stage stage, ExampleSchema schema, int[] rows, List<RowScore> own)
+            throws InterruptedException {
+        double[] scores = own.stream().mapToDouble(RowScore::score).toArray();
         return sums.isPrivate() || schema.metric() == Metric.ACCURACY
-                ? bounded(sums, schema, scores)
-                : unbounded(sums, schema, scores);
+                ? bounded(sums, stage, schema, rows, scores)
+                : unbounded(sums, stage, schema, scores);
     }
 
     /** Each row adds a share s and 1 - s, which for a classifier count the right and the wrong rows. */
-    private static JointScore bounded(BudgetedSums sums, ExampleSchema schema, double[] scores)
+    private static JointScore bounded(
+            BudgetedSums sums, Stage stage, ExampleSchema schema, int[] heldOut, double[] scores)
             throws InterruptedException {
         boolean capped = schema.metric() != Metric.ACCURACY;
         double cap = capped ? MAX_SQUARED_ERROR : 1;
-        var release = new Release(Stage.METRICS, 1, 1);
+        var release = new Release(stage, 1, 1);
         double[] total = sums.sum(release, "metrics", 2, () -> {
-            long shares = Arrays.stream(scores)
-                    .mapToLong(score -> FixedPoint.of(score < cap ? score / cap : 1))
-                    .sum();
-            return new long[] {shares, FixedPoint.of(scores.length) - shares};
+            long[] own = new long[2];
+            for (int i = 0; i < scores.length; i++) {
+                double weight = sums.weight(heldOut[i]);
+                long share = FixedPoint.of(weight * (scores[i] < cap ? Math.max(0, scores[i]) / cap : 1));
+                own[0] += share;
+                own[1] += FixedPoint.of(weight) - share;
+            }
+            return own;
         });
         double rows = total[0] + total[1];
         double noise = sums.deviation(release);
         if (rows <= Z * Math.sqrt(2) * noise) {
             return new JointScore(schema.metric(), Optional.empty(), 0, capped);
         }
-        double share = Math.max(0, Math.min(1, total[0] / rows));
-        // Agresti and Coull's interval, widened by the noise of both counts.
+        ConfidenceInterval mean = share(total[0], rows, noise);
+        var interval = new ConfidenceInterval(
+                value(schema, cap * mean.value()), value(schema, cap * mean.low()), value(schema, cap * mean.high()));
+        return new JointScore(schema.metric(), Optional.of(interval), rows, capped);
+    }
+
+    /** Agresti and Coull's interval, widened by the noise in the counts of hits and misses. */
+    static ConfidenceInterval share(double hits, double rows, double noise) {
+        double share = Math.max(0, Math.min(1, hits / rows));
         double centre = (share * rows + Z * Z / 2) / (rows + Z * Z);
         double margin = Z
                 * Math.sqrt(centre * (1 - centre) / (rows + Z * Z)
                         + (share * share + (1 - share) * (1 - share)) * noise * noise / (rows * rows));
-        var interval = new ConfidenceInterval(
-                value(schema, cap * share),
-                value(schema, cap * Math.max(0, centre - margin)),
-                value(schema, cap * Math.min(1, centre + margin)));
-        return new JointScore(schema.metric(), Optional.of(interval), rows, capped);
+        return new ConfidenceInterval(share, Math.max(0, centre - margin), Math.min(1, centre + margin));
     }
 
-    private static JointScore unbounded(BudgetedSums sums, ExampleSchema schema, double[] scores)
+    private static JointScore unbounded(BudgetedSums sums, Stage stage, ExampleSchema schema, double[] scores)
             throws InterruptedException {
         double[] total = sums.sum(
-                new Release(Stage.METRICS, 1, Double.POSITIVE_INFINITY),
+                new Release(stage, 1, Double.POSITIVE_INFINITY),
                 "metrics",
                 3,
                 () -> DoubleStream.of(
@@ -90,18 +101,20 @@ record JointScore(Metric metric, Optional<ConfidenceInterval> interval, double r
                 : meanScore;
     }
 
-    String describe(boolean noisy) {
+    /** @param unit what was counted, such as "held-out rows" */
+    String describe(boolean noisy, String unit) {
         return interval.map(known -> String.format(
                         Locale.ROOT,
-                        "%s %s (95%% interval %s to %s) on %s%,.0f held-out rows of the members%s",
+                        "%s %s (95%% interval %s to %s) on %s%,.0f %s of the members%s",
                         metric.label(),
                         metric.format(known.value()),
                         metric.format(known.low()),
                         metric.format(known.high()),
                         noisy ? "about " : "",
                         rows,
+                        unit,
                         capped ? ", with errors capped at two deviations of the label" : ""))
-                .orElse(metric.label() + " unknown: the members have too few held-out rows"
+                .orElse(metric.label() + " unknown: the members have too few " + unit
                         + (noisy ? " for this epsilon" : ""));
     }
 }

@@ -3,8 +3,9 @@ package computer.autonet.ml.federation;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.port.training.ExampleSchema;
 import java.security.SecureRandom;
-import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The model that a member would have had alone: trained on first use, on the same rows, without noise (FEDL-08). */
@@ -12,11 +13,11 @@ final class LocalBaseline {
     private final StudyRows rows;
     private final int[] training;
     private final int[] heldOut;
-    private final double[] jointScores;
+    private final List<RowScore> jointScores;
     private StudyRows.@Nullable Fitted alone;
-    private StudyResult.@Nullable Comparison comparison;
+    private @Nullable List<RowScore> aloneScores;
 
-    LocalBaseline(StudyRows rows, int[] training, int[] heldOut, double[] jointScores) {
+    LocalBaseline(StudyRows rows, int[] training, int[] heldOut, List<RowScore> jointScores) {
         this.rows = rows;
         this.training = training;
         this.heldOut = heldOut;
@@ -38,26 +39,40 @@ final class LocalBaseline {
         return alone;
     }
 
-    synchronized StudyResult.Comparison compare(ExampleSchema joint) {
-        if (comparison == null) {
-            comparison = new StudyResult.Comparison(
-                    joint.metric().label(), jointScores.length, value(joint, jointScores), aloneValue());
-        }
-        return comparison;
+    StudyResult.Comparison compare(ExampleSchema joint) {
+        return new StudyResult.Comparison(
+                joint.metric().label(),
+                jointScores.size(),
+                mean(joint, jointScores, RowScore::score),
+                aloneMean(RowScore::score));
     }
 
-    private double aloneValue() {
-        if (heldOut.length == 0) {
-            return Double.NaN;
-        }
-        try {
-            return value(alone().model().manifest().schema(), alone().scores().apply(heldOut));
-        } catch (DataException tooFewRows) {
-            return Double.NaN;
-        }
+    /** Compares losses, because accuracy says little about a rare class. */
+    Optional<String> warning(ExampleSchema joint) {
+        double together = mean(joint, jointScores, RowScore::loss);
+        double own = aloneMean(RowScore::loss);
+        return together > own
+                ? Optional.of("the joint model is worse than this member's own on its " + jointScores.size()
+                        + " held-out rows: " + JointFindings.compare(joint.metric(), together, own))
+                : Optional.empty();
     }
 
-    private static double value(ExampleSchema schema, double[] scores) {
-        return JointScore.value(schema, Arrays.stream(scores).average().orElse(Double.NaN));
+    private synchronized double aloneMean(ToDoubleFunction<RowScore> measure) {
+        if (aloneScores == null) {
+            try {
+                aloneScores = heldOut.length == 0 || training.length == 0
+                        ? List.of()
+                        : alone().scores().apply(heldOut);
+            } catch (DataException tooFewRows) {
+                aloneScores = List.of();
+            }
+        }
+        List<RowScore> scores = aloneScores;
+        return scores.isEmpty() ? Double.NaN : mean(alone().model().manifest().schema(), scores, measure);
+    }
+
+    private static double mean(ExampleSchema schema, List<RowScore> scores, ToDoubleFunction<RowScore> measure) {
+        return JointScore.value(
+                schema, scores.stream().mapToDouble(measure).average().orElse(Double.NaN));
     }
 }

@@ -5,23 +5,31 @@ import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.dataset.ExampleBatches;
+import computer.autonet.ml.data.dataset.MemberReading;
 import computer.autonet.ml.data.dataset.MemberTable;
 import computer.autonet.ml.data.dataset.ParsedColumn;
+import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.dataset.Preprocessing.TargetEncoding;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * A member's texts or images, which are read once to check them and again when they are needed.
  *
  * @param labels numbers: each example's class or unscaled value; a language model's have no meaning
  */
-record MemberExamples(DataAnalysis data, ParsedColumn labels, Hash fingerprint, Consumer<String> progress) {
+record MemberExamples(
+        DataAnalysis data, ParsedColumn labels, Hash fingerprint, MemberReading reading, Consumer<String> progress) {
     /** Refuses more than {@code limit} examples. */
-    static MemberExamples check(DataAnalysis data, Path path, int limit, Consumer<String> progress) {
+    static MemberExamples check(
+            DataAnalysis data, Path path, Optional<String> person, int limit, Consumer<String> progress) {
+        MemberReading reading = MemberReading.of(data, person, progress);
         var labels = new ParsedColumn(data.preprocessing().target().column());
         MessageDigest digest = Hash.sha256();
         ExampleBatches.forEach(data, progress, batch -> {
@@ -34,7 +42,18 @@ record MemberExamples(DataAnalysis data, ParsedColumn labels, Hash fingerprint, 
                 labels.add(ParsedColumn.CellKind.NUMBER, number ? batch.target(i) : (double) batch.label(i));
             }
         });
-        return new MemberExamples(data, labels, Hash.of(digest.digest()), progress);
+        return new MemberExamples(data, labels, Hash.of(digest.digest()), reading, progress);
+    }
+
+    /** The columns that the model reads and predicts. */
+    List<String> used() {
+        Preprocessing model = data.preprocessing();
+        List<String> inputs = model.input().columns().isEmpty()
+                ? List.of(model.input() instanceof Preprocessing.ImageInput ? "image" : "text")
+                : model.input().columns();
+        return Stream.concat(inputs.stream(), Stream.of(labels.key()))
+                .filter(key -> !key.isEmpty())
+                .toList();
     }
 
     int count() {

@@ -9,6 +9,7 @@ import computer.autonet.ml.model.DenseNetwork;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.model.TableInputs;
 import computer.autonet.ml.model.mlp.MlpFamily;
+import computer.autonet.port.federation.StudyOptions;
 import computer.autonet.port.federation.StudySettings;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
@@ -19,6 +20,7 @@ import computer.autonet.protocol.learning.Parameters;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntToDoubleFunction;
 
 /** Trains a table's MLP: by averaging, or by adding gradients if the members have a budget or different classes. */
 record MlpTraining(StudySettings study, MemberTable table, TargetEncoding target) {
@@ -28,7 +30,15 @@ record MlpTraining(StudySettings study, MemberTable table, TargetEncoding target
     private static final double GRADIENT_RATE = 0.03;
 
     List<StudyPreview.Sum> sums() {
-        return List.of(study.epsilon().isPresent() ? GradientRounds.PREVIEW : AveragingRounds.PREVIEW);
+        if (needsGradients(study.epsilon().isPresent())) {
+            return List.of(GradientRounds.PREVIEW);
+        }
+        return dependsOnClasses()
+                ? List.of(
+                        ClassCoverage.preview(StudyPolicy.of(study)),
+                        AveragingRounds.PREVIEW,
+                        new StudyPreview.Sum("rounds, if members lack classes", GradientRounds.PREVIEW.discloses()))
+                : List.of(AveragingRounds.PREVIEW);
     }
 
     TrainedModel train(BudgetedSums sums, JointSchema schema, int[] rows, int[] heldOut) throws InterruptedException {
@@ -45,9 +55,17 @@ record MlpTraining(StudySettings study, MemberTable table, TargetEncoding target
         var model = (CpuModel) family.open(manifest, Map.of(), 1);
         Optional<EncodedExamples> own =
                 rows.length == 0 ? Optional.empty() : Optional.of(table.encode(preprocessing, rows));
-        float[] parameters;
-        String training;
-        if (sums.isPrivate() || cannotAverage(sums, rows)) {
+        Optional<EncodedExamples> unseen =
+                heldOut.length == 0 ? Optional.empty() : Optional.of(table.encode(preprocessing, heldOut));
+        var validation = new RoundSums.HeldOut(
+                heldOut,
+                parameters -> model.evaluate(parameters, unseen.orElseThrow()).losses());
+        StudyPolicy policy = StudyPolicy.of(study);
+        RoundSums.Kept kept;
+        if (needsGradients(sums.isPrivate())
+                || (dependsOnClasses()
+                        && ClassCoverage.isUneven(
+                                sums, policy, table.label(), study.classes().size(), rows, schema.rows()))) {
             var gradient = new ClippedGradient(
                     (DenseNetwork) model.network(),
                     target.schema(),
@@ -57,27 +75,35 @@ record MlpTraining(StudySettings study, MemberTable table, TargetEncoding target
                     study.rounds().orElse(GradientRounds.DEFAULT_ROUNDS),
                     GRADIENT_RATE,
                     sums.isPrivate() ? 0 : model.penalty() * schema.rows());
-            parameters =
-                    rounds.train(sums, model.initial(StudyRows.SEED), dense(manifest.schema(), own), schema.rows());
-            training = rounds.describe();
+            kept = rounds.train(
+                    policy,
+                    sums,
+                    model.initial(StudyRows.SEED),
+                    dense(manifest.schema(), own, i -> sums.weight(rows[i])),
+                    schema.rows(),
+                    validation);
         } else {
             var rounds = AveragingRounds.of(study, manifest, schema.rows(), sums.members());
-            parameters = rounds.train(sums, model, model.initial(StudyRows.SEED), own);
-            training = rounds.describe();
+            kept = rounds.train(policy, sums, model, model.initial(StudyRows.SEED), own, validation);
         }
         return new TrainedModel(
-                new SavedModel(manifest, Map.of(), files, Parameters.of(parameters)), TrainingHistory.of(training));
+                new SavedModel(manifest, Map.of(), files, Parameters.of(kept.parameters())), kept.history());
     }
 
     /** A study that sets its rounds or steps has chosen averaging. */
-    private boolean cannotAverage(BudgetedSums sums, int[] rows) throws InterruptedException {
-        return study.rounds().isEmpty()
+    private boolean dependsOnClasses() {
+        return study.options().training() == StudyOptions.Training.AUTO
+                && study.rounds().isEmpty()
                 && study.steps().isEmpty()
-                && target instanceof ClassTarget classes
-                && ClassCoverage.isUneven(sums, table.label(), classes.labels().size(), rows);
+                && target instanceof ClassTarget;
     }
 
-    private static ClippedGradient.Examples dense(ExampleSchema schema, Optional<EncodedExamples> own) {
+    private boolean needsGradients(boolean noisy) {
+        return noisy || study.options().training() == StudyOptions.Training.GRADIENTS;
+    }
+
+    private static ClippedGradient.Examples dense(
+            ExampleSchema schema, Optional<EncodedExamples> own, IntToDoubleFunction weights) {
         ExampleSchema.Features features = schema.input().featurePart().orElseThrow();
         int width = TableInputs.width(features);
         return new ClippedGradient.Examples(
@@ -85,6 +111,7 @@ record MlpTraining(StudySettings study, MemberTable table, TargetEncoding target
                 rows -> TableInputs.oneHot(features, width, own.orElseThrow(), rows),
                 schema.target() instanceof ExampleSchema.Classes
                         ? row -> own.orElseThrow().label(row)
-                        : row -> own.orElseThrow().target(row));
+                        : row -> own.orElseThrow().target(row),
+                weights);
     }
 }

@@ -14,6 +14,7 @@ import computer.autonet.ml.data.hub.PretrainedBackbone;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.hub.PretrainedModel;
 import computer.autonet.ml.data.image.PixelGrid;
+import computer.autonet.ml.data.image.SampleRange;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.model.llama.LlamaFamily;
@@ -68,7 +69,11 @@ record PretrainedStart(ModelManifest manifest, Map<String, byte[]> frozen, Map<S
     static PretrainedStart forImages(StudySettings study, TargetEncoding target, Consumer<String> progress) {
         var backbone = new PretrainedBackbone(named(study), new ModelHub(System.getenv(), progress));
         PixelGrid grid = backbone.grid(Optional.empty(), limit -> limit, progress);
-        var preprocessing = new Preprocessing(new ImageInput(grid, null, backbone.resampling(grid)), target);
+        SampleRange range = study.options()
+                .sampleRange()
+                .map(given -> new SampleRange(given.low(), given.high()))
+                .orElse(null);
+        var preprocessing = new Preprocessing(new ImageInput(grid, range, backbone.resampling(grid)), target);
         return design(VisionFamily.NAME, backbone.fetch(), Map.of(Preprocessing.FILE, preprocessing.toBytes()), 0);
     }
 

@@ -12,12 +12,25 @@ record PrivacyBudget(double epsilon, double delta) {
         HISTOGRAMS(0.10),
         MOMENTS(0.05),
         TRAINING(0.83),
-        METRICS(0.02);
+        METRICS(0.02),
+        /** Held-out rows are in neither the histograms nor the moments, so they spend those shares here. */
+        DIAGNOSTICS(0.15),
+        /** A study that evaluates a model has only this stage and the next. */
+        EVALUATION_DIAGNOSTICS(0.8),
+        EVALUATION_METRICS(0.2);
 
         final double share;
 
         Stage(double share) {
             this.share = share;
+        }
+
+        boolean needsEveryone() {
+            return this == HISTOGRAMS || this == MOMENTS || this == EVALUATION_DIAGNOSTICS;
+        }
+
+        boolean isLast() {
+            return this == METRICS || this == EVALUATION_METRICS;
         }
     }
 
@@ -25,7 +38,7 @@ record PrivacyBudget(double epsilon, double delta) {
      * A kind of sum.
      *
      * @param count how many such sums share the stage's budget
-     * @param sensitivity the most that one added or removed row changes the total, in the L2 norm; infinite if there is no bound
+     * @param sensitivity the most that one added or removed person changes the total, in the L2 norm; infinite if there is no bound
      */
     record Release(Stage stage, int count, double sensitivity) {}
 

@@ -10,6 +10,7 @@ import computer.autonet.ml.data.table.DecimalMark;
 import computer.autonet.port.federation.StudyOptions;
 import computer.autonet.port.federation.StudySettings;
 import computer.autonet.port.training.TrainingPlan;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -62,6 +63,45 @@ final class StudyChecks {
                                 .equals(study.text().map(Cells::columnKey)),
                 "the study's label is also its text",
                 "give each column one use");
+        checkOptions(study);
+    }
+
+    private static void checkOptions(StudySettings study) {
+        study.options()
+                .person()
+                .map(Cells::columnKey)
+                .ifPresent(person -> refuseIf(
+                        Stream.concat(study.label().stream(), study.text().stream())
+                                .map(Cells::columnKey)
+                                .anyMatch(person::equals),
+                        "the study's person is also its label or text",
+                        "give each column one use"));
+        StudyOptions.Training training = study.options().training();
+        refuseIf(
+                training == StudyOptions.Training.AVERAGING && study.epsilon().isPresent(),
+                "epsilon cannot cover averaging",
+                "leave out training or epsilon");
+        refuseIf(
+                training == StudyOptions.Training.GRADIENTS && study.steps().isPresent(),
+                "with gradients, each round is one step",
+                "leave out steps, or set rounds");
+    }
+
+    static void checkEvaluation(StudySettings study) {
+        StudyOptions options = study.options();
+        refuseIf(
+                Stream.of(study.rounds(), study.steps(), options.sampleRange()).anyMatch(Optional::isPresent)
+                        || study.loraRank() != 0
+                        || options.training() != StudyOptions.Training.AUTO
+                        || !Stream.of(
+                                        study.columns(),
+                                        study.ignored(),
+                                        study.categorical(),
+                                        options.ranges().keySet(),
+                                        options.categories().keySet())
+                                .allMatch(Collection::isEmpty),
+                "an evaluation trains nothing, and the model decides how the data is read",
+                "leave out rounds, steps, lora, training, columns, ignore, categorical, ranges, categories and sample-range");
     }
 
     static void checkTable(StudySettings study) {
@@ -98,6 +138,11 @@ final class StudyChecks {
 
     /** For a study that starts from a pretrained model, with adapters or only a head. */
     static void checkPretrained(StudySettings study, boolean adapters) {
+        refuseIf(
+                study.options().training()
+                        == (adapters ? StudyOptions.Training.GRADIENTS : StudyOptions.Training.AVERAGING),
+                "adapters are trained by averaging, and heads by gradients",
+                "leave out training");
         refuseIf(
                 Set.of("mlp", "trees", "cnn", "jepa").contains(study.model()),
                 "a federation cannot train " + study.model() + " on texts or images",

@@ -1,7 +1,10 @@
 package computer.autonet.ml.federation;
 
+import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.folder.ModelCard;
 import computer.autonet.ml.data.table.Cells;
+import computer.autonet.ml.report.HtmlReport;
+import computer.autonet.ml.report.StudyPage;
 import computer.autonet.port.federation.SecureSums;
 import computer.autonet.port.federation.StudySettings;
 import java.util.ArrayList;
@@ -23,31 +26,117 @@ record StudyReport(
         SecureSums.Quorum quorum,
         StudyRows.Fitted fitted,
         JointScore score,
+        Optional<JointFindings> findings,
+        Attendance attendance,
         List<String> guarantee,
         Optional<String> warning) {
     ModelCard card() {
-        Map<String, String> recipe = new LinkedHashMap<>();
-        recipe.put("members", Integer.toString(quorum.members()));
-        recipe.put("training", fitted.history().description());
-        return ModelCard.ofStudy(
+        boolean detailed = StudyPolicy.of(study).reportsDetails();
+        Map<String, String> recipe = recipe();
+        if (detailed) {
+            recipe.put("attendance", attendance.describe());
+        }
+        ModelCard card = ModelCard.ofStudy(
                 study.name(),
                 Stream.concat(Stream.of(rows()), fitted.schema().stream()).toList(),
                 recipe,
                 result(),
                 Stream.concat(guarantee.stream(), warning.stream()).toList());
+        return detailed
+                ? card.withReport(Stream.concat(figureLines(), warningLines()).toList(), page(List.of(), List.of()))
+                : card;
+    }
+
+    private Map<String, String> recipe() {
+        Map<String, String> recipe = new LinkedHashMap<>();
+        recipe.put("members", Integer.toString(quorum.members()));
+        recipe.put("training", fitted.history().description());
+        return recipe;
+    }
+
+    /** The HTML report. A page with a member's own warnings or lines must stay with that member. */
+    String page(List<String> ownWarnings, List<String> ownLines) {
+        TrainingHistory history = fitted.history();
+        return new StudyPage(
+                        "Study report: " + study.name(),
+                        new HtmlReport(
+                                result()
+                                        + (history.keptRound() > 0
+                                                ? ". They also chose the round, so the figures are slightly optimistic."
+                                                : ""),
+                                recipe(),
+                                history.curve(),
+                                history.keptRound(),
+                                Optional.empty()),
+                        Stream.concat(warnings().stream(), ownWarnings.stream()).toList(),
+                        figures(),
+                        Preprocessing.from(fitted.model().preprocessing()).labels(),
+                        findings.map(JointFindings::recalls).orElse(List.of()),
+                        findings.map(JointFindings::calibration).orElse(List.of()),
+                        List.of(
+                                new StudyPage.Listing(
+                                        "This member",
+                                        "This page depends on your own rows, and epsilon does not cover it. Share only the report in the output folder.",
+                                        ownLines),
+                                new StudyPage.Listing(
+                                        "Attendance",
+                                        isEvaluation() ? "" : "The study began with " + rows() + ".",
+                                        List.of(attendance.describe())),
+                                new StudyPage.Listing(
+                                        "Columns",
+                                        "The model reads a value outside its column's range as the nearest bound.",
+                                        fitted.schema()),
+                                new StudyPage.Listing(
+                                        "Privacy", "Nobody can verify a member's rows, training or noise.", guarantee)))
+                .render();
+    }
+
+    boolean isEvaluation() {
+        return study.options().evaluate().isPresent();
+    }
+
+    private List<StudyPage.Figure> figures() {
+        return findings.map(JointFindings::figures).orElse(List.of());
+    }
+
+    private Stream<String> figureLines() {
+        return figures().stream()
+                .map(each -> String.format(
+                        Locale.ROOT,
+                        "%-10s %s%s %s",
+                        each.name(),
+                        isNoisy() ? "about " : "",
+                        each.value(),
+                        each.context()));
+    }
+
+    private List<String> warnings() {
+        return Stream.of(warning, findings.flatMap(known -> known.warning(isNoisy())), attendance.warning())
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private Stream<String> warningLines() {
+        return warnings().stream().map(text -> "warning    " + text);
+    }
+
+    /** What the sums count. */
+    private String unit() {
+        return isNoisy() && study.options().person().isPresent() ? "persons" : "rows";
     }
 
     private String rows() {
         return String.format(
                 Locale.ROOT,
-                "%s%,.0f training rows of %d members",
+                "%s%,.0f training %s of %d members",
                 isNoisy() ? "about " : "",
                 fitted.rows(),
+                unit(),
                 quorum.members());
     }
 
     private String result() {
-        return score.describe(isNoisy());
+        return score.describe(isNoisy(), (isEvaluation() ? "" : "held-out ") + unit());
     }
 
     private boolean isNoisy() {
@@ -56,13 +145,18 @@ record StudyReport(
 
     List<String> lines() {
         List<String> lines = new ArrayList<>();
-        lines.add("trained    " + fitted.model().manifest().family() + " on " + rows());
+        String family = fitted.model().manifest().family();
+        lines.add(
+                isEvaluation()
+                        ? "evaluated  " + family + " at " + quorum.members() + " members"
+                        : "trained    " + family + " on " + rows());
         if (!fitted.dropped().isEmpty()) {
             lines.add("dropped    " + Cells.list(fitted.dropped()) + "; the model card says why");
         }
         lines.add("result     " + result());
+        figureLines().forEach(lines::add);
         PrivacyBudget.of(study).ifPresent(budget -> lines.add("spent      " + budget.describe()));
-        warning.ifPresent(text -> lines.add("warning    " + text));
+        warningLines().forEach(lines::add);
         return lines;
     }
 
@@ -82,7 +176,15 @@ record StudyReport(
             json.put("epsilon", epsilon);
             json.put("delta", study.delta());
         });
-        json.put("warnings", warning.stream().toList());
+        findings.ifPresent(known -> known.addTo(json));
+        if (fitted.history().keptRound() > 0) {
+            json.put("keptRound", fitted.history().keptRound());
+        }
+        json.put("counted", unit());
+        json.put("columns", fitted.schema());
+        json.put("sums", attendance.sums());
+        json.put("missedSums", attendance.missed());
+        json.put("warnings", warnings());
         return json;
     }
 }

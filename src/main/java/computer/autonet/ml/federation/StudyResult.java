@@ -15,6 +15,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A finished study as one member sees it. The first call that needs the member's own model trains it, so {@link #save} should come
@@ -32,11 +34,14 @@ public final class StudyResult {
 
     private final StudyReport shared;
     private final LocalBaseline baseline;
+    private final List<String> dataWarnings;
     private final List<PrivacyLedger.Entry> studies;
 
-    StudyResult(StudyReport shared, LocalBaseline baseline, List<PrivacyLedger.Entry> studies) {
+    StudyResult(
+            StudyReport shared, LocalBaseline baseline, List<String> dataWarnings, List<PrivacyLedger.Entry> studies) {
         this.shared = shared;
         this.baseline = baseline;
+        this.dataWarnings = dataWarnings;
         this.studies = studies;
     }
 
@@ -44,9 +49,24 @@ public final class StudyResult {
         return shared.fitted().model();
     }
 
-    /** Writes a model folder, which has the same bytes for all members. */
+    /** Writes a model folder, or only an evaluation's report. All members write the same bytes. */
     public void save(Path out) {
-        ModelFolder.write(out, model(), shared.card());
+        if (shared.isEvaluation()) {
+            ModelFolder.writeReport(out, shared.page(List.of(), List.of()));
+        } else {
+            ModelFolder.write(out, model(), shared.card());
+        }
+    }
+
+    /** Writes the report with this member's own comparison and warnings to a private folder, and returns the file. */
+    public Path saveOwnReport(Path folder) {
+        return ModelFolder.writeReport(
+                folder, shared.page(ownWarnings(), List.of(ownResult().orElse("no held-out rows"))));
+    }
+
+    private List<String> ownWarnings() {
+        return Stream.concat(baseline.warning(model().manifest().schema()).stream(), dataWarnings.stream())
+                .toList();
     }
 
     /** The model of this member's training rows alone. Throws a {@link DataException} if they are too few. */
@@ -61,23 +81,27 @@ public final class StudyResult {
     /** The joint result, then what only this member sees. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>(shared.lines());
-        Comparison local = local();
-        if (local.rows() > 0) {
-            lines.add(String.format(
-                    Locale.ROOT,
-                    "here       %s on this member's %,d held-out rows: %s together, %s",
-                    local.metric(),
-                    local.rows(),
-                    Metric.format(local.metric(), local.joint()),
-                    Double.isNaN(local.alone())
-                            ? "and too few rows for a model alone"
-                            : Metric.format(local.metric(), local.alone()) + " alone"));
-        }
+        ownResult().ifPresent(text -> lines.add("here       " + text));
+        baseline.warning(model().manifest().schema()).ifPresent(text -> lines.add("warning    " + text));
         if (studies.size() > 1) {
             lines.add("ledger     "
                     + PrivacyLedger.describe(studies, shared.study().delta()));
         }
         return lines;
+    }
+
+    private Optional<String> ownResult() {
+        Comparison local = local();
+        if (local.rows() == 0) {
+            return Optional.empty();
+        }
+        String start = String.format(Locale.ROOT, "%s on this member's %,d ", local.metric(), local.rows());
+        String joint = Metric.format(local.metric(), local.joint());
+        String alone = Double.isNaN(local.alone())
+                ? "and too few rows for a model alone"
+                : Metric.format(local.metric(), local.alone()) + " alone";
+        return Optional.of(
+                start + (shared.isEvaluation() ? "rows: " + joint : "held-out rows: " + joint + " together, " + alone));
     }
 
     /** The facts of {@link #lines}. Unknown numbers are left out. */
@@ -87,6 +111,7 @@ public final class StudyResult {
         here.put("heldOutRows", local.rows());
         putFinite(here, "joint", local.joint());
         putFinite(here, "alone", local.alone());
+        here.put("warnings", ownWarnings());
         here.put("studies", studies.size());
         putFinite(
                 here,

@@ -1,17 +1,14 @@
 package computer.autonet.ml.federation;
 
 import computer.autonet.base.Hash;
+import computer.autonet.ml.data.dataset.MemberReading;
 import computer.autonet.port.federation.SecureSums;
 import computer.autonet.port.training.BlobRef;
-import computer.autonet.port.training.EncodedExamples;
-import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.SavedModel;
-import computer.autonet.port.training.TrainableModel;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 
 /** A member's data, and the way in which a model for such data is trained. */
 interface StudyRows {
@@ -24,8 +21,7 @@ interface StudyRows {
      * @param rows how many training rows the members have, which is noisy with a budget
      * @param schema how the data was read, as lines for people
      * @param dropped the columns that the model does not read
-     * @param scores of this member's rows with the given indices: 1 for a right class and 0 for a wrong one, the squared standardized
-     *     error, or a language model's loss
+     * @param scores of this member's rows with the given indices
      */
     record Fitted(
             SavedModel model,
@@ -33,12 +29,17 @@ interface StudyRows {
             List<String> schema,
             List<String> dropped,
             TrainingHistory history,
-            Function<int[], double[]> scores) {}
+            Function<int[], List<RowScore>> scores) {}
 
     /** What the members' inputs must have in common. */
     List<String> columns();
 
     int count();
+
+    MemberReading reading();
+
+    /** The keys of the columns that enter sums, with the label. */
+    List<String> used();
 
     /** Changes if any row changes in a way that matters. */
     Hash fingerprint();
@@ -57,17 +58,6 @@ interface StudyRows {
 
     /** Runs every sum but that of the metrics, on the rows with these indices. The held-out rows may only choose the round. */
     Fitted fit(BudgetedSums sums, int[] rows, int[] heldOut) throws InterruptedException;
-
-    /** The {@link Fitted#scores} of a set. */
-    static double[] scores(TrainableModel model, float[] parameters, EncodedExamples examples) {
-        if (!(examples.schema().target() instanceof ExampleSchema.Classes)) {
-            return model.evaluate(parameters, examples).losses();
-        }
-        float[][] probabilities = model.predict(parameters, examples);
-        return IntStream.range(0, examples.count())
-                .mapToDouble(i -> TrainableModel.mostProbable(probabilities[i]) == examples.label(i) ? 1 : 0)
-                .toArray();
-    }
 
     static Map<String, BlobRef> references(Map<String, byte[]> files) {
         Map<String, BlobRef> references = new TreeMap<>();

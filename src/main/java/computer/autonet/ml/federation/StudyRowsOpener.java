@@ -3,7 +3,9 @@ package computer.autonet.ml.federation;
 import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.DataKind;
+import computer.autonet.ml.data.dataset.MemberReading;
 import computer.autonet.ml.data.dataset.MemberTable;
+import computer.autonet.ml.data.dataset.ParsedColumn;
 import computer.autonet.ml.data.dataset.Preprocessing.ClassTarget;
 import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
 import computer.autonet.ml.data.dataset.Preprocessing.TargetEncoding;
@@ -12,10 +14,13 @@ import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.model.CpuModel;
 import computer.autonet.port.federation.StudySettings;
 import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.SavedModel;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Reads a member's data as the study's settings call for: a table, labelled texts, images or a corpus (FEDL-01). */
 record StudyRowsOpener(StudySettings study, Path data, DataImporter importer, int threads, Consumer<String> lines) {
@@ -23,20 +28,34 @@ record StudyRowsOpener(StudySettings study, Path data, DataImporter importer, in
     static ReadOptions options(StudySettings study, ReadOptions own) {
         boolean table = study.label().isPresent() && study.text().isEmpty();
         return new ReadOptions(
-                Optional.empty(),
+                study.label().filter(label -> study.options().evaluate().isPresent()),
                 study.text(),
                 Optional.empty(),
                 table ? study.ignored() : List.of(),
-                table ? study.categorical() : List.of(),
+                table
+                        ? Stream.concat(study.categorical().stream(), study.options().categories().keySet().stream())
+                                .toList()
+                        : List.of(),
                 own.decimal(),
                 Optional.empty(),
                 Optional.empty(),
-                own.fileOptions(),
+                StudyPolicy.of(study).readsRowByRow() ? own.fileOptions().asRowByRow() : own.fileOptions(),
                 List.of(),
                 own.dateOrder());
     }
 
     StudyRows open(ReadOptions options) {
+        if (study.options().evaluate().isPresent()) {
+            StudyChecks.checkEvaluation(study);
+            SavedModel model =
+                    EvaluatedRows.pinned(study, study.options().evaluate().get());
+            return new EvaluatedRows(
+                    study, model, examples(model.preprocessing(), EncodedExamples.MAX_COUNT), model.open(threads));
+        }
+        StudyChecks.refuseIf(
+                study.options().sampleRange().isPresent() && (study.label().isPresent() || !importer.hasImages(data)),
+                "sample-range is for a study of images",
+                "leave it out");
         if (study.label().isEmpty()) {
             return importer.hasImages(data) ? images() : corpus();
         }
@@ -47,9 +66,12 @@ record StudyRowsOpener(StudySettings study, Path data, DataImporter importer, in
                     PretrainedStart.forText(study, target, options.revision(), lines), study.loraRank() != 0);
         }
         StudyChecks.checkTable(study);
-        MemberTable table = MemberTable.read(data, options, study.columns(), target, lines);
+        MemberTable table = MemberTable.read(
+                data, options, study.columns(), target, study.options().person(), lines);
         lines.accept("data       " + table.summary());
-        return new TableRows(study, table, target, lines);
+        PublicSchema.of(study)
+                .check(table.inputs().stream().map(ParsedColumn::key).toList(), target, options.categorical());
+        return new TableRows(study, Identifiers.screen(study, table, lines), target, lines);
     }
 
     private TargetEncoding target(String column) {
@@ -83,11 +105,22 @@ record StudyRowsOpener(StudySettings study, Path data, DataImporter importer, in
 
     private StudyRows withExamples(PretrainedStart start, boolean adapters) {
         int limit = adapters ? EncodedExamples.maxCount(start.manifest().schema()) : EncodedExamples.MAX_COUNT;
-        DataAnalysis analysis = importer.analyze(data, start.files());
-        var examples = MemberExamples.check(analysis, data, limit, lines);
-        lines.accept("data       " + analysis.summary().overview());
+        PublicSchema.of(study).check(List.of(), start.preprocessing().target(), List.of());
+        MemberExamples examples = examples(start.files(), limit);
         return adapters
                 ? new AdaptedRows(study, start, examples, threads)
                 : new EmbeddedRows(study, start, examples, (CpuModel) start.open(threads));
+    }
+
+    private MemberExamples examples(Map<String, byte[]> preprocessing, int limit) {
+        DataAnalysis analysis = importer.analyze(data, preprocessing);
+        var examples = MemberExamples.check(
+                StudyPolicy.of(study).readsRowByRow() ? MemberReading.withKnownClasses(analysis, lines) : analysis,
+                data,
+                study.options().person(),
+                limit,
+                lines);
+        lines.accept("data       " + analysis.summary().overview());
+        return examples;
     }
 }

@@ -1,7 +1,7 @@
 package computer.autonet.ml.federation;
 
-import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
+import computer.autonet.ml.data.dataset.MemberReading;
 import computer.autonet.ml.data.dataset.MemberTable;
 import computer.autonet.ml.data.dataset.ParsedColumn;
 import computer.autonet.ml.data.dataset.Preprocessing.TargetEncoding;
@@ -27,16 +27,26 @@ record TableRows(StudySettings study, MemberTable table, TargetEncoding target, 
 
     @Override
     public Hash fingerprint() {
-        return Commitment.tagged("autonet/study-table/1")
-                .withAll(table.inputs().stream().map(ParsedColumn::hash).toList())
-                .with(table.label().hash())
-                .hash();
+        return table.fingerprint();
+    }
+
+    @Override
+    public MemberReading reading() {
+        return table.reading();
+    }
+
+    @Override
+    public List<String> used() {
+        List<String> withheld = Identifiers.withheld(study, reading());
+        return Stream.concat(columns().stream().filter(key -> !withheld.contains(key)), Stream.of(target.column()))
+                .toList();
     }
 
     @Override
     public long longestSum() {
         return Math.max(
-                JointHistograms.length(JointSchema.counted(table, target).size()),
+                JointHistograms.length(JointSchema.counted(PublicSchema.of(study), table, target)
+                        .size()),
                 study.trainsTrees() ? trees().longestSum() : 0);
     }
 
@@ -51,13 +61,13 @@ record TableRows(StudySettings study, MemberTable table, TargetEncoding target, 
 
     @Override
     public double rowsNeeded(PrivacyBudget budget, SecureSums.Quorum quorum) {
-        return JointHistograms.rowsNeeded(JointSchema.counted(table, target).size(), budget, quorum);
+        return JointHistograms.rowsNeeded(
+                JointSchema.counted(PublicSchema.of(study), table, target).size(), budget, quorum);
     }
 
     @Override
     public Fitted fit(BudgetedSums sums, int[] rows, int[] heldOut) throws InterruptedException {
-        var schema = new JointSchema(sums, table, target, rows);
-        schema.warnings().forEach(lines);
+        var schema = new JointSchema(sums, study, table, target, rows, lines);
         TrainedModel trained = train(sums, schema, rows, heldOut);
         SavedModel model = trained.model();
         return new Fitted(
@@ -66,7 +76,7 @@ record TableRows(StudySettings study, MemberTable table, TargetEncoding target, 
                 schema.describe(),
                 schema.dropped(),
                 trained.history(),
-                scored -> StudyRows.scores(
+                scored -> RowScore.of(
                         model.open(1), model.parameters().toArray(), table.encode(schema.preprocessing(), scored)));
     }
 
@@ -76,7 +86,7 @@ record TableRows(StudySettings study, MemberTable table, TargetEncoding target, 
                         Stream.of(
                                 new StudyPreview.Sum(
                                         "histograms",
-                                        "the row count, and each column's counts by power of two, year or hash of a word; a member who guesses a word can look up its count"),
+                                        "the row count, and each undeclared column's counts by power of two, year or hash of a word; a member who guesses a word can look up its count"),
                                 new StudyPreview.Sum("moments", "the mean and variance of each numeric column")),
                         trainingSums().stream())
                 .toList();

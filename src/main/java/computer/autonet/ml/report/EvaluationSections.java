@@ -73,7 +73,10 @@ record EvaluationSections(ModelEvaluation evaluation) {
     }
 
     private Markup calibration(String grouping, String predictedTitle, String observedTitle) {
-        List<CalibrationBin> bins = evaluation.metrics().calibration();
+        return calibration(evaluation.metrics().calibration(), grouping, predictedTitle, observedTitle);
+    }
+
+    static Markup calibration(List<CalibrationBin> bins, String grouping, String predictedTitle, String observedTitle) {
         var axis = ChartAxis.covering(
                 predictedTitle,
                 bins.stream()

@@ -53,16 +53,22 @@ public record HtmlReport(
                 + evaluation
                         .map(known -> ": " + ReportText.shortened(known.target().column()))
                         .orElse("");
+        return render(
+                title,
+                evaluation.map(HtmlReport::summary).orElseGet(() -> Markup.of("<p>{}</p>", result)),
+                evaluation.map(known -> new EvaluationSections(known).render()).orElse(Markup.EMPTY));
+    }
+
+    /** The page with this report's curve and facts. */
+    String render(String title, Markup summary, Markup sections) {
         return Markup.of(
                         PAGE,
                         title,
                         styleSheet(),
                         title,
-                        evaluation.map(HtmlReport::summary).orElseGet(() -> Markup.of("<p>{}</p>", result)),
+                        summary,
                         curve.isEmpty() ? Markup.EMPTY : learningCurve(),
-                        evaluation
-                                .map(known -> new EvaluationSections(known).render())
-                                .orElse(Markup.EMPTY),
+                        sections,
                         Markup.each(
                                 List.copyOf(facts.entrySet()),
                                 fact -> Markup.of("<dt>{}</dt><dd>{}</dd>", fact.getKey(), fact.getValue())))

@@ -93,7 +93,7 @@ final class FederatedTraining {
             member.join(learner.columns(), learner.fingerprint());
             StudyResult result = learner.run(member);
             result.save(settings.get(TrainOption.OUT));
-            return report(study, result, member);
+            return report(study, result, member, folder);
         }
     }
 
@@ -137,12 +137,13 @@ final class FederatedTraining {
                 .with("protocol", study.settings().protocol().number());
     }
 
-    private Report report(Study study, StudyResult result, FederationMember member) {
+    private Report report(Study study, StudyResult result, FederationMember member, Path work) {
         listener.line("saved      %s", settings.get(TrainOption.OUT));
         if (!settings.has(TrainOption.FROM)) {
             listener.status("training on your rows alone, for comparison");
         }
         result.lines().forEach(listener::relay);
+        listener.line("report     %s, with your own results; do not share it", result.saveOwnReport(work));
         var report = describe(study)
                 .with("process", member.process())
                 .with("folder", settings.get(TrainOption.OUT))

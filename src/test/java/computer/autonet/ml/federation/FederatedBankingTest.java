@@ -9,6 +9,7 @@ import computer.autonet.ml.data.dataset.Preprocessing.ClassTarget;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.model.CpuModel;
+import computer.autonet.port.federation.StudyProtocol;
 import computer.autonet.port.federation.StudySettings;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.testkit.TestData;
@@ -56,10 +57,13 @@ class FederatedBankingTest {
             // read.
             float[] central = AveragingRounds.of(study, start.manifest(), all.count(), 1)
                     .train(
+                            StudyPolicy.of(study.withProtocol(StudyProtocol.V1)),
                             new BudgetedSums(new SingleMemberSums(), Optional.empty(), new SeededNoise(0)),
                             model,
                             model.initial(StudyRows.SEED),
-                            Optional.of(all));
+                            Optional.of(all),
+                            new RoundSums.HeldOut(new int[0], parameters -> new double[0]))
+                    .parameters();
             double pooled = model.evaluate(central, test).accuracy();
 
             List<EmbeddedRows> members = new ArrayList<>();
@@ -68,8 +72,8 @@ class FederatedBankingTest {
                 intents.subList(member * intents.size() / MEMBERS, (member + 1) * intents.size() / MEMBERS)
                         .forEach(intent -> lines.addAll(Objects.requireNonNull(byIntent.get(intent))));
                 Path file = Files.write(folder.resolve(member + ".csv"), lines);
-                var examples =
-                        MemberExamples.check(importer.analyze(file, start.files()), file, lines.size(), line -> {});
+                var examples = MemberExamples.check(
+                        importer.analyze(file, start.files()), file, Optional.empty(), lines.size(), line -> {});
                 members.add(new EmbeddedRows(study, start, examples, model));
             }
             double together =

@@ -217,7 +217,7 @@ class FederatedLearnerTest {
                         "again"))
                 .isEqualTo(first);
         assertThat(first.get("README.md")).contains("epsilon 8.00 and delta 1.0e-06", "no independent audit", "about ");
-        assertThat(sums.requests()).hasSize(13);
+        assertThat(sums.requests()).hasSize(15);
         assertThat(sums.requests())
                 .filteredOn(SecureSums.Request::needsEveryone)
                 .extracting(SecureSums.Request::number)
@@ -225,7 +225,7 @@ class FederatedLearnerTest {
         assertThat(sums.requests())
                 .filteredOn(SecureSums.Request::last)
                 .extracting(SecureSums.Request::number)
-                .containsExactly(12);
+                .containsExactly(14);
     }
 
     @Test

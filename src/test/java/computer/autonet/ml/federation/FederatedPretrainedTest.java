@@ -2,10 +2,13 @@ package computer.autonet.ml.federation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.data.image.SampleRange;
 import computer.autonet.ml.model.bert.ByteLevelBert;
 import computer.autonet.ml.model.vision.TinyBackbone;
+import computer.autonet.port.federation.StudyOptions;
 import computer.autonet.port.federation.StudySettings;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.Parameters;
@@ -116,6 +119,27 @@ class FederatedPretrainedTest {
                 "classes=red,blue",
                 setting);
         assertThat(StudyResult.score(model, images("test", 20, "red", "blue"))).isGreaterThan(0.9);
+    }
+
+    @Test
+    void fedl16ImagesKeepTheStudysSampleRangeAndCanBeEvaluatedDespiteAnUnknownClass() throws Exception {
+        StudySettings study = Studies.of(
+                        "model=" + TinyBackbone.write(folder.resolve("backbone")), "classes=red,blue", "rounds=5")
+                .withOptions(StudyOptions.NONE.withSampleRange(new StudyOptions.Range(0, 4095)));
+        Path both = images("a", 12, "red", "blue");
+        Path out = folder.resolve("out");
+        new InMemorySums(2, 1).train(study, List.of(both, both), folder).get(0).save(out);
+        var input = (Preprocessing.ImageInput)
+                Preprocessing.from(ModelFolder.read(out).preprocessing()).input();
+        assertThat(input.range()).isEqualTo(new SampleRange(0, 4095));
+
+        StudySettings evaluation = Studies.of("model=" + out, "epsilon=50")
+                .withOptions(StudyOptions.NONE.withEvaluate(ModelFolder.configHash(out)));
+        StudyResult result = new InMemorySums(2, 2)
+                .train(evaluation, List.of(images("b", 5, "red", "green"), both), folder)
+                .get(0);
+        assertThat(result.local().rows()).isEqualTo(5);
+        assertThat(result.json()).containsKey("baseline");
     }
 
     @Test

@@ -127,6 +127,14 @@ final class InMemorySums {
             }
 
             @Override
+            public List<String> absent(int number) {
+                return IntStream.range(0, quorum.members())
+                        .filter(each -> absence.misses(each, number))
+                        .mapToObj(each -> "member" + each)
+                        .toList();
+            }
+
+            @Override
             public byte[] localSecret() {
                 return Hash.digest(seed + " " + member).toArray();
             }

@@ -3,6 +3,8 @@ package computer.autonet.ml.federation;
 import static computer.autonet.support.JsonMappers.JSON;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import computer.autonet.port.federation.StudyOptions;
+import computer.autonet.port.federation.StudyProtocol;
 import computer.autonet.port.federation.StudySettings;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +35,15 @@ final class Studies {
                 study.text("rounds").map(Integer::valueOf),
                 study.text("steps").map(Integer::valueOf),
                 study.text("epsilon").map(Double::valueOf),
-                study.text("delta").map(Double::valueOf).orElse(StudySettings.DEFAULT_DELTA));
+                study.text("delta").map(Double::valueOf).orElse(StudySettings.DEFAULT_DELTA),
+                study.text("protocol")
+                        .map(Integer::valueOf)
+                        .flatMap(StudyProtocol::numbered)
+                        .orElse(StudyProtocol.LATEST),
+                study.text("person")
+                        .map(StudyOptions.NONE::withPerson)
+                        .orElse(StudyOptions.NONE)
+                        .withIdentifiers(study.list("identifiers")));
     }
 
     private Optional<String> text(String key) {

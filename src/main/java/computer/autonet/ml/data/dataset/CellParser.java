@@ -32,11 +32,13 @@ final class CellParser {
     private final boolean looksNumeric;
     private final boolean durations;
     private final boolean zoned;
+    private final boolean rowByRow;
     private final DecimalMark mark;
     private final CellInterpreter numbers;
     private final CellInterpreter dates;
     private final CellInterpreter times;
     private final ColumnNotes strays;
+    private final IdentifierCheck identifiers = new IdentifierCheck();
     private final Map<Spelling, Parsed> cache = new HashMap<>();
 
     CellParser(TableProfile profile, int index, FileConventions conventions, ReadOptions options) {
@@ -56,7 +58,8 @@ final class CellParser {
         this.mark = number.mark();
         Function<ColumnFormat, CellInterpreter> reader = format ->
                 new CellInterpreter(table, index, format, new ColumnNotes(table, index), OptionalDouble.of(0));
-        this.durations = cells.looksLikeDurations();
+        this.rowByRow = table.isRowByRow();
+        this.durations = rowByRow || cells.looksLikeDurations();
         this.numbers = durations
                 ? new CellInterpreter(
                         table, index, number.withClock(conventions.clock(index)), strays, OptionalDouble.of(0))
@@ -71,7 +74,7 @@ final class CellParser {
         Parsed parsed = cache.get(spelling);
         if (parsed == null) {
             parsed = parse(row);
-            if (!durations && cache.size() < MAX_CACHED) {
+            if ((rowByRow || !durations) && cache.size() < MAX_CACHED) {
                 cache.put(spelling, parsed);
             }
         }
@@ -79,6 +82,7 @@ final class CellParser {
             strays.add("no plain number or date, so it is missing unless such cells prevail", row);
         }
         column.add(parsed.kind(), parsed.value());
+        identifiers.add(parsed.kind(), row.cell(index));
     }
 
     private Parsed parse(TableRow row) {
@@ -87,7 +91,7 @@ final class CellParser {
             return new Parsed(CellKind.MISSING, 0);
         }
         if (!categorical && cell.chars().anyMatch(Character::isDigit)) {
-            double number = number(row);
+            double number = rowByRow && CellInterpreter.isTimeOfDay(cell) ? Double.NaN : number(row);
             if (!Double.isNaN(number)) {
                 return new Parsed(CellKind.NUMBER, (float) number);
             }
@@ -113,6 +117,10 @@ final class CellParser {
             // Members cannot compare units, so such a cell is a word.
             return Double.NaN;
         }
+    }
+
+    boolean looksLikeIdentifiers(int persons) {
+        return identifiers.isLikely(column.key(), persons);
     }
 
     /** Also reports the words in what looks like a column of numbers. */

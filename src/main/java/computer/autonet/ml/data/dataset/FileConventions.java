@@ -93,6 +93,9 @@ final class FileConventions {
 
     /** Empty if nothing shows it. */
     Optional<DecimalMark> mark(int index) {
+        if (profile.table().isRowByRow()) {
+            return options.decimal().or(() -> learnedMark(index)).or(() -> Optional.of(DecimalMark.POINT));
+        }
         NumberProfile numbers = profile.column(index).numbers();
         return options.decimal()
                 .or(numbers::evidentMark)
@@ -129,16 +132,49 @@ final class FileConventions {
 
     /** What this file means by a clock such as 12:30. */
     ClockForm clock(int index) {
+        if (profile.table().isRowByRow()) {
+            return ClockForm.HOURS_MINUTES;
+        }
         return profile.column(index).durations().clock(profile.table().columns().get(index));
     }
 
     /** A format for numbers or dates with this file's convention. Throws if a cell needs one and nothing decides it. */
     ColumnFormat apply(int index, ColumnFormat format) {
+        if (profile.table().isRowByRow()) {
+            return stated(index, format);
+        }
         if (format.dates() == null) {
             return format.withDecimal(requireMark(index));
         }
         Optional<DateOrder> order = requireOrder(index);
         return format.withOrder(order, profile.column(index).hasStrayDates(order));
+    }
+
+    /** The user's or the model's convention. What the rows suggest only causes a warning. */
+    private ColumnFormat stated(int index, ColumnFormat format) {
+        ColumnProfile column = profile.column(index);
+        String warning = "warning: with epsilon, the format of the column "
+                + Cells.quote(profile.table().columns().get(index)) + " is not inferred from its rows, and ";
+        if (format.dates() == null) {
+            NumberProfile numbers = column.numbers();
+            if (options.decimal().isEmpty()
+                    && numbers.evidentMark()
+                            .map(evident -> !mark(index).equals(Optional.of(evident)))
+                            .orElseGet(numbers::hasAmbiguousComma)) {
+                progress.accept(warning + "its numbers may be misread; give --decimal comma or --decimal point");
+            }
+            if (column.looksLikeDurations()) {
+                progress.accept(warning + "a duration such as 12:30 may be misread; write durations as numbers");
+            }
+            return format.withDecimal(mark(index));
+        }
+        Optional<DateOrder> order = options.dateOrder().or(() -> learnedOrder(index));
+        if (options.dateOrder().isEmpty()
+                && column.dates().ordered().count() > 0
+                && order.filter(column.dates()::allows).isEmpty()) {
+            progress.accept(warning + "its dates may be misread; give --date-order");
+        }
+        return format.withOrder(order, true);
     }
 
     private Optional<DecimalMark> requireMark(int index) {

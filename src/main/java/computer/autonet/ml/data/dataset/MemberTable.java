@@ -1,5 +1,7 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.base.Commitment;
+import computer.autonet.base.Hash;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.ReaderRevision;
@@ -42,6 +44,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -50,7 +53,19 @@ import java.util.stream.Stream;
  * @param inputs sorted by key
  * @param label numbers: the index of each row's class, or its value
  */
-public record MemberTable(List<ParsedColumn> inputs, ParsedColumn label, String summary, ReaderRevision revision) {
+public record MemberTable(
+        List<ParsedColumn> inputs,
+        ParsedColumn label,
+        String summary,
+        ReaderRevision revision,
+        MemberReading reading,
+        Hash fingerprint) {
+    /** Reads a table in which each row is a person. */
+    public static MemberTable read(
+            Path path, ReadOptions options, List<String> columns, TargetEncoding target, Consumer<String> notes) {
+        return read(path, options, columns, target, Optional.empty(), notes);
+    }
+
     /**
      * Reads and checks the whole table (FEDL-01).
      *
@@ -58,7 +73,12 @@ public record MemberTable(List<ParsedColumn> inputs, ParsedColumn label, String 
      * @param columns the inputs; if empty, all columns but the label, the ignored ones and row numbers
      */
     public static MemberTable read(
-            Path path, ReadOptions options, List<String> columns, TargetEncoding target, Consumer<String> progress) {
+            Path path,
+            ReadOptions options,
+            List<String> columns,
+            TargetEncoding target,
+            Optional<String> person,
+            Consumer<String> progress) {
         try (var scratch = ScratchFolder.create()) {
             var notes = new DataNotes(progress);
             DataPath data = DataPath.of(options.file(path, notes), scratch);
@@ -74,7 +94,14 @@ public record MemberTable(List<ParsedColumn> inputs, ParsedColumn label, String 
             TableFile table = TableFile.open(options.file(data.file(), data.name(), notes), expected);
             expected.forEach(table::require);
             warnOfUnknown(table, options.ignored(), progress);
-            return read(table, inputs(table, options, columns, target), target, options, notes);
+            if (table.isRowByRow() && columns.isEmpty() && table.format().contains("JSON")) {
+                throw new DataException(
+                        DataException.Reason.OPTIONS_INVALID,
+                        "with epsilon, the columns must not depend on the rows, and " + table.name() + " has no header",
+                        "list them under columns in the study file, or save the table as CSV");
+            }
+            List<Integer> inputs = inputs(table, person.map(options::ignoring).orElse(options), columns, target);
+            return read(table, inputs, target, person, options, notes);
         }
     }
 
@@ -114,7 +141,12 @@ public record MemberTable(List<ParsedColumn> inputs, ParsedColumn label, String 
     }
 
     private static MemberTable read(
-            TableFile table, List<Integer> inputs, TargetEncoding target, ReadOptions options, DataNotes progress) {
+            TableFile table,
+            List<Integer> inputs,
+            TargetEncoding target,
+            Optional<String> person,
+            ReadOptions options,
+            DataNotes progress) {
         int labelIndex = table.require(target.column());
         List<Integer> wanted =
                 Stream.concat(inputs.stream(), Stream.of(labelIndex)).toList();
@@ -131,16 +163,23 @@ public record MemberTable(List<ParsedColumn> inputs, ParsedColumn label, String 
         TableProfile whole = scan.get();
         TableProfile profile = whole.totals().leaveOut(progress) ? scan.get() : whole;
         MemoryAllowance.require(table.name(), counter.get() * wanted.size() * ParsedColumn.CELL_BYTES);
-        if (options.categorical().stream().noneMatch(name -> table.require(name) == 0)) {
+        if (!table.isRowByRow() && options.categorical().stream().noneMatch(name -> table.require(name) == 0)) {
             profile.refuseTotalRow();
         }
         var conventions = new FileConventions(profile, options, progress);
-        inputs.forEach(index -> warnOfIdentifier(profile, index, conventions, progress));
+
         List<CellParser> parsers = inputs.stream()
                 .map(index -> new CellParser(profile, index, conventions, options))
                 .toList();
         var labelNotes = new ColumnNotes(table, labelIndex);
         ToDoubleFunction<TableRow> labels = labels(profile, labelIndex, target, conventions, labelNotes);
+        if (table.isRowByRow()) {
+            UnusableRows.leaveOut(
+                    table,
+                    labels(profile, labelIndex, target, conventions, new ColumnNotes(table, labelIndex))::applyAsDouble,
+                    progress);
+        }
+        Optional<Persons.Reader> personReader = person.map(column -> new Persons.Reader(table, column, progress));
         var label = new ParsedColumn(target.column());
         var rows = new RowCounts();
         table.forEach(row -> {
@@ -149,6 +188,7 @@ public record MemberTable(List<ParsedColumn> inputs, ParsedColumn label, String 
                 rows.leaveOut(row, labelIndex);
             } else {
                 rows.use();
+                personReader.ifPresent(reader -> reader.add(row));
                 label.add(CellKind.NUMBER, value);
                 parsers.forEach(parser -> parser.add(row));
             }
@@ -158,11 +198,43 @@ public record MemberTable(List<ParsedColumn> inputs, ParsedColumn label, String 
             throw DataException.malformed(
                     table.name() + " has no value in the column " + Cells.quote(target.column()), "label its rows");
         }
+        List<ParsedColumn> parsed =
+                parsers.stream().map(parser -> parser.finish(progress)).toList();
+        Persons persons = personReader.map(Persons.Reader::finish).orElse(Persons.EACH_ROW);
+        int count = persons.countAmong(label.size());
+        List<String> identifiers = IntStream.range(0, inputs.size())
+                .filter(i ->
+                        parsers.get(i).looksLikeIdentifiers(count) || numbersRows(profile, inputs.get(i), conventions))
+                .mapToObj(i -> parsed.get(i).key())
+                .toList();
         return new MemberTable(
-                parsers.stream().map(parser -> parser.finish(progress)).toList(),
+                parsed,
                 label,
                 rows.summary(table),
-                table.revision());
+                table.revision(),
+                new MemberReading(MemberReading.keys(table), identifiers, persons),
+                fingerprint(parsed, label));
+    }
+
+    private static Hash fingerprint(List<ParsedColumn> inputs, ParsedColumn label) {
+        return Commitment.tagged("autonet/study-table/1")
+                .withAll(inputs.stream().map(ParsedColumn::hash).toList())
+                .with(label.hash())
+                .hash();
+    }
+
+    /** The table with these columns missing in every row. It keeps its fingerprint. */
+    public MemberTable withholding(List<String> keys) {
+        List<ParsedColumn> kept = inputs.stream()
+                .map(column -> keys.contains(column.key()) ? emptied(column) : column)
+                .toList();
+        return new MemberTable(kept, label, summary, revision, reading, fingerprint);
+    }
+
+    private static ParsedColumn emptied(ParsedColumn column) {
+        var empty = new ParsedColumn(column.key());
+        IntStream.range(0, column.size()).forEach(row -> empty.add(CellKind.MISSING, 0));
+        return empty;
     }
 
     /** The encoded rows must fit one set, in which a column takes at most a number and a flag. */
@@ -178,14 +250,11 @@ public record MemberTable(List<ParsedColumn> inputs, ParsedColumn label, String 
         }
     }
 
-    private static void warnOfIdentifier(
-            TableProfile profile, int index, FileConventions conventions, Consumer<String> progress) {
-        String name = profile.table().columns().get(index);
-        if (RunningNumbers.isNamed(
-                name, profile.column(index), conventions.mark(index).orElse(DecimalMark.POINT))) {
-            progress.accept("warning: the column " + Cells.quote(name)
-                    + " looks like a row identifier; if it is one, name it under ignore in the study file");
-        }
+    private static boolean numbersRows(TableProfile profile, int index, FileConventions conventions) {
+        return RunningNumbers.isNamed(
+                profile.table().columns().get(index),
+                profile.column(index),
+                conventions.mark(index).orElse(DecimalMark.POINT));
     }
 
     /** Gives NaN for a row without a label. */
@@ -209,7 +278,9 @@ public record MemberTable(List<ParsedColumn> inputs, ParsedColumn label, String 
         var numbers = new CellInterpreter(
                 table,
                 index,
-                profile.column(index).hasDurations() ? plain.withClock(conventions.clock(index)) : plain,
+                table.isRowByRow() || profile.column(index).hasDurations()
+                        ? plain.withClock(conventions.clock(index))
+                        : plain,
                 notes,
                 OptionalDouble.of(0));
         return row -> {

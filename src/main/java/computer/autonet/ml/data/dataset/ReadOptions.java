@@ -74,7 +74,11 @@ public record ReadOptions(
     /** With a model's encoding, unless the user names one. */
     ReadOptions withDefaultEncoding(Optional<String> encoding) {
         return withFileOptions(new FileOptions(
-                fileOptions.encoding().or(() -> encoding), fileOptions.sheet(), fileOptions.maxBytes(), revision()));
+                fileOptions.encoding().or(() -> encoding),
+                fileOptions.sheet(),
+                fileOptions.maxBytes(),
+                revision(),
+                fileOptions.rowByRow()));
     }
 
     public ReadOptions withDateOrder(Optional<DateOrder> order) {

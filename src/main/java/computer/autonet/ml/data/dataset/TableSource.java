@@ -109,6 +109,9 @@ final class TableSource implements ExampleSource {
                 : FormattedCells.scan(
                         table, formats, numericColumns(table, model, label), options, labelledOnly, progress);
         var source = new TableSource(table, cells, files, options, labelledOnly, progress);
+        if (table.isRowByRow()) {
+            source.leaveOutUnusable();
+        }
         source.check();
         return source;
     }
@@ -128,6 +131,24 @@ final class TableSource implements ExampleSource {
                 .flatMap(features -> features.numeric().stream())
                 .forEach(column -> table.find(column.column()).ifPresent(numeric::add));
         return numeric;
+    }
+
+    private void leaveOutUnusable() {
+        Optional<FeatureEncoder> features = featureEncoder();
+        var notes = new ColumnNotes(table, label.orElse(0));
+        Function<TableRow, String> labels = labels(notes);
+        Set<String> classes = Set.copyOf(preprocessing.labels());
+        UnusableRows.leaveOut(
+                table,
+                row -> {
+                    String value = labels.apply(row);
+                    if (!value.isEmpty() && !classes.isEmpty() && !classes.contains(value)) {
+                        throw notes.refusal(
+                                row, "is not a class of the study", "use one of " + Cells.list(preprocessing.labels()));
+                    }
+                    return features.map(encoder -> encoder.encode(row));
+                },
+                progress);
     }
 
     /** Reads every cell, so that errors and notes come before anything is computed or paid for. */

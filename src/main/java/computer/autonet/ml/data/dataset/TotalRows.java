@@ -105,6 +105,9 @@ final class TotalRows {
 
     /** Makes later passes over the table skip its totals, and returns whether it has any. */
     boolean leaveOut(Consumer<String> progress) {
+        if (table.isRowByRow()) {
+            return leaveOutByWord(progress);
+        }
         var totals = new BitSet();
         find().forEach((marker, rows) -> {
             boolean declared = kept.stream().anyMatch(name -> table.find(name).equals(Optional.of(marker.column)));
@@ -121,6 +124,22 @@ final class TotalRows {
             }
         });
         table.skipTotals(totals);
+        return !totals.isEmpty();
+    }
+
+    /** Whether a row adds up depends on the others, so only its first cell decides. */
+    private boolean leaveOutByWord(Consumer<String> progress) {
+        var totals = new BitSet();
+        if (kept.stream().noneMatch(name -> table.find(name).equals(Optional.of(0)))) {
+            var position = new AtomicInteger();
+            table.forEach(row -> totals.set(
+                    position.getAndIncrement(),
+                    row.cell(0).length() <= MAX_CHARS
+                            && CLEAR.matcher(row.cell(0)).matches()));
+        }
+        table.skipTotals(totals);
+        find().forEach((marker, rows) ->
+                report(marker, rows.clear, "used as examples; remove them if they are", progress));
         return !totals.isEmpty();
     }
 

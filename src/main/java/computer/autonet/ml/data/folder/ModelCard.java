@@ -66,6 +66,12 @@ public record ModelCard(
                 name, data, recipe, List.of(), result, List.of(), "", List.of(), Optional.empty(), privacy);
     }
 
+    /** With further metrics and a report.html. */
+    public ModelCard withReport(List<String> metrics, String page) {
+        return new ModelCard(
+                project, data, recipe, curve, result, contributors, verifyCommand, metrics, Optional.of(page), privacy);
+    }
+
     /** The card that a node can write from a project's state, without its data or logs. */
     static ModelCard of(ModelOrigin origin, ExampleSchema schema) {
         Metric metric = schema.metric();
@@ -97,6 +103,9 @@ public record ModelCard(
 
     private String renderStudy(SavedModel model) {
         return summary(model, "Trained by a federation with Autonet.", "study    ")
+                + (evaluation.isEmpty()
+                        ? ""
+                        : section("## Evaluation", "From sums over the held-out rows.", evaluation.stream()))
                 + section(
                         "## Privacy",
                         "Nobody can verify a member's rows, training or noise, and the implementation has had no independent audit.",

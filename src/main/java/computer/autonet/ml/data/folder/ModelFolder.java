@@ -125,6 +125,20 @@ public final class ModelFolder {
         }
     }
 
+    /** Writes a report.html without a model. It replaces only an earlier such report. */
+    public static Path writeReport(Path folder, String html) {
+        Path file = folder.resolve(REPORT);
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && (report(folder).isEmpty() || holdsModel(folder))) {
+            throw notWritten(file + " would be replaced");
+        }
+        try {
+            WholeFile.replace(withParent(file), StandardCharsets.UTF_8.encode(REPORT_MARK + html));
+            return file;
+        } catch (IOException e) {
+            throw notWritten(folder + " cannot be written: " + IoFailure.reason(e));
+        }
+    }
+
     /** The files that {@link #write} would write, without the report. Frozen weights are read on access. */
     static Map<String, byte[]> files(SavedModel trained, ModelCard card) {
         return LazyBlobs.of(sources(trained, card));

@@ -15,7 +15,8 @@ public record SkippedRows(Cause cause, long count, List<Long> firstLines) {
         EMPTY("empty row%s"),
         REPEATED_HEADER("repeated header%s"),
         HEADING("merged heading%s"),
-        TOTAL("row%s of totals");
+        TOTAL("row%s of totals"),
+        UNUSABLE("unusable row%s");
 
         private final String noun;
 

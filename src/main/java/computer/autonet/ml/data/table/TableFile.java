@@ -34,6 +34,7 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
     private final Map<SkippedRows.Cause, SkippedRows> skipped = new EnumMap<>(SkippedRows.Cause.class);
 
     private Predicate<TableRow> weightless = row -> false;
+    private Predicate<TableRow> unusable = row -> false;
 
     TableFile(DataFile file) {
         this.file = file;
@@ -127,6 +128,8 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
                     skip(SkippedRows.Cause.EMPTY, row.line());
                 } else if (totals.get((int) found.getAndIncrement())) {
                     skip(SkippedRows.Cause.TOTAL, row.line());
+                } else if (unusable.test(row)) {
+                    skip(SkippedRows.Cause.UNUSABLE, row.line());
                 } else if (weightless.test(row)) {
                     skip(SkippedRows.Cause.WEIGHTLESS, row.line());
                     weightlessRows.accept(row);
@@ -174,6 +177,16 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
     /** Makes later passes leave out, and count, the rows whose weight is 0. */
     public final void leaveOutWeightless(Predicate<TableRow> rows) {
         weightless = rows;
+    }
+
+    /** Makes later passes leave out, and count, these rows too. */
+    public final void leaveOutUnusable(Predicate<TableRow> rows) {
+        unusable = unusable.or(rows);
+    }
+
+    /** See {@link computer.autonet.ml.data.FileOptions#rowByRow}. */
+    public final boolean isRowByRow() {
+        return file.options().rowByRow();
     }
 
     abstract Map<String, Integer> indexByKey();
