@@ -46,6 +46,8 @@ import picocli.CommandLine.Parameters;
             "train        matrix products, training steps and generation beside PyTorch; verification cost",
             "serve        SmolLM2-135M through serve beside llama.cpp; downloads it, so only if named",
             "federation   secure sums on Adult beside Flower's SecAgg+; needs the data, so only if named",
+            "study        a federation's MLP and trees on six tables beside pooled LightGBM;",
+            "             needs a checkout and the data, so only if named",
             "python       predict and cross_val_score from Python; needs a checkout, so only if named",
             "history      restart, joining, checkpoint, train and backup after 50 and 500 simulated projects;",
             "             needs a checkout, so only if named",
@@ -92,7 +94,8 @@ public final class BenchCommand implements Callable<Integer> {
                 new SettlementBenchmark(),
                 new ServingBenchmark(),
                 new PythonBenchmark(Optional.ofNullable(baseline)),
-                new HistoryBenchmark(Path.of(System.getProperty("autonet.home", ""))),
+                CampaignBenchmark.HISTORY,
+                CampaignBenchmark.STUDY,
                 new Overhead(phase()),
                 new FederationBenchmark(partsOf.apply("federation")),
                 new ScaleBenchmark(partsOf.apply("scale"), chart),
@@ -111,7 +114,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "NAME",
             arity = "0..*",
             description =
-                    "What to measure; default: all but cloud, federation, history, python, scale, serve and settle.")
+                    "What to measure; default: all but cloud, federation, history, python, scale, serve, settle and study.")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -230,7 +233,7 @@ public final class BenchCommand implements Callable<Integer> {
                     .filter(benchmark -> !(benchmark instanceof CloudBenchmark
                             || benchmark instanceof ScaleBenchmark
                             || benchmark instanceof FederationBenchmark
-                            || benchmark instanceof HistoryBenchmark
+                            || benchmark instanceof CampaignBenchmark
                             || benchmark instanceof PythonBenchmark
                             || benchmark instanceof ServingBenchmark
                             || benchmark instanceof SettlementBenchmark))

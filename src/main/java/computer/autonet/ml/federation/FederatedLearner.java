@@ -126,6 +126,13 @@ public final class FederatedLearner implements AutoCloseable {
         return ledger.spending();
     }
 
+    /** A bound on the bytes that this member uploads. Only trees, whose many sums can exhaust a quota, have one. */
+    public Optional<Long> maxUpload(SecureSums.Quorum quorum) {
+        return study.trainsTrees() && rows instanceof TableRows table
+                ? Optional.of(table.trees().maxValues() * Long.BYTES * (quorum.members() - quorum.threshold() + 1))
+                : Optional.empty();
+    }
+
     /** Lines that say what will leave this machine, what is guaranteed, and what this data has spent before. */
     public List<String> disclosure(SecureSums.Quorum quorum) {
         List<String> lines = new ArrayList<>();

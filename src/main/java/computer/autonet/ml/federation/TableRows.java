@@ -15,6 +15,12 @@ import java.util.stream.Stream;
 /** A table, from which the members learn a schema and then a model. */
 record TableRows(StudySettings study, MemberTable table, TargetEncoding target, Consumer<String> lines)
         implements StudyRows {
+    TableRows {
+        if (study.trainsTrees()) {
+            new TreeTraining(study, table).requireMemory();
+        }
+    }
+
     @Override
     public List<String> columns() {
         return table.inputs().stream().map(ParsedColumn::key).toList();
@@ -103,7 +109,7 @@ record TableRows(StudySettings study, MemberTable table, TargetEncoding target, 
                 : mlp().train(sums, schema, rows, heldOut);
     }
 
-    private TreeTraining trees() {
+    TreeTraining trees() {
         return new TreeTraining(study, table);
     }
 

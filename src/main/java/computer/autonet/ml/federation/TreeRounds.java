@@ -5,6 +5,7 @@ import computer.autonet.ml.model.trees.TreesFamily;
 import computer.autonet.ml.report.HtmlReport.RoundLoss;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.TrainableModel;
+import computer.autonet.support.ProgressMeter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -34,22 +35,31 @@ final class TreeRounds {
         int best = 0;
         long ownBest = ownLoss(0);
         int round = 0;
-        for (; round < rounds && round - best <= PATIENCE; round++) {
-            long[] losses = {heldOut.map(EncodedExamples::count).orElse(0), ownLoss(round), ownBest};
-            long[] total = exchange(sums, "round " + (round + 1) + " of at most " + rounds, losses);
-            if (total[0] > 0) {
-                curve.add(new RoundLoss(round, FixedPoint.toReal(total[1]) / total[0]));
-            }
-            // Both losses come from the same members, whoever is absent.
-            if (total[1] <= total[2]) {
-                best = round;
-                ownBest = losses[1];
+        try (var meter = ProgressMeter.start("boosting", rounds, "rounds")) {
+            for (; round < rounds && round - best <= PATIENCE; round++) {
+                long[] losses = {heldOut.map(EncodedExamples::count).orElse(0), ownLoss(round), ownBest};
+                long[] total = exchange(sums, "round " + (round + 1) + " of at most " + rounds, losses);
+                if (total[0] > 0) {
+                    curve.add(new RoundLoss(round, FixedPoint.toReal(total[1]) / total[0]));
+                }
+                // Both losses come from the same members, whoever is absent.
+                if (total[1] <= total[2]) {
+                    best = round;
+                    ownBest = losses[1];
+                }
+                meter.advance(1);
             }
         }
         // No sum judges the last round, so it is kept if the loss was still falling.
         int kept = best == rounds - 1 ? rounds : best;
         return new TrainingHistory(
-                String.format(Locale.ROOT, "%d rounds of gradient boosting on summed histograms", round), curve, kept);
+                String.format(
+                        Locale.ROOT,
+                        "%d rounds of gradient boosting on summed histograms; round %d is kept",
+                        round,
+                        kept),
+                curve,
+                kept);
     }
 
     /** Advances the booster by one sum, and returns the total of the members' {@code losses}. */

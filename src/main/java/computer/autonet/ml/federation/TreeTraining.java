@@ -9,6 +9,7 @@ import computer.autonet.ml.model.trees.TreesFamily;
 import computer.autonet.port.federation.StudySettings;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.MemoryAllowance;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.Parameters;
@@ -30,7 +31,7 @@ record TreeTraining(StudySettings study, MemberTable table) {
             new StudyPreview.Sum(
                     "rounds", "the held-out loss, and the prediction errors by leaf and bin, often of a single row"));
 
-    private static final int DEFAULT_ROUNDS = 200;
+    private static final int DEFAULT_ROUNDS = 195;
 
     private int rounds() {
         return study.rounds().orElse(DEFAULT_ROUNDS);
@@ -57,13 +58,13 @@ record TreeTraining(StudySettings study, MemberTable table) {
         return Math.max(longestCount(), longestRound());
     }
 
-    /** A bound on the values of all these sums together. */
+    /** A bound on the values of all sums before the metrics. */
     long maxValues() {
-        return 2 * longestCount() + rounds() * longestRound();
+        return JointHistograms.length(table.inputs().size() + 1) + 2 * longestCount() + rounds() * longestRound();
     }
 
-    long memory() {
-        return JointBooster.memory(outputs(), table.rows());
+    void requireMemory() {
+        MemoryAllowance.require("training trees", JointBooster.memory(outputs(), table.rows()));
     }
 
     TrainedModel train(BudgetedSums sums, JointSchema schema, int[] rows, int[] heldOut) throws InterruptedException {

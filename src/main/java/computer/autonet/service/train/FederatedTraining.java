@@ -1,6 +1,7 @@
 package computer.autonet.service.train;
 
 import computer.autonet.adapter.work.WorkFolder;
+import computer.autonet.base.Amount;
 import computer.autonet.engine.federation.FederationMember;
 import computer.autonet.engine.federation.Study;
 import computer.autonet.engine.federation.StudyHistory;
@@ -21,6 +22,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** One member's {@code train --federation}: checks its data, says what it will share, takes part, and saves the joint model. */
@@ -79,7 +81,7 @@ final class FederatedTraining {
     private Report takePart(Session session, SigningKey key, Study study, FederatedLearner learner)
             throws InterruptedException {
         session.require(RulesFeature.FEDERATIONS);
-        requireQuota(session, key);
+        requireQuota(session, key, learner.maxUpload(study.quorum()).map(StudyQuota::new));
         Path folder = setup.workFolder(key.identity());
         try (var member = FederationMember.open(
                 session.client(),
@@ -97,16 +99,17 @@ final class FederatedTraining {
         }
     }
 
-    private static void requireQuota(Session session, SigningKey key) {
-        if (session.await(session.client().account(key.identity().address()))
+    private void requireQuota(Session session, SigningKey key, Optional<StudyQuota> needed) {
+        Amount balance = session.await(session.client().account(key.identity().address()))
                 .state()
-                .total()
-                .isZero()) {
+                .total();
+        if (balance.isZero()) {
             throw new UserError(
                     "NO_QUOTA",
                     "the account " + key.identity() + " has no ATN, so nodes store nothing for it",
                     "have 1 ATN sent to it; the study spends none of it");
         }
+        needed.flatMap(quota -> quota.warning(balance)).ifPresent(listener::warning);
     }
 
     private static UserError inUse(Path folder) {
@@ -120,6 +123,7 @@ final class FederatedTraining {
         listener.info("nodes see  the members' addresses, and the time and size of each message");
         listener.info("members    also see your column names");
         learner.disclosure(study.quorum()).forEach(listener::relay);
+        learner.maxUpload(study.quorum()).ifPresent(bytes -> listener.info(new StudyQuota(bytes).line()));
         if (study.members().size() == 2) {
             listener.warning("the other member can subtract its own part from each sum, and so learns yours");
         }

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,9 @@ class FederationProcessesTest {
 
     /** Three sums settle the schema and the classes, and the rounds follow. */
     private static final int SUM_OF_ROUND_2 = 4;
+
+    /** Some trees are finished by then, and others half grown. */
+    private static final int SUM_AMID_TREES = 12;
 
     private static final String PASSWORD = "test password";
 
@@ -184,6 +188,25 @@ class FederationProcessesTest {
                                 .filter(bytes::contains))
                 .as("plaintext in %s", file)
                 .isEmpty());
+    }
+
+    @Test
+    void fiveCommandsSaveEqualTreesAfterOneIsKilledAndResumed() throws Exception {
+        writeStudy("1h");
+        Files.writeString(
+                folder.resolve("study.conf"),
+                "model=trees\nmembers-see-rows=true\nrounds=24\n",
+                StandardOpenOption.APPEND);
+        List<Forked> members = startAll();
+        awaitSum(SUM_AMID_TREES);
+        members.get(1).kill();
+        assertThat(home(1).resolve("model/config.json")).doesNotExist();
+        members.set(1, start(1, data.members().get(1)));
+
+        assertThat(finish(members)).isGreaterThanOrEqualTo(0.86);
+        assertThat(ModelFolder.read(home(1).resolve("model")).manifest().family())
+                .isEqualTo("trees");
+        assertThat(members.get(1).text()).contains("show single rows", "uploads    at most");
     }
 
     @Test

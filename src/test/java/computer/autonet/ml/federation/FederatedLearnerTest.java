@@ -318,7 +318,7 @@ class FederatedLearnerTest {
                 "classes=home | 1 class",
                 "classes=1,1.0 | repeated",
                 "label= | the study has no label",
-                "model=trees | trains an MLP",
+                "model=cnn | trains an MLP",
                 "epsilon=0 | epsilon 0.0 is out of range",
                 "epsilon=NaN | epsilon NaN is out of range",
                 "delta=0.5 | delta 0.5 is out of range",

@@ -30,7 +30,8 @@ public final class JointBooster {
     /** A wide table gets longer sums instead of fewer bins than this for the average input of a histogram. */
     private static final int CELLS_PER_INPUT = 12;
 
-    private static final double RATE = 0.15;
+    private static final double RATE = 0.25;
+    private static final int WARM_UP_ROUNDS = 60;
     private static final int MIN_BINS = 32;
     private static final int MIN_ROWS = 5;
     private static final int PENALTY_MILLIS = 5_000;
@@ -67,7 +68,14 @@ public final class JointBooster {
         scores = new float[BoostingLoss.outputs(schema)][bins.ownRows()];
         maxCells = maxCells(scores.length, TreeSettings.inputs(schema));
         settings = new TreeSettings(
-                JointTree.MAX_SPLITS + 1, MIN_ROWS, maxBins(bins, maxCells), PENALTY_MILLIS, 100, COLUMN_PERCENT, 0, 0);
+                JointTree.MAX_SPLITS + 1,
+                MIN_ROWS,
+                maxBins(bins, maxCells),
+                PENALTY_MILLIS,
+                100,
+                COLUMN_PERCENT,
+                0,
+                Math.min(WARM_UP_ROUNDS, rounds / 3));
         manifest = TreesFamily.design(request, settings, 1 + rounds).manifest();
         columns = new ArrayList<>(bins.columns(settings.bins()));
         double maxHessian = regression ? 1 : MAX_LOGIT_HESSIAN;

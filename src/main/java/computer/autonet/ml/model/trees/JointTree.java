@@ -36,7 +36,7 @@ final class JointTree {
     private final Tree.Builder tree = new Tree.Builder(MAX_SPLITS + 1);
     /** Each leaf's decoded total, from the last sum that covered it. */
     private final long[] totals = new long[MAX_SPLITS + 1];
-    /** A guess at each leaf's gain: its share of its parent's. */
+    /** A guess at each leaf's gain: that of its parent. */
     private final double[] priorities = new double[MAX_SPLITS + 1];
 
     private List<BinnedColumn> columns = List.of();
@@ -134,13 +134,12 @@ final class JointTree {
     private void apply(SplitSearch.Split split) {
         int left = split.leaf();
         int right = leaves++;
-        double gainPerHessian = split.gain() / hessian(left);
         tree.split(left, split.column().input(), split.threshold(), split.missingLeft());
         rows.split(left, right, split.column().bins(), split.goesLeft());
         totals[right] = totals[left] - split.leftSum();
         totals[left] = split.leftSum();
-        priorities[left] = gainPerHessian * hessian(left);
-        priorities[right] = gainPerHessian * hessian(right);
+        priorities[left] = split.gain();
+        priorities[right] = split.gain();
     }
 
     /** Ends the tree after its last level, and adds it to the scores of this member's rows. */

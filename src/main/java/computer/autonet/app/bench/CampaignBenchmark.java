@@ -6,30 +6,33 @@ import computer.autonet.support.UserError;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** The cost of everyday actions on a network, and on one with ten times its history. A campaign of the tests does the measuring. */
-record HistoryBenchmark(Path home) implements Benchmark {
+/** A benchmark that the campaign of the same name in the tests measures, with these further arguments. */
+record CampaignBenchmark(String name, List<String> arguments) implements Benchmark {
     /** Then one collection is enough to measure the live heap. */
     private static final String COMPACT_ALWAYS = "-Dtests.flags=-XX:MarkSweepAlwaysCompactCount=1";
 
-    @Override
-    public String name() {
-        return "history";
-    }
+    /** The cost of everyday actions on a network, and on one with ten times its history. */
+    static final CampaignBenchmark HISTORY = new CampaignBenchmark("history", List.of(COMPACT_ALWAYS));
+
+    /** The test errors of a federation's models beside pooled LightGBM. */
+    static final CampaignBenchmark STUDY = new CampaignBenchmark("study", List.of());
 
     @Override
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException, InterruptedException {
+        Path home = Path.of(System.getProperty("autonet.home", ""));
         Path script = home.toAbsolutePath().resolve("src/test/soak");
         if (!Files.exists(script)) {
             throw new UserError("SOURCES_MISSING", "there is no " + script, "run this in a checkout of the repository");
         }
-        Path figures = home.resolve("target/soak/history.json");
+        Path figures = home.resolve("target/soak/" + name + ".json");
         Files.deleteIfExists(figures);
-        Process campaign = new ProcessBuilder(script.toString(), "history", "--seed", "1", COMPACT_ALWAYS)
-                .redirectErrorStream(true)
-                .start();
+        var builder = new ProcessBuilder(script.toString(), name, "--seed", "1");
+        builder.command().addAll(arguments);
+        Process campaign = builder.redirectErrorStream(true).start();
         campaign.getInputStream().transferTo(System.err);
         if (campaign.waitFor() != 0 || !Files.exists(figures)) {
             throw new UserError(
