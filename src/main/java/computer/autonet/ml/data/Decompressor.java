@@ -25,8 +25,8 @@ final class Decompressor {
 
     private Decompressor() {}
 
-    static InputStream open(DataFile file) throws IOException {
-        InputStream in = new BufferedInputStream(Cancellation.checking(Files.newInputStream(file.path())), BUFFER);
+    static InputStream open(DataFile file, InputStream stored) throws IOException {
+        InputStream in = new BufferedInputStream(Cancellation.checking(stored), BUFFER);
         try {
             for (int layers = 0; ; layers++) {
                 Optional<FileFormat> format = peek(in).filter(FORMATS::contains);

@@ -81,7 +81,7 @@ final class EncodingDetector {
     }
 
     private void scan(DataFile file) throws IOException {
-        try (InputStream in = file.open()) {
+        try (InputStream in = file.openWithProgress()) {
             byte[] buffer = new byte[1 << 16];
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
                 for (int i = 0; i < count; i++) {

@@ -14,7 +14,10 @@ import java.nio.file.StandardOpenOption;
 
 /** A temporary file that is appended to and read at any position. Closing deletes it. */
 public final class SpoolFile implements Closeable {
-    private final FileChannel channel;
+    /** A channel keeps a native buffer as large as its largest transfer. */
+private static final int CHUNK = 1 << 20;
+
+private final FileChannel channel;
     private final OutputStream out;
     private long size;
 
@@ -35,13 +38,15 @@ public final class SpoolFile implements Closeable {
         return size;
     }
 
-    public void append(byte[] bytes) {
+    public void append(byte[] bytes) { append(bytes, 0, bytes.length); }
+
+public void append(byte[] bytes, int offset, int length) {
         try {
-            out.write(bytes);
+            for (int done = 0; done < length; done += CHUNK) { out.write(bytes, offset + done, Math.min(CHUNK, length - done)); }
         } catch (IOException e) {
             throw DataException.scratchFailed(e);
         }
-        size += bytes.length;
+        size += length;
     }
 
     /** Empties the file, and frees its space. */
@@ -59,7 +64,7 @@ public final class SpoolFile implements Closeable {
         ByteBuffer bytes = ByteBuffer.allocate(length);
         try {
             out.flush();
-            while (bytes.hasRemaining()) {
+            while (bytes.position() < length) { bytes.limit(Math.min(length, bytes.position() + CHUNK));
                 if (channel.read(bytes, position + bytes.position()) < 0) {
                     throw new EOFException();
                 }

@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.column;
 
+import java.util.HashSet;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.DecimalMark;
@@ -29,7 +30,7 @@ public final class CategoryMatcher {
     /** The known values are spelled with the mark {@code learned}, and cells with {@code mark}. */
     public CategoryMatcher(List<String> known, DecimalMark learned, DecimalMark mark) {
         this.mark = mark;
-        this.literal = learned == mark ? Set.copyOf(known) : Set.of();
+        this.literal = learned == mark ? new HashSet<>(known) : Set.of();
         this.byFolded = known.stream().collect(Collectors.groupingBy(CategoryMatcher::fold));
         known.forEach(value -> byKey.put(key(value, CellType.UNTYPED, learned), value));
     }

@@ -52,6 +52,10 @@ public final class ColumnProfile {
     private final Set<String> markersOfAllRows = new HashSet<>();
     private final Map<String, Long> words = new TreeMap<>();
     private final CellTally texts = new CellTally();
+
+/** Repeated cells that are no number, date, duration or missing word, and need not be parsed again. */
+private final Set<String> knownTexts = new HashSet<>();
+
     private long distinctBytes;
     private int distinctNumbers;
     private boolean overflowed;
@@ -94,8 +98,8 @@ public final class ColumnProfile {
                 && cell.chars().allMatch(Character::isDigit);
         leadingZero |= cell.charAt(0) == '0';
         long plain = numbers.plain();
-        classify(line, cell, type);
-        if (!overflowed) {
+        if (type == CellType.UNTYPED && !knownTexts.isEmpty() && knownTexts.contains(cell)) { addText(line, cell, false); } else { classify(line, cell, type); }
+if (!overflowed) {
             count(new Occurrence(Cells.category(cell), type, line, 1), numbers.plain() > plain);
         }
     }
@@ -132,16 +136,19 @@ public final class ColumnProfile {
         } else if (date.isPresent()) {
             dates.add(line, cell, date.get());
         } else if (number.isEmpty() || !numbers.add(line, cell, number.get())) {
-            texts.add(line, cell);
-            if (words.size() <= MAX_WORDS && !duration) {
-                words.merge(
-                        cell.substring(0, Math.min(cell.length(), MAX_CATEGORY_CHARS))
-                                .toLowerCase(Locale.ROOT),
-                        1L,
-                        Long::sum);
-            }
-        }
-    }
+            addText(line, cell, duration);
+if (number.isEmpty() && !duration && type == CellType.UNTYPED) {
+// The key is the string that is already counted, so the set holds no text of its own.
+Optional.ofNullable(distinct.get(cell)).ifPresent(known -> knownTexts.add(known.value()));
+}
+} }
+
+private void addText(long line, String cell, boolean duration) {
+texts.add(line, cell);
+if (words.size() <= MAX_WORDS && !duration) {
+words.merge(cell.substring(0, Math.min(cell.length(), MAX_CATEGORY_CHARS)).toLowerCase(Locale.ROOT), 1L, Long::sum);
+}
+}
 
     private void count(Occurrence cell, boolean number) {
         if (distinct.merge(cell.value(), cell, Occurrence::plus).count() > 1) {
@@ -152,7 +159,7 @@ public final class ColumnProfile {
                 || distinctNumbers > Math.max(maxDistinctNumbers, fixedWidth ? MAX_CODES : 0)
                 || cell.value().length() > MAX_CATEGORY_CHARS) {
             overflowed = true;
-            distinct.clear();
+            distinct.clear(); knownTexts.clear();
             memory.accept(-distinctBytes);
         } else {
             long bytes = ENTRY_BYTES + 2L * cell.value().length();

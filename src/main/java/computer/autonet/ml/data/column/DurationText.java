@@ -61,19 +61,18 @@ record DurationText(Form form, BigDecimal seconds) {
     private static final Pattern PART = Pattern.compile("\\G(?:^-)?(" + NUMBER + ") ?(\\p{L}++),? ?");
 
     static Optional<DurationText> of(String cell, CellType type, DecimalMark mark) {
-        if (type.isNumber()) {
-            return type == CellType.NUMBER ? Optional.empty() : typed(cell, type);
-        }
-        if (cell.length() < 2 || cell.length() > MAX_CHARS || "0123456789-−P".indexOf(cell.charAt(0)) < 0) {
-            return Optional.empty();
-        }
-        if (cell.contains(":")) {
-            return clock(Cells.plain(cell));
-        }
-        return Character.isLetter(cell.charAt(cell.length() - 1))
-                ? iso(cell).or(() -> oneUnit(cell, mark)).or(() -> parts(Cells.plain(cell)))
-                : Optional.empty();
-    }
+        if (!isPossible(cell, type)) { return Optional.empty(); }
+if (type.isNumber()) { return typed(cell, type); }
+return cell.contains(":") ? clock(Cells.plain(cell)) : iso(cell).or(() -> oneUnit(cell, mark)).or(() -> parts(Cells.plain(cell)));
+}
+
+/** A quick test, which plain numbers and most words fail. */
+static boolean isPossible(String cell, CellType type) {
+if (type.isNumber()) { return type != CellType.NUMBER; }
+return cell.length() >= 2 && cell.length() <= MAX_CHARS
+&& (Character.isLetter(cell.charAt(cell.length() - 1)) || cell.indexOf(':') >= 0)
+&& "0123456789-−P".indexOf(cell.charAt(0)) >= 0;
+}
 
     /** The seconds in a unit of time, given its name in lower case. */
     static Optional<BigDecimal> unit(String name) {

@@ -253,7 +253,7 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
         int capacity = EncodedExamples.maxCount(schema);
         var shuffle = new SeededShuffle(scratch, 0);
         var count = new AtomicInteger();
-        new RecordEncoder(data.preprocessing(), progress).encode(data.path, data.source, (example, record) -> {
+        new RecordEncoder(data.preprocessing()).encode(data.path, data.source, (example, record) -> {
             if (count.incrementAndGet() > capacity) {
                 throw DataLimits.exceeded(
                         data.path,
@@ -264,7 +264,7 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
             shuffle.add(record);
         });
         var set = EncodedExamples.builder(schema);
-        shuffle.drain(record -> RawExample.append(record, schema.input(), set), progress);
+        shuffle.drain(record -> RawExample.append(record, schema.input(), set));
         return set.build();
     }
 

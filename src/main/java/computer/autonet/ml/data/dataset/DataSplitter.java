@@ -50,7 +50,7 @@ final class DataSplitter {
         this.classes = data.preprocessing().labels();
         this.sizes = sizes;
         this.validationLimit = sizes.validationLimit();
-        this.encoder = new RecordEncoder(data.preprocessing(), notes);
+        this.encoder = new RecordEncoder(data.preprocessing());
         this.overlap = new OverlapCheck(scratch);
         this.leaks = new LabelLeakCheck(data.preprocessing());
         long capacity = sizes.capacity();
@@ -77,7 +77,7 @@ final class DataSplitter {
             sample.add(otherWeights.pack(example, record));
             overlap.add(Part.VALIDATION, record, example.name);
         });
-        sample.drain(packed -> addValidation(otherWeights.record(packed), otherWeights.weight(packed)), notes);
+        sample.drain(packed -> addValidation(otherWeights.record(packed), otherWeights.weight(packed)));
         var shuffle = new SeededShuffle(scratch, seed);
         long count = encoder.encode(data.path, means.numbered(data.source), (example, record) -> {
             grid.add(example.input());
@@ -85,7 +85,7 @@ final class DataSplitter {
         });
         sizes.requireEnough(count);
         var shards = new SpooledSets(scratch, data.schema(), sizes.shards(count));
-        shuffle.drainTagged((packed, group) -> addTraining(packed, group, !grid.isDiscrete(), shards), notes);
+        shuffle.drainTagged((packed, group) -> addTraining(packed, group, !grid.isDiscrete(), shards));
         return finish(shards, count);
     }
 
@@ -115,8 +115,7 @@ final class DataSplitter {
                     } else {
                         addTraining(packed, group, grouped, shards);
                     }
-                },
-                notes);
+                });
         return finish(shards, training);
     }
 
@@ -127,7 +126,7 @@ final class DataSplitter {
         sizes.requireEnough(count);
         long heldOut = sizes.validationTarget(count);
         var shards = new SpooledSets(scratch, data.schema(), sizes.shards(count - heldOut));
-        shuffle.drain(record -> (validationCount++ < heldOut ? validation : shards).append(record), notes);
+        shuffle.drain(record -> (validationCount++ < heldOut ? validation : shards).append(record));
         validation.flush();
         return new ImportedData(shards, count - heldOut, validation.get(0), test, testCount);
     }

@@ -22,7 +22,7 @@ public final class ExampleBatches {
             pending.clear();
             batches.accept(set.build());
         };
-        new RecordEncoder(data.preprocessing(), progress).encode(data.path, data.source, (example, record) -> {
+        new RecordEncoder(data.preprocessing()).encode(data.path, data.source, (example, record) -> {
             if (pending.size() == capacity) {
                 flush.run();
             }

@@ -4,7 +4,7 @@ import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.SpoolFile;
 import java.io.BufferedInputStream;
-import java.io.DataInputStream;
+import java.io.InputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -17,45 +17,34 @@ import java.util.function.Consumer;
 
 /** Sorts byte strings in unsigned order within a fixed amount of heap, by merging sorted runs from disk. */
 final class ExternalSort {
-    /** Heap per record beyond its bytes: the array header and a reference. */
-    private static final int OVERHEAD = 32;
+    
 
     private static final int BUFFER = 1 << 16;
     private static final int END = -1;
 
     private final SpoolFile spool;
     private final long memory;
-    private final List<byte[]> pending = new ArrayList<>();
+    
 
     /** The start of each run in the spool. */
     private final List<Long> runs = new ArrayList<>();
 
-    private long pendingBytes;
+    private SortBuffer pending;
 
     ExternalSort(ScratchFolder scratch, long memory) {
         this.spool = scratch.newSpool();
-        this.memory = memory;
+        this.memory = memory; this.pending = new SortBuffer(memory);
     }
 
     void add(byte[] record) {
-        pending.add(record);
-        pendingBytes += record.length + OVERHEAD;
-        if (pendingBytes >= memory) {
-            spill();
-        }
-    }
+        if (!pending.hasRoomFor(record)) { spill(); }
+pending.add(record);
+}
 
-    private void spill() {
-        pending.sort(Arrays::compareUnsigned);
-        runs.add(spool.size());
-        ByteBuffer length = ByteBuffer.allocate(Integer.BYTES);
-        for (byte[] record : pending) {
-            spool.append(length.putInt(0, record.length).array());
-            spool.append(record);
-        }
-        spool.append(length.putInt(0, END).array());
-        pending.clear();
-        pendingBytes = 0;
+private void spill() {
+runs.add(spool.size());
+pending.drainTo(spool);
+spool.append(ByteBuffer.allocate(Integer.BYTES).putInt(END).array());
     }
 
     /** Passes on all records in order, and forgets them. */
@@ -68,7 +57,8 @@ final class ExternalSort {
     /** Passes on all records in order, and keeps them for another pass. */
     void forEach(Consumer<byte[]> sink) {
         spill();
-        try {
+pending = new SortBuffer(memory);
+try {
             merge(sink);
         } catch (IOException e) {
             throw DataException.scratchFailed(e);
@@ -76,10 +66,10 @@ final class ExternalSort {
     }
 
     private void merge(Consumer<byte[]> sink) throws IOException {
-        var heads = new PriorityQueue<Map.Entry<byte[], DataInputStream>>(
+        var heads = new PriorityQueue<Map.Entry<byte[], InputStream>>(
                 Map.Entry.comparingByKey(Arrays::compareUnsigned));
         for (long run : runs) {
-            next(new DataInputStream(new BufferedInputStream(spool.from(run), BUFFER)))
+            next(new BufferedInputStream(spool.from(run), BUFFER))
                     .ifPresent(heads::add);
         }
         while (!heads.isEmpty()) {
@@ -89,8 +79,9 @@ final class ExternalSort {
         }
     }
 
-    private static Optional<Map.Entry<byte[], DataInputStream>> next(DataInputStream in) throws IOException {
-        int length = in.readInt();
+    private static Optional<Map.Entry<byte[], InputStream>> next(InputStream in) throws IOException {
+        // DataInputStream.readInt would take the stream's lock for each byte.
+int length = ByteBuffer.wrap(in.readNBytes(Integer.BYTES)).getInt();
         return length == END ? Optional.empty() : Optional.of(Map.entry(in.readNBytes(length), in));
     }
 }

@@ -129,10 +129,11 @@ final class FeatureEncoder {
         Map<String, Integer> codes = Preprocessing.indexOf(known);
         return row -> {
             String value = values.apply(row);
-            if (!value.isEmpty() && !codes.containsKey(value)) {
+            Integer code = codes.get(value);
+if (code == null && !value.isEmpty()) {
                 found.add(UNKNOWN, row);
             }
-            return codes.getOrDefault(value, otherwise);
+            return code == null ? otherwise : code;
         };
     }
 }

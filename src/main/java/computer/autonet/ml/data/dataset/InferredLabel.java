@@ -88,7 +88,7 @@ record InferredLabel(TargetEncoding target, ColumnFormat format, ColumnUse use, 
     private static InferredLabel regression(TableFile table, TrainingColumn column, Consumer<String> progress) {
         NumberFit fit = column.asNumbers(false);
         if (fit.needsRows()) {
-            table.forEach(fit::add);
+            table.forEach("measuring", fit::add);
         }
         column.requireValues(fit);
         fit.notes().report(progress);

@@ -1,5 +1,8 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.table.TableFile;
+import computer.autonet.ml.data.Cancellation;
+import computer.autonet.support.ProgressMeter;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.DataLimits;
@@ -13,24 +16,25 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Encodes the labels of examples, which turns them into records: the target as a float, followed by the input. */
-record RecordEncoder(Preprocessing preprocessing, Consumer<String> progress) {
+record RecordEncoder(Preprocessing preprocessing) {
     /** Returns the number of examples, which is at least one. */
     long encode(Path path, ExampleSource source, BiConsumer<RawExample, byte[]> records) {
         Map<String, Integer> classes = Preprocessing.indexOf(preprocessing.labels());
-        var counter = new ProgressCounter("encoding " + ScratchFolder.nameOf(path), progress);
+        long expected = source.table().map(TableFile::expectedRows).orElse(ProgressMeter.UNKNOWN);
+var count = new AtomicLong();
         var bytes = new AtomicLong();
-        source.forEach(example -> {
+        try (var meter = ProgressMeter.start("encoding " + ScratchFolder.nameOf(path), expected, "examples")) {
+source.forEach(example -> { Cancellation.check();
             byte[] record = example.toRecord(target(example, classes));
             if (bytes.addAndGet(record.length) > DataLimits.MAX_BYTES) {
                 throw DataLimits.exceeded(path, DataLimits.MAX_BYTES, "bytes once encoded", "use a sample of it");
             }
             records.accept(example, record);
-            counter.increment();
-        });
-        if (counter.count() == 0) {
+            count.incrementAndGet(); meter.advance(1); }); }
+        if (count.get() == 0) {
             throw tooFew(path, 0, "give at least 1");
         }
-        return counter.count();
+        return count.get();
     }
 
     private float target(RawExample example, Map<String, Integer> classes) {

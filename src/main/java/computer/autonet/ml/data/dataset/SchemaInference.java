@@ -282,9 +282,7 @@ final class SchemaInference {
                 .map(Map.Entry::getKey)
                 .toList();
         if (!unfinished.isEmpty()) {
-            var counter = new ProgressCounter("measuring " + table.name(), progress);
-            table.forEach(row -> {
-                counter.increment();
+            table.forEach("measuring", row -> {
                 if (labelled.test(row)) {
                     for (TrainingColumn column : unfinished) {
                         NumberFit fit = fits.get(column);

@@ -1,5 +1,7 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.Cancellation;
+import computer.autonet.support.ProgressMeter;
 import computer.autonet.base.Hash;
 import computer.autonet.ml.data.ScratchFolder;
 import java.nio.ByteBuffer;
@@ -12,13 +14,13 @@ import java.util.function.ObjLongConsumer;
  * the copies of each record; a second sorts by a hash of seed, copy number and record, which scatters duplicates too.
  */
 final class SeededShuffle {
-    private static final int SORT_MEMORY = 48 << 20;
+    private static final int SORT_MEMORY = 24 << 20;
 
     private final long seed;
     private final ExternalSort byContent;
     private final ExternalSort byHash;
     private byte[] previous = {};
-    private long copy;
+    private long copy; private long count;
 
     SeededShuffle(ScratchFolder scratch, long seed) {
         this(scratch, seed, SORT_MEMORY);
@@ -36,7 +38,7 @@ final class SeededShuffle {
     }
 
     /** The tag travels with the record, and does not decide its position. */
-    void add(byte[] record, long tag) {
+    void add(byte[] record, long tag) { count++;
         byContent.add(ByteBuffer.allocate(Integer.BYTES + record.length + Long.BYTES)
                 .putInt(record.length)
                 .put(record)
@@ -44,25 +46,21 @@ final class SeededShuffle {
                 .array());
     }
 
-    void drain(Consumer<byte[]> sink, Consumer<String> progress) {
-        drainTagged((record, tag) -> sink.accept(record), progress);
-    }
+    void drain(Consumer<byte[]> sink) { drainTagged((record, tag) -> sink.accept(record)); }
 
-    void drainTagged(ObjLongConsumer<byte[]> sink, Consumer<String> progress) {
-        var hashed = new ProgressCounter("shuffling", progress);
-        byContent.drain(entry -> {
-            byHash.add(keyed(entry));
-            hashed.increment();
-        });
-        var written = new ProgressCounter("writing", progress);
-        byHash.drain(keyed -> {
-            int end = keyed.length - Long.BYTES;
-            sink.accept(
-                    Arrays.copyOfRange(keyed, Long.BYTES, end),
-                    ByteBuffer.wrap(keyed).getLong(end));
-            written.increment();
-        });
-    }
+void drainTagged(ObjLongConsumer<byte[]> sink) {
+pass("shuffling", byContent, entry -> byHash.add(keyed(entry)));
+pass("writing", byHash, keyed -> {
+int end = keyed.length - Long.BYTES;
+sink.accept(Arrays.copyOfRange(keyed, Long.BYTES, end), ByteBuffer.wrap(keyed).getLong(end));
+});
+}
+
+private void pass(String activity, ExternalSort sorted, Consumer<byte[]> sink) {
+try (var meter = ProgressMeter.start(activity, count, "examples")) {
+sorted.drain(entry -> { Cancellation.check(); sink.accept(entry); meter.advance(1); });
+}
+}
 
     private byte[] keyed(byte[] entry) {
         byte[] record = Arrays.copyOfRange(entry, Integer.BYTES, entry.length - Long.BYTES);

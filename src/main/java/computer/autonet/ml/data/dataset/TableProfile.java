@@ -50,9 +50,7 @@ final class TableProfile {
         options.categorical().forEach(name -> table.find(name).ifPresent(categorical::add));
         wanted.forEach(index ->
                 columns.put(index, new ColumnProfile(categorical.contains(index), table.revision(), this::reserve)));
-        var counter = new ProgressCounter("scanning " + table.name(), progress);
-        table.forEach(row -> {
-            counter.increment();
+        table.forEach("scanning", row -> {
             totals.notice(row);
             boolean used = label.isEmpty() || label.get().rows().test(row);
             if (used) {

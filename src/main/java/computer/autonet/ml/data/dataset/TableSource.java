@@ -157,9 +157,7 @@ final class TableSource implements ExampleSource {
         var labelNotes = new ColumnNotes(table, label.orElse(0));
         Function<TableRow, String> labels = labels(labelNotes);
         Set<String> classes = Set.copyOf(preprocessing.labels());
-        var counter = new ProgressCounter("checking " + table.name(), progress);
-        table.forEach(row -> {
-            counter.increment();
+        table.forEach("checking", row -> {
             String value = labels.apply(row);
             if (value.isEmpty() && labelledOnly) {
                 rows.leaveOut(row, label.orElseThrow());
@@ -249,9 +247,7 @@ final class TableSource implements ExampleSource {
 
     void forEachLabelled(Consumer<TableRow> sink) {
         Function<TableRow, String> labels = labels(new ColumnNotes(table, label.orElse(0)));
-        var counter = new ProgressCounter("measuring " + table.name(), progress);
-        table.forEach(row -> {
-            counter.increment();
+        table.forEach("measuring", row -> {
             if (!labels.apply(row).isEmpty()) {
                 sink.accept(row);
             }

@@ -1,5 +1,7 @@
 package computer.autonet.ml.data.dataset;
 
+import java.util.HashSet;
+import java.util.Set;
 import computer.autonet.ml.data.column.CellTally;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.table.TableRow;
@@ -28,6 +30,7 @@ final class TotalRows {
     private static final Pattern CLEAR = Pattern.compile("(?:.* (?=\\p{Lu}))?(?iu:" + TOTALS + "):?");
 
     private static final int MAX_WORD_CHARS = 14;
+private static final int MAX_ORDINARY = 10_000;
 
     /** The number of columns with such words that are checked, from the left. */
     private static final int MAX_COLUMNS = 8;
@@ -71,6 +74,9 @@ final class TotalRows {
     private final List<String> kept;
     private final BitSet columns = new BitSet();
 
+/** Cells without such a word. Most repeat, and a lookup is cheaper than the pattern. */
+private final Set<String> ordinary = new HashSet<>();
+
     /** @param kept columns whose words the user declared to be categories */
     TotalRows(TableFile table, List<String> kept) {
         this.table = table;
@@ -80,23 +86,24 @@ final class TotalRows {
     /** Takes each row of a first pass, so that a table without such words needs no second. */
     void notice(TableRow row) {
         for (int i = 0; table.revision().isCurrent() && i < table.columns().size(); i++) {
-            if (!columns.get(i) && word(row.cell(i)).isPresent()) {
-                columns.set(i);
-            }
+            String cell = row.cell(i);
+if (mayHaveWord(cell) && !columns.get(i) && !ordinary.contains(cell)) {
+if (word(cell).isPresent()) { columns.set(i); } else if (ordinary.size() < MAX_ORDINARY) { ordinary.add(cell); }
+}
         }
     }
 
     /** The cell's last or first word, if it announces a total. */
     private static Optional<String> word(String cell) {
-        int space = cell.indexOf(' ');
-        if (cell.length() < 2 || cell.length() > MAX_CHARS || (space < 0 && !Character.isLetter(cell.charAt(0)))) {
-            return Optional.empty();
-        }
+        if (!mayHaveWord(cell)) { return Optional.empty(); }
+int space = cell.indexOf(' ');
         Optional<String> last = known(cell.substring(cell.lastIndexOf(' ') + 1));
         return last.isPresent() || space < 0 ? last : known(cell.substring(0, space));
     }
 
-    private static Optional<String> known(String word) {
+    private static boolean mayHaveWord(String cell) { return cell.length() >= 2 && cell.length() <= MAX_CHARS && (Character.isLetter(cell.charAt(0)) || cell.indexOf(' ') >= 0); }
+
+private static Optional<String> known(String word) {
         return Optional.of(word.replace(":", ""))
                 .filter(each -> each.length() <= MAX_WORD_CHARS)
                 .map(each -> each.toLowerCase(Locale.ROOT))

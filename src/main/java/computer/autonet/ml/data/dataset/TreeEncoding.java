@@ -118,7 +118,8 @@ final class TreeEncoding {
                 values[i] = readers.get(i).applyAsDouble(row);
                 hash = new SplittableRandom(hash + Double.doubleToLongBits(values[i])).nextLong();
             }
-            lowest.put(lowest.containsKey(hash) ? hash + 1 : hash, values);
+            if (lowest.size() == size && hash > lowest.lastKey()) { return; }
+lowest.put(lowest.containsKey(hash) ? hash + 1 : hash, values);
             if (lowest.size() > size) {
                 lowest.pollLastEntry();
             }

@@ -49,7 +49,7 @@ public final class Cells {
     }
 
     private static boolean isSpace(char c) {
-        return Character.isWhitespace(c) || Character.isSpaceChar(c) || c == 0x200B;
+        return (c <= ' ' || c > '~') && (Character.isWhitespace(c) || Character.isSpaceChar(c) || c == 0x200B);
     }
 
     public static boolean isMissing(String cell) {
@@ -69,7 +69,7 @@ public final class Cells {
         if (cell.equalsIgnoreCase("true") || cell.equalsIgnoreCase("false")) {
             return cell.toLowerCase(Locale.ROOT);
         }
-        if (cell.endsWith("0")) {
+        if (cell.endsWith("0") && (cell.indexOf('.') > 0 || cell.indexOf(',') > 0)) {
             Matcher padded = PADDED_DECIMAL.matcher(cell);
             return padded.matches() ? padded.group(1) : cell;
         }

@@ -1,5 +1,7 @@
 package computer.autonet.ml.data.table;
 
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.Optional;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.DataLimits;
@@ -120,12 +122,11 @@ enum CsvDialect {
 
     private boolean readSample(String text, List<TableRow> rows) {
         try {
-            read(
-                    new StringReader(text),
-                    "",
-                    line -> {},
-                    row -> row.usedWidth() == 0 || rows.add(row) && rows.size() < SAMPLE_ROWS);
-            return true;
+            ReadAhead.Source source = rows(new StringReader(text), "", line -> {});
+for (Optional<TableRow> row = source.next(); row.isPresent(); row = source.next()) {
+if (row.get().usedWidth() > 0 && rows.add(row.get()) && rows.size() == SAMPLE_ROWS) { break; }
+}
+return true;
         } catch (DataException | IOException misquoted) {
             return false;
         }
@@ -134,45 +135,33 @@ enum CsvDialect {
     /** Passes each row to {@code more}, until it returns false. Blank lines at the end are rows only in a single column. */
     void read(DataFile file, Predicate<TableRow> more) throws IOException {
         try (TableText text = TableText.open(file)) {
-            read(text, file.name(), text::startRow, more);
+            ReadAhead.forEach(rows(text, file.name(), text::startRow), this == SINGLE_COLUMN ? more : withoutTrailingBlanks(more));
         }
     }
 
-    private void read(Reader text, String name, LongConsumer rowStarts, Predicate<TableRow> more) throws IOException {
-        CSVFormat format = CSVFormat.RFC4180
-                .builder()
-                .setDelimiter(delimiter)
-                .setQuote(this == UNQUOTED_TAB ? null : Character.valueOf('"'))
-                .setIgnoreSurroundingSpaces(true)
-                .get();
-        long line = 1;
-        long blank = 0;
-        try (CSVParser parser = format.parse(text)) {
-            for (CSVRecord record : parser) {
-                String[] cells = this == SPACE ? SPACES.split(record.get(0), -1) : record.values();
-                TableRow row = TableRow.cleaned(line, cells);
-                if (cells.length == 1 && row.cell(0).isEmpty() && this != SINGLE_COLUMN) {
-                    blank++;
-                } else {
-                    for (; blank > 0; blank--) {
-                        if (!more.test(new TableRow(line - blank, List.of()))) {
-                            return;
-                        }
-                    }
-                    if (!more.test(row)) {
-                        return;
-                    }
-                }
-                line = parser.getCurrentLineNumber() + 1;
-                rowStarts.accept(line);
-            }
-        } catch (UncheckedIOException e) {
-            if (e.getCause() instanceof CSVException) {
-                throw DataException.malformed(
-                        name + ", line " + line + ": a quoted cell is not closed, or text follows its closing quote",
-                        "put the whole cell in quotes and double each quote inside it");
-            }
-            throw e.getCause();
-        }
-    }
+    private static Predicate<TableRow> withoutTrailingBlanks(Predicate<TableRow> more) {
+var blank = new AtomicLong();
+return row -> {
+if (row.cells().size() == 1 && row.cell(0).isEmpty()) { blank.incrementAndGet(); return true; }
+while (blank.get() > 0) {
+if (!more.test(new TableRow(row.line() - blank.getAndDecrement(), List.of()))) { return false; }
+}
+return more.test(row);
+};
+}
+
+private ReadAhead.Source rows(Reader text, String name, LongConsumer rowStarts) {
+var lexer = new CsvLexer(text, delimiter, this != UNQUOTED_TAB);
+return () -> {
+long line = lexer.line();
+rowStarts.accept(line);
+try {
+return lexer.next().map(cells -> TableRow.cleaned(line, this == SPACE ? SPACES.split(cells[0], -1) : cells));
+} catch (CsvLexer.MisquotedException e) {
+throw DataException.malformed(
+name + ", line " + line + ": a quoted cell is not closed, or text follows its closing quote",
+"put the whole cell in quotes and double each quote inside it");
+}
+};
+}
 }

@@ -1,5 +1,7 @@
 package computer.autonet.ml.data.table;
 
+import java.util.stream.DoubleStream;
+import com.fasterxml.jackson.core.io.NumberInput;
 import java.math.BigDecimal;
 import java.util.regex.Pattern;
 
@@ -12,6 +14,8 @@ public enum DecimalMark {
 
     /** A double holds every integer of this many digits exactly, so one division rounds correctly. */
     private static final int EXACT_DIGITS = 15;
+
+private static final double[] POWERS_OF_TEN = DoubleStream.iterate(1, power -> 10 * power).limit(EXACT_DIGITS + 1).toArray();
 
     private final char mark;
     private final char other;
@@ -56,26 +60,27 @@ public enum DecimalMark {
         if (length == 0 || length > MAX_CHARS || Character.isLetter(cell.charAt(0))) {
             return Double.NaN;
         }
-        boolean negative = cell.charAt(0) == '-';
+        int start = cell.charAt(0) == '-' ? 1 : 0;
         long digits = 0;
         int count = 0;
-        long divisor = 0;
-        for (int i = negative ? 1 : 0; i < length; i++) {
+        int wholeDigits = -1;
+        for (int i = start; i < length; i++) {
             char c = cell.charAt(i);
-            if (c >= '0' && c <= '9' && count < EXACT_DIGITS) {
-                digits = digits * 10 + (c - '0');
-                divisor *= 10;
-                count++;
-            } else if (c == mark && divisor == 0) {
-                divisor = 1;
-            } else if (c == other && !hasGroupAfter(cell, i)) {
-                return Double.NaN;
-            } else {
-                return parseAnyForm(cell);
-            }
-        }
-        return count == 0 ? Double.NaN : (double) (negative ? -digits : digits) / Math.max(1, divisor);
-    }
+            if (c >= '0' && c <= '9') {
+digits = digits * 10 + (c - '0'); count++;
+} else if (c == mark && wholeDigits < 0) { wholeDigits = count;
+} else if (c == other && (!hasGroupAfter(cell, i) || cell.charAt(start) == '0')) { return Double.NaN;
+} else if (c != other || count == 0 || count > 3 || wholeDigits >= 0 || !isLastGroup(cell, i)) { return parseAnyForm(cell); }
+}
+if (count > EXACT_DIGITS) { return NumberInput.parseDouble(cell.replace(mark, '.'), true) + 0.0; }
+return count == 0 ? Double.NaN : (double) (digits * (1 - 2 * start)) / POWERS_OF_TEN[wholeDigits < 0 ? 0 : count - wholeDigits];
+}
+
+private static boolean isLastGroup(String cell, int index) {
+int end = index + 1;
+while (end < cell.length() && cell.charAt(end) >= '0' && cell.charAt(end) <= '9') { end++; }
+return end == cell.length() && end == index + 4;
+}
 
     private static boolean hasGroupAfter(String cell, int index) {
         int end = index + 4;

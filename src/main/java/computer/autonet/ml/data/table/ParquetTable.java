@@ -47,6 +47,9 @@ final class ParquetTable extends TableFile {
     }
 
     @Override
+public long expectedRows() { return parquet.rows(); }
+
+@Override
     public String format() {
         return "Parquet";
     }

@@ -1,5 +1,7 @@
 package computer.autonet.ml.data.table;
 
+import computer.autonet.ml.data.Cancellation;
+import computer.autonet.support.ProgressMeter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -35,6 +37,7 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
 
     private Predicate<TableRow> weightless = row -> false;
     private Predicate<TableRow> unusable = row -> false;
+private long knownRows = ProgressMeter.UNKNOWN;
 
     TableFile(DataFile file) {
         this.file = file;
@@ -114,7 +117,17 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
         forEach(rows, row -> {});
     }
 
-    /** Also streams the rows of weight 0, which a total includes. */
+    /** The same, and shows the progress of an {@code activity} such as "scanning". */
+public final void forEach(String activity, Consumer<TableRow> rows) {
+try (var meter = ProgressMeter.start(activity + " " + name, expectedRows(), "rows")) {
+forEach(row -> { Cancellation.check(); rows.accept(row); meter.advance(1); });
+}
+}
+
+/** The rows of the last whole pass, or else {@link ProgressMeter#UNKNOWN}. The first pass over a text shows its bytes instead. */
+public long expectedRows() { return knownRows; }
+
+/** Also streams the rows of weight 0, which a total includes. */
     public final void forEach(Consumer<TableRow> rows, Consumer<TableRow> weightlessRows) {
         var count = new AtomicLong();
         var found = new AtomicLong();
@@ -140,7 +153,8 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
         } catch (IOException e) {
             throw DataException.unreadable(name, e);
         }
-        if (found.get() == 0) {
+        knownRows = found.get();
+if (found.get() == 0) {
             throw empty(name);
         }
     }

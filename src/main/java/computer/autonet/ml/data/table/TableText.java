@@ -38,7 +38,7 @@ final class TableText extends Reader {
 
     static TableText open(DataFile file) throws IOException {
         Charset charset = file.charset();
-        return new TableText(file.name(), file.open(), charset);
+        return new TableText(file.name(), file.openWithProgress(), charset);
     }
 
     /** The start of the text, long enough to hold one row of any permitted size. */
@@ -82,6 +82,7 @@ final class TableText extends Reader {
         int end = offset;
         for (int i = offset; i < offset + count; i++) {
             char c = text[i];
+if (c > '\r' && c < UNDECODABLE) { text[end++] = c; previous = c; continue; }
             if (c == 0 || (c == UNDECODABLE && !Character.isHighSurrogate(previous))) {
                 throw DataException.malformed(
                         name + ", line " + line + ": "

@@ -280,7 +280,7 @@ class TableImportTest {
                 var shuffle = new SeededShuffle(scratch, 7, memory);
                 IntStream.range(0, 1_000).forEach(i -> shuffle.add(new byte[] {(byte) (i / 500)}));
                 List<Byte> order = new ArrayList<>();
-                shuffle.drain(record -> order.add(record[0]), line -> {});
+                shuffle.drain(record -> order.add(record[0]));
                 orders.add(order);
             }
         }

@@ -54,7 +54,10 @@ public final class ParquetFile {
         }
     }
 
-    /** The column names, unless a field is nested. */
+    /** The number of records that the footer declares. */
+public long rows() { return footer.groups.stream().mapToLong(ParquetFooter.Group::rows).sum(); }
+
+/** The column names, unless a field is nested. */
     public Optional<List<String>> flatColumns() {
         return root.children().stream()
                         .anyMatch(
