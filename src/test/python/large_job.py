@@ -48,11 +48,12 @@ def measure(folder: Path, rows: int) -> dict[str, float]:
     run(folder, launcher, "--version")
     own = run(folder, launcher, "train", "train.csv", "--label=label", "--test=test.csv", "--model=auto", "--json")
     other = run(folder, *peer, "train")
-    ours = own.figures | {"LogLoss": json.loads(own.output)["evaluation"]["logLoss"]}
+    ours = own.figures | {"LogLoss": json.loads(own.output)["metrics"]["logLoss"]}
     theirs = other.figures | {"LogLoss": json.loads(other.output)["logLoss"]}
     ratios = {"Ratio": "Seconds", "MemoryRatio": "PeakMegabytes", "LossRatio": "LogLoss"}
     return (
-        {f"largeJob{name}": value for name, value in ours.items()}
+        {"largeJobRows": float(rows)}
+        | {f"largeJob{name}": value for name, value in ours.items()}
         | {f"lightgbmLargeJob{name}": value for name, value in theirs.items()}
         | {f"largeJob{name}": ours[figure] / theirs[figure] for name, figure in ratios.items()}
     )

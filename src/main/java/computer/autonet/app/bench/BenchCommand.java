@@ -138,7 +138,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "NAME",
             split = ",",
             description =
-                    "For train: measure only these of language, grpo, onnx, vision, trees, encoder, network and small. For scale: of search, rounds, steps and curve. For federation: of local, deployed and many.")
+                    "For train: measure only these of language, grpo, onnx, vision, trees, encoder, network, small and large. For scale: of search, rounds, steps and curve. For federation: of local, deployed and many.")
     private List<String> parts = new ArrayList<>();
 
     @Option(

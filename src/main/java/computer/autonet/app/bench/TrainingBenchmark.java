@@ -55,6 +55,7 @@ final class TrainingBenchmark implements Benchmark {
                                 SHARD_SIZE * Math.max(1, seconds / 10))));
         parts.put("trees", (scratch, seconds) -> TreeBenchmark.measure(scratch));
         parts.put("small", SmallJobBenchmark::measure);
+        parts.put("large", LargeJobBenchmark::measure);
         return parts;
     }
 

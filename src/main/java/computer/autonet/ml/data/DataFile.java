@@ -1,7 +1,7 @@
 package computer.autonet.ml.data;
 
-import computer.autonet.support.ProgressMeter;
 import computer.autonet.port.file.FileFormat;
+import computer.autonet.support.ProgressMeter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -59,12 +59,14 @@ public final class DataFile {
 
     /** The decompressed content. */
     public InputStream open() throws IOException {
-        return Decompressor.open(this, Files.newInputStream(path)); }
+        return Decompressor.open(this, Files.newInputStream(path));
+    }
 
-/** The same for a whole pass, whose progress is shown until the stream is closed. */
-public InputStream openWithProgress() throws IOException {
-return Decompressor.open(this, ProgressMeter.reading("reading " + name, Files.size(path), Files.newInputStream(path)));
-}
+    /** The same for a whole pass, whose progress is shown until the stream is closed. */
+    public InputStream openWithProgress() throws IOException {
+        return Decompressor.open(
+                this, ProgressMeter.reading("reading " + name, Files.size(path), Files.newInputStream(path)));
+    }
 
     /** The first bytes of the decompressed content. */
     public byte[] head() {

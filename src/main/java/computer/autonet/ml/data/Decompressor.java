@@ -5,7 +5,6 @@ import computer.autonet.port.file.FileFormat;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.util.Optional;
 import java.util.Set;
 import java.util.zip.GZIPInputStream;

@@ -15,9 +15,9 @@ import java.nio.file.StandardOpenOption;
 /** A temporary file that is appended to and read at any position. Closing deletes it. */
 public final class SpoolFile implements Closeable {
     /** A channel keeps a native buffer as large as its largest transfer. */
-private static final int CHUNK = 1 << 20;
+    private static final int CHUNK = 1 << 20;
 
-private final FileChannel channel;
+    private final FileChannel channel;
     private final OutputStream out;
     private long size;
 
@@ -38,11 +38,15 @@ private final FileChannel channel;
         return size;
     }
 
-    public void append(byte[] bytes) { append(bytes, 0, bytes.length); }
+    public void append(byte[] bytes) {
+        append(bytes, 0, bytes.length);
+    }
 
-public void append(byte[] bytes, int offset, int length) {
+    public void append(byte[] bytes, int offset, int length) {
         try {
-            for (int done = 0; done < length; done += CHUNK) { out.write(bytes, offset + done, Math.min(CHUNK, length - done)); }
+            for (int done = 0; done < length; done += CHUNK) {
+                out.write(bytes, offset + done, Math.min(CHUNK, length - done));
+            }
         } catch (IOException e) {
             throw DataException.scratchFailed(e);
         }
@@ -64,7 +68,8 @@ public void append(byte[] bytes, int offset, int length) {
         ByteBuffer bytes = ByteBuffer.allocate(length);
         try {
             out.flush();
-            while (bytes.position() < length) { bytes.limit(Math.min(length, bytes.position() + CHUNK));
+            while (bytes.position() < length) {
+                bytes.limit(Math.min(length, bytes.position() + CHUNK));
                 if (channel.read(bytes, position + bytes.position()) < 0) {
                     throw new EOFException();
                 }

@@ -97,7 +97,7 @@ public final class DispatchingTrainer implements Trainer {
     @Override
     public CompletionStage<Trained> train(TrainingPlan plan, float[] base, Examples examples, Watcher watcher) {
         return plan.model() instanceof ModelManifest manifest
-                ? models.run(
+                ? models.train(
                         manifest,
                         blobs,
                         open -> new TracedTraining(open, plan, checked(manifest, examples, base)).from(base, watcher))

@@ -22,7 +22,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
-/** Opens manifests through their families, keeps the latest ones, and runs all work on them on one thread. */
+/** Opens manifests through their families, keeps the latest ones, and runs the work on them on one thread, except for concurrent trainings. */
 final class OpenModels {
     /** A model with frozen weights takes hundreds of megabytes; one that was evicted is fetched and opened again. */
     private static final int MAX_OPEN = 4;
@@ -34,11 +34,14 @@ final class OpenModels {
     /** Bounds memory: each waiting job holds its parameters. */
     private static final int QUEUE_SIZE = 256;
 
+    /** The histograms, scores and vectors of the largest trees fit in this. */
+    private static final long HEAP_PER_TRAINING = 3L << 29;
+
     private final int threads;
     private final ComputeEngine engine;
     private final Map<ModelManifest, CompletableFuture<TrainableModel>> models = new LinkedHashMap<>(MAX_OPEN, 1, true);
-    private final ThreadPoolExecutor executor = new ThreadPoolExecutor(
-            1, 1, 1, TimeUnit.MINUTES, new ArrayBlockingQueue<>(QUEUE_SIZE), DaemonThreads.named("autonet-models"));
+    private final ThreadPoolExecutor executor = pool(1);
+    private final ThreadPoolExecutor concurrentTrainings;
 
     private final Executor jobs;
     private final Executor loaders;
@@ -53,7 +56,20 @@ final class OpenModels {
         this.loaders = context.apply(work -> DaemonThreads.start("autonet-model-loader", work));
         this.engine = engine;
         this.threads = threads;
-        executor.allowCoreThreadTimeOut(true);
+        int atOnce = (int) Math.min(threads, Runtime.getRuntime().maxMemory() / HEAP_PER_TRAINING);
+        concurrentTrainings = atOnce < 2 ? executor : pool(atOnce);
+    }
+
+    private static ThreadPoolExecutor pool(int size) {
+        var pool = new ThreadPoolExecutor(
+                size,
+                size,
+                1,
+                TimeUnit.MINUTES,
+                new ArrayBlockingQueue<>(QUEUE_SIZE),
+                DaemonThreads.named("autonet-models"));
+        pool.allowCoreThreadTimeOut(true);
+        return pool;
     }
 
     <T> CompletionStage<T> run(ModelManifest manifest, BlobSource blobs, Function<TrainableModel, T> work) {
@@ -62,7 +78,15 @@ final class OpenModels {
         return model.thenCompose(open -> submit(job));
     }
 
+    /** As {@link #run}, but beside other trainings if the model allows it. */
+    <T> CompletionStage<T> train(ModelManifest manifest, BlobSource blobs, Function<TrainableModel, T> work) {
+        return model(manifest, blobs)
+                .thenCompose(model ->
+                        submit(model.trainsConcurrently() ? concurrentTrainings : executor, () -> work.apply(model)));
+    }
+
     synchronized void shutDown() {
+        concurrentTrainings.shutdownNow();
         executor.shutdownNow();
         models.clear();
     }
@@ -116,8 +140,12 @@ final class OpenModels {
         return model;
     }
 
-    /** Completes on another thread, so that a caller's continuation never delays training. */
     private <T> CompletionStage<T> submit(Supplier<T> work) {
+        return submit(executor, work);
+    }
+
+    /** Completes on another thread, so that a caller's continuation never delays training. */
+    private static <T> CompletionStage<T> submit(ThreadPoolExecutor executor, Supplier<T> work) {
         try {
             return CompletableFuture.supplyAsync(work, jobs).whenCompleteAsync((result, failure) -> {});
         } catch (RejectedExecutionException e) {

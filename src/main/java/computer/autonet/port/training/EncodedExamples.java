@@ -8,7 +8,9 @@ import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -31,6 +33,7 @@ public final class EncodedExamples implements Examples {
 
     static final int MAGIC = 0x41455832;
     private static final int TARGET_BYTES = 4;
+    private static final int CHUNK_BYTES = 1 << 18;
 
     /** Weights average 1, and no table has more rows than this. */
     private static final float MAX_WEIGHT = 1 << 27;
@@ -158,8 +161,13 @@ public final class EncodedExamples implements Examples {
      * @throws TrainingException if the bytes are anything else
      */
     public static EncodedExamples parse(byte[] encoded) {
+        return wrap(encoded.clone());
+    }
+
+    /** As {@link #parse}, without a copy. The caller must not change the array afterwards. */
+    public static EncodedExamples wrap(byte[] encoded) {
         try {
-            return new EncodedExamples(encoded.clone());
+            return new EncodedExamples(encoded);
         } catch (BufferUnderflowException e) {
             throw malformed("the set is truncated");
         }
@@ -332,12 +340,17 @@ public final class EncodedExamples implements Examples {
     /** Collects examples. A target is a class number or a standardised value; use 0 for inputs that are only predicted. */
     public static final class Builder {
         private final ExampleSchema schema;
+
+        /** In chunks, because a growing array would take three times the size of a large set. */
+        private final List<byte[]> chunks = new ArrayList<>();
+
         private final ByteArrayOutputStream body = new ByteArrayOutputStream();
         private final byte[] row;
 
         /** Examples beyond its end have weight 1. */
         private float[] weights = {};
 
+        private int size;
         private int count;
 
         private Builder(ExampleSchema schema) {
@@ -448,9 +461,14 @@ public final class EncodedExamples implements Examples {
 
         private Builder append(int length) {
             require(
-                    count < MAX_COUNT && body.size() + length <= MAX_BYTES,
+                    count < MAX_COUNT && size + length <= MAX_BYTES,
                     "a set holds at most 1,048,576 examples and 64 MiB");
             body.write(row, 0, length);
+            size += length;
+            if (body.size() >= CHUNK_BYTES) {
+                chunks.add(body.toByteArray());
+                body.reset();
+            }
             count++;
             return this;
         }
@@ -471,14 +489,13 @@ public final class EncodedExamples implements Examples {
             for (int i = 0; tail.hasRemaining(); i++) {
                 tail.putFloat(i < weights.length ? weights[i] : 1);
             }
+            ByteBuffer all = ByteBuffer.allocate(2 * Integer.BYTES + header.length + size + tail.capacity())
+                    .putInt(MAGIC)
+                    .put(header)
+                    .putInt(count);
+            chunks.forEach(all::put);
             return new EncodedExamples(
-                    ByteBuffer.allocate(2 * Integer.BYTES + header.length + body.size() + tail.capacity())
-                            .putInt(MAGIC)
-                            .put(header)
-                            .putInt(count)
-                            .put(body.toByteArray())
-                            .put(tail.array())
-                            .array());
+                    all.put(body.toByteArray()).put(tail.array()).array());
         }
     }
 }

@@ -49,4 +49,9 @@ public interface TrainableModel {
 
     /** The model as an ONNX file, if its family has such an export. */
     Optional<byte[]> toOnnx(float[] parameters);
+
+    /** Whether {@link #advance} may run on several threads at once, and beside the other methods. */
+    default boolean trainsConcurrently() {
+        return false;
+    }
 }

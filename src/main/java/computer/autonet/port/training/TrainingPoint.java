@@ -4,6 +4,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.MerkleTree;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.FloatBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -90,13 +91,22 @@ public record TrainingPoint(int step, float[] parameters, float[] first, float[]
 
     /** TRAIN-06: the Merkle root over its bytes, in leaves of 4 KiB. */
     public Hash root() {
-        byte[] bytes = toBytes();
+        ByteBuffer leaf = ByteBuffer.allocate(LEAF_SIZE).order(ByteOrder.LITTLE_ENDIAN);
+        FloatBuffer numbers = leaf.asFloatBuffer();
         var leaves = new ArrayList<Hash>();
-        for (int from = 0; from < bytes.length; from += LEAF_SIZE) {
-            int to = Math.min(bytes.length, from + LEAF_SIZE);
-            leaves.add(
-                    Arrays.equals(bytes, from, to, ZEROS, 0, LEAF_SIZE) ? OF_ZEROS : MerkleTree.leaf(bytes, from, to));
+        for (float[] part : List.of(parameters, first, second)) {
+            for (int from = 0; from < part.length; ) {
+                int count = Math.min(numbers.remaining(), part.length - from);
+                numbers.put(part, from, count);
+                from += count;
+                if (!numbers.hasRemaining()) {
+                    leaves.add(Arrays.equals(leaf.array(), ZEROS) ? OF_ZEROS : MerkleTree.leaf(leaf.array()));
+                    numbers.clear();
+                }
+            }
         }
+        leaf.position(Float.BYTES * numbers.position()).putInt(step);
+        leaves.add(MerkleTree.leaf(leaf.array(), 0, leaf.position()));
         return MerkleTree.of(leaves).root();
     }
 }

@@ -3,6 +3,7 @@ package computer.autonet.service.train;
 import static computer.autonet.service.train.RoundWork.MARGIN;
 import static computer.autonet.service.train.RoundWork.MIN_PHASE_MILLIS;
 
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.engine.work.training.BoostingTime;
@@ -108,9 +109,8 @@ record TrainingJob(
         return aggregation.appendsTrees();
     }
 
-    /** Reads every shard. */
     List<Hash> shardHashes() {
-        return data.shards().stream().map(shard -> shard.id().hash()).toList();
+        return data.shardIds().stream().map(BlobId::hash).toList();
     }
 
     /** Identifies the job by content, so that the same command finds its project again. */

@@ -30,6 +30,10 @@ public final class SharedResults {
     private static final long MOST_BYTES_OF_SETS = 16 << 20;
     private static final long MOST_APPRAISALS = 64;
 
+    /** If the heap allows, room for the three largest shards of a round of trees, which would otherwise be read and hashed again. */
+    private static final long MAX_SHARD_BYTES = Math.max(
+            EncodedExamples.MAX_BYTES, Math.min(384 << 20, Runtime.getRuntime().maxMemory() / 12));
+
     /** Four unsettled rounds in each of 64 projects. */
     private static final long MAX_TASKS = 256;
 
@@ -65,7 +69,7 @@ public final class SharedResults {
     /** One model on a project's validation shard. */
     record Validated(ProcessId project, BlobId parameters) {}
 
-    final Memoizer<Shard, Examples> shards = new Memoizer<>(EncodedExamples.MAX_BYTES, Examples::memory);
+    final Memoizer<Shard, Examples> shards = new Memoizer<>(MAX_SHARD_BYTES, Examples::memory);
 
     /** The size of each data set that passed all checks. */
     final Memoizer<ProcessId, DatasetSize> checkedDatasets = new Memoizer<>(MOST_APPRAISALS, size -> 1);

@@ -44,7 +44,7 @@ public final class CellInterpreter {
     private final ReaderRevision revision;
     private final DurationReader durations;
     private final DurationReader unreported;
-private final boolean plainColumn;
+    private final boolean plainColumn;
 
     /** Takes the magnitude of the column's values in a model's training data; empty if this is the training data. */
     public CellInterpreter(
@@ -52,7 +52,9 @@ private final boolean plainColumn;
         this.index = index;
         this.format = format;
         this.notes = notes;
-this.plainColumn = format.dates() == null && format.clock() == null && format.unit().isEmpty();
+        this.plainColumn = format.dates() == null
+                && format.clock() == null
+                && format.unit().isEmpty();
         this.usualSize = usualSize;
         this.unreported =
                 new DurationReader(table.columns().get(index), index, format, new ColumnNotes(table, index), usualSize);
@@ -120,14 +122,16 @@ this.plainColumn = format.dates() == null && format.clock() == null && format.un
     /** A number, or a date as seconds since 1970; NaN if it is missing. */
     public double read(TableRow row) {
         String cell = row.cell(index);
-if (plainColumn && row.type(index) == CellType.UNTYPED && Quantity.isBare(cell)) {
-double value = format.mark().parseDouble(cell);
-if (Float.isFinite((float) value)) { return value; }
-}
-return readAnyForm(row, cell);
-}
+        if (plainColumn && row.type(index) == CellType.UNTYPED && Quantity.isBare(cell)) {
+            double value = format.mark().parseDouble(cell);
+            if (Float.isFinite((float) value)) {
+                return value;
+            }
+        }
+        return readAnyForm(row, cell);
+    }
 
-private double readAnyForm(TableRow row, String cell) {
+    private double readAnyForm(TableRow row, String cell) {
         if (Cells.isMissing(cell)) {
             return Double.NaN;
         }

@@ -53,8 +53,8 @@ public final class ColumnProfile {
     private final Map<String, Long> words = new TreeMap<>();
     private final CellTally texts = new CellTally();
 
-/** Repeated cells that are no number, date, duration or missing word, and need not be parsed again. */
-private final Set<String> knownTexts = new HashSet<>();
+    /** Repeated cells that are no number, date, duration or missing word, and need not be parsed again. */
+    private final Set<String> knownTexts = new HashSet<>();
 
     private long distinctBytes;
     private int distinctNumbers;
@@ -98,8 +98,12 @@ private final Set<String> knownTexts = new HashSet<>();
                 && cell.chars().allMatch(Character::isDigit);
         leadingZero |= cell.charAt(0) == '0';
         long plain = numbers.plain();
-        if (type == CellType.UNTYPED && !knownTexts.isEmpty() && knownTexts.contains(cell)) { addText(line, cell, false); } else { classify(line, cell, type); }
-if (!overflowed) {
+        if (type == CellType.UNTYPED && !knownTexts.isEmpty() && knownTexts.contains(cell)) {
+            addText(line, cell, false);
+        } else {
+            classify(line, cell, type);
+        }
+        if (!overflowed) {
             count(new Occurrence(Cells.category(cell), type, line, 1), numbers.plain() > plain);
         }
     }
@@ -137,18 +141,23 @@ if (!overflowed) {
             dates.add(line, cell, date.get());
         } else if (number.isEmpty() || !numbers.add(line, cell, number.get())) {
             addText(line, cell, duration);
-if (number.isEmpty() && !duration && type == CellType.UNTYPED) {
-// The key is the string that is already counted, so the set holds no text of its own.
-Optional.ofNullable(distinct.get(cell)).ifPresent(known -> knownTexts.add(known.value()));
-}
-} }
+            if (number.isEmpty() && !duration && type == CellType.UNTYPED) {
+                // The key is the string that is already counted, so the set holds no text of its own.
+                Optional.ofNullable(distinct.get(cell)).ifPresent(known -> knownTexts.add(known.value()));
+            }
+        }
+    }
 
-private void addText(long line, String cell, boolean duration) {
-texts.add(line, cell);
-if (words.size() <= MAX_WORDS && !duration) {
-words.merge(cell.substring(0, Math.min(cell.length(), MAX_CATEGORY_CHARS)).toLowerCase(Locale.ROOT), 1L, Long::sum);
-}
-}
+    private void addText(long line, String cell, boolean duration) {
+        texts.add(line, cell);
+        if (words.size() <= MAX_WORDS && !duration) {
+            words.merge(
+                    cell.substring(0, Math.min(cell.length(), MAX_CATEGORY_CHARS))
+                            .toLowerCase(Locale.ROOT),
+                    1L,
+                    Long::sum);
+        }
+    }
 
     private void count(Occurrence cell, boolean number) {
         if (distinct.merge(cell.value(), cell, Occurrence::plus).count() > 1) {
@@ -159,7 +168,8 @@ words.merge(cell.substring(0, Math.min(cell.length(), MAX_CATEGORY_CHARS)).toLow
                 || distinctNumbers > Math.max(maxDistinctNumbers, fixedWidth ? MAX_CODES : 0)
                 || cell.value().length() > MAX_CATEGORY_CHARS) {
             overflowed = true;
-            distinct.clear(); knownTexts.clear();
+            distinct.clear();
+            knownTexts.clear();
             memory.accept(-distinctBytes);
         } else {
             long bytes = ENTRY_BYTES + 2L * cell.value().length();

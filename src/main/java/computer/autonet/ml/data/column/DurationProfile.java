@@ -33,8 +33,10 @@ public final class DurationProfile {
             zeros++;
             return false;
         }
-        if (!DurationText.isPossible(cell, type)) { return false; }
-boolean found = false;
+        if (!DurationText.isPossible(cell, type)) {
+            return false;
+        }
+        boolean found = false;
         for (DecimalMark mark : DecimalMark.values()) {
             DurationText duration = DurationText.of(cell, type, mark).orElse(null);
             if (duration == null) {

@@ -61,18 +61,27 @@ record DurationText(Form form, BigDecimal seconds) {
     private static final Pattern PART = Pattern.compile("\\G(?:^-)?(" + NUMBER + ") ?(\\p{L}++),? ?");
 
     static Optional<DurationText> of(String cell, CellType type, DecimalMark mark) {
-        if (!isPossible(cell, type)) { return Optional.empty(); }
-if (type.isNumber()) { return typed(cell, type); }
-return cell.contains(":") ? clock(Cells.plain(cell)) : iso(cell).or(() -> oneUnit(cell, mark)).or(() -> parts(Cells.plain(cell)));
-}
+        if (!isPossible(cell, type)) {
+            return Optional.empty();
+        }
+        if (type.isNumber()) {
+            return typed(cell, type);
+        }
+        return cell.contains(":")
+                ? clock(Cells.plain(cell))
+                : iso(cell).or(() -> oneUnit(cell, mark)).or(() -> parts(Cells.plain(cell)));
+    }
 
-/** A quick test, which plain numbers and most words fail. */
-static boolean isPossible(String cell, CellType type) {
-if (type.isNumber()) { return type != CellType.NUMBER; }
-return cell.length() >= 2 && cell.length() <= MAX_CHARS
-&& (Character.isLetter(cell.charAt(cell.length() - 1)) || cell.indexOf(':') >= 0)
-&& "0123456789-−P".indexOf(cell.charAt(0)) >= 0;
-}
+    /** A quick test, which plain numbers and most words fail. */
+    static boolean isPossible(String cell, CellType type) {
+        if (type.isNumber()) {
+            return type != CellType.NUMBER;
+        }
+        return cell.length() >= 2
+                && cell.length() <= MAX_CHARS
+                && (Character.isLetter(cell.charAt(cell.length() - 1)) || cell.indexOf(':') >= 0)
+                && "0123456789-−P".indexOf(cell.charAt(0)) >= 0;
+    }
 
     /** The seconds in a unit of time, given its name in lower case. */
     static Optional<BigDecimal> unit(String name) {

@@ -84,22 +84,26 @@ record Quantity(String digits, int exponent, String unit, boolean bound, boolean
     /** From the third revision on, a power or a footnote mark is no digit. */
     static Optional<Quantity> of(String cell, CellType type, ReaderRevision revision) {
         Optional<Quantity> number = of(cell, type);
-return number.isEmpty() || number.get().digits.equals(cell) || hasOrdinaryDigits(cell, revision) ? number : Optional.empty();
+        return number.isEmpty() || number.get().digits.equals(cell) || hasOrdinaryDigits(cell, revision)
+                ? number
+                : Optional.empty();
     }
 
     /** Whether a cell that a {@link DecimalMark} accepts is its own {@link #digits}, as most cells of a table are. */
-static boolean isBare(String cell) {
-int commas = 0;
-for (int i = 0; i < cell.length(); i++) {
-char c = cell.charAt(i);
-// The slash is the only other character in this range, and no decimal mark accepts it.
-if (c < ',' || c > '9') { return false; }
-commas += c == ',' ? 1 : 0;
-}
-return commas < 2;
-}
+    static boolean isBare(String cell) {
+        int commas = 0;
+        for (int i = 0; i < cell.length(); i++) {
+            char c = cell.charAt(i);
+            // The slash is the only other character in this range, and no decimal mark accepts it.
+            if (c < ',' || c > '9') {
+                return false;
+            }
+            commas += c == ',' ? 1 : 0;
+        }
+        return commas < 2;
+    }
 
-static boolean hasOrdinaryDigits(String cell, ReaderRevision revision) {
+    static boolean hasOrdinaryDigits(String cell, ReaderRevision revision) {
         return !revision.isCurrent() || !RAISED_DIGIT.matcher(cell).find();
     }
 

@@ -105,17 +105,16 @@ final class DataSplitter {
         long training = count - holdout.size();
         boolean grouped = !(rule instanceof RandomSplit && grid.isDiscrete());
         var shards = new SpooledSets(scratch, data.schema(), sizes.shards(training));
-        shuffle.drainTagged(
-                (packed, group) -> {
-                    if (holdout.take(group, classOf(packed))) {
-                        byte[] record = weights.record(packed);
-                        addValidation(record, weights.weight(packed));
-                        overlap.add(Part.HELD_OUT, record, "");
-                        leaks.add(record);
-                    } else {
-                        addTraining(packed, group, grouped, shards);
-                    }
-                });
+        shuffle.drainTagged((packed, group) -> {
+            if (holdout.take(group, classOf(packed))) {
+                byte[] record = weights.record(packed);
+                addValidation(record, weights.weight(packed));
+                overlap.add(Part.HELD_OUT, record, "");
+                leaks.add(record);
+            } else {
+                addTraining(packed, group, grouped, shards);
+            }
+        });
         return finish(shards, training);
     }
 

@@ -130,7 +130,7 @@ final class FeatureEncoder {
         return row -> {
             String value = values.apply(row);
             Integer code = codes.get(value);
-if (code == null && !value.isEmpty()) {
+            if (code == null && !value.isEmpty()) {
                 found.add(UNKNOWN, row);
             }
             return code == null ? otherwise : code;

@@ -16,7 +16,11 @@ final class GroupIndex {
     /** Examples that must stay on one side of the split. */
     record Group(long key, SortedMap<Integer, Long> sizes) {
         long size() {
-            return sizes.values().stream().mapToLong(Long::longValue).sum();
+            long total = 0;
+            for (long size : sizes.values()) {
+                total += size;
+            }
+            return total;
         }
     }
 

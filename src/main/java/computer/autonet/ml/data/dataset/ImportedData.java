@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.base.BlobId;
 import computer.autonet.port.training.EncodedExamples;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,12 @@ public record ImportedData(
             List<EncodedExamples> test,
             long testCount) {
         this(shards, trainingCount, validation, test, testCount, Optional.empty());
+    }
+
+    public List<BlobId> shardIds() {
+        return shards instanceof SpooledSets spooled
+                ? spooled.ids()
+                : shards.stream().map(EncodedExamples::id).toList();
     }
 
     /** Whether any example has a weight other than 1. It may read every shard. */

@@ -1,19 +1,18 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.Cancellation;
-import computer.autonet.support.ProgressMeter;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
 import computer.autonet.ml.data.table.Cells;
+import computer.autonet.ml.data.table.TableFile;
+import computer.autonet.support.ProgressMeter;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
-import java.util.function.Consumer;
 
 /** Encodes the labels of examples, which turns them into records: the target as a float, followed by the input. */
 record RecordEncoder(Preprocessing preprocessing) {
@@ -21,16 +20,20 @@ record RecordEncoder(Preprocessing preprocessing) {
     long encode(Path path, ExampleSource source, BiConsumer<RawExample, byte[]> records) {
         Map<String, Integer> classes = Preprocessing.indexOf(preprocessing.labels());
         long expected = source.table().map(TableFile::expectedRows).orElse(ProgressMeter.UNKNOWN);
-var count = new AtomicLong();
+        var count = new AtomicLong();
         var bytes = new AtomicLong();
         try (var meter = ProgressMeter.start("encoding " + ScratchFolder.nameOf(path), expected, "examples")) {
-source.forEach(example -> { Cancellation.check();
-            byte[] record = example.toRecord(target(example, classes));
-            if (bytes.addAndGet(record.length) > DataLimits.MAX_BYTES) {
-                throw DataLimits.exceeded(path, DataLimits.MAX_BYTES, "bytes once encoded", "use a sample of it");
-            }
-            records.accept(example, record);
-            count.incrementAndGet(); meter.advance(1); }); }
+            source.forEach(example -> {
+                Cancellation.check();
+                byte[] record = example.toRecord(target(example, classes));
+                if (bytes.addAndGet(record.length) > DataLimits.MAX_BYTES) {
+                    throw DataLimits.exceeded(path, DataLimits.MAX_BYTES, "bytes once encoded", "use a sample of it");
+                }
+                records.accept(example, record);
+                count.incrementAndGet();
+                meter.advance(1);
+            });
+        }
         if (count.get() == 0) {
             throw tooFew(path, 0, "give at least 1");
         }

@@ -1,9 +1,9 @@
 package computer.autonet.ml.data.dataset;
 
-import computer.autonet.ml.data.Cancellation;
-import computer.autonet.support.ProgressMeter;
 import computer.autonet.base.Hash;
+import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.ScratchFolder;
+import computer.autonet.support.ProgressMeter;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Consumer;
@@ -20,7 +20,8 @@ final class SeededShuffle {
     private final ExternalSort byContent;
     private final ExternalSort byHash;
     private byte[] previous = {};
-    private long copy; private long count;
+    private long copy;
+    private long count;
 
     SeededShuffle(ScratchFolder scratch, long seed) {
         this(scratch, seed, SORT_MEMORY);
@@ -38,7 +39,8 @@ final class SeededShuffle {
     }
 
     /** The tag travels with the record, and does not decide its position. */
-    void add(byte[] record, long tag) { count++;
+    void add(byte[] record, long tag) {
+        count++;
         byContent.add(ByteBuffer.allocate(Integer.BYTES + record.length + Long.BYTES)
                 .putInt(record.length)
                 .put(record)
@@ -46,21 +48,29 @@ final class SeededShuffle {
                 .array());
     }
 
-    void drain(Consumer<byte[]> sink) { drainTagged((record, tag) -> sink.accept(record)); }
+    void drain(Consumer<byte[]> sink) {
+        drainTagged((record, tag) -> sink.accept(record));
+    }
 
-void drainTagged(ObjLongConsumer<byte[]> sink) {
-pass("shuffling", byContent, entry -> byHash.add(keyed(entry)));
-pass("writing", byHash, keyed -> {
-int end = keyed.length - Long.BYTES;
-sink.accept(Arrays.copyOfRange(keyed, Long.BYTES, end), ByteBuffer.wrap(keyed).getLong(end));
-});
-}
+    void drainTagged(ObjLongConsumer<byte[]> sink) {
+        pass("shuffling", byContent, entry -> byHash.add(keyed(entry)));
+        pass("writing", byHash, keyed -> {
+            int end = keyed.length - Long.BYTES;
+            sink.accept(
+                    Arrays.copyOfRange(keyed, Long.BYTES, end),
+                    ByteBuffer.wrap(keyed).getLong(end));
+        });
+    }
 
-private void pass(String activity, ExternalSort sorted, Consumer<byte[]> sink) {
-try (var meter = ProgressMeter.start(activity, count, "examples")) {
-sorted.drain(entry -> { Cancellation.check(); sink.accept(entry); meter.advance(1); });
-}
-}
+    private void pass(String activity, ExternalSort sorted, Consumer<byte[]> sink) {
+        try (var meter = ProgressMeter.start(activity, count, "examples")) {
+            sorted.drain(entry -> {
+                Cancellation.check();
+                sink.accept(entry);
+                meter.advance(1);
+            });
+        }
+    }
 
     private byte[] keyed(byte[] entry) {
         byte[] record = Arrays.copyOfRange(entry, Integer.BYTES, entry.length - Long.BYTES);

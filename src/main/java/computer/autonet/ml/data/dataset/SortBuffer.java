@@ -19,7 +19,9 @@ final class SortBuffer {
 
     private int count;
 
-    SortBuffer(long memory) { this.memory = memory; }
+    SortBuffer(long memory) {
+        this.memory = memory;
+    }
 
     /** An empty buffer has room for any string. */
     boolean hasRoomFor(byte[] string) {
@@ -29,7 +31,8 @@ final class SortBuffer {
     void add(byte[] string) {
         int needed = bytes.position() + Integer.BYTES + string.length;
         if (needed > bytes.capacity()) {
-            bytes = ByteBuffer.allocate((int) Math.max(needed, Math.min(memory, 8L * needed))).put(bytes.flip());
+            bytes = ByteBuffer.allocate((int) Math.max(needed, Math.min(memory, 8L * needed)))
+                    .put(bytes.flip());
         }
         bytes.putInt(string.length).put(string);
         count++;
@@ -38,9 +41,13 @@ final class SortBuffer {
     /** Appends the strings in order, each after its length, and forgets them. */
     void drainTo(SpoolFile spool) {
         long[] entries = new long[count];
-        for (int i = 1; i < count; i++) { entries[i] = end(entries[i - 1]); }
+        for (int i = 1; i < count; i++) {
+            entries[i] = end(entries[i - 1]);
+        }
         sort(entries, 0, count, 0);
-        for (long entry : entries) { spool.append(bytes.array(), (int) entry, end(entry) - (int) entry); }
+        for (long entry : entries) {
+            spool.append(bytes.array(), (int) entry, end(entry) - (int) entry);
+        }
         bytes.clear();
         count = 0;
     }
@@ -59,7 +66,9 @@ final class SortBuffer {
         int first = from;
         for (int i = from + 1; i <= to; i++) {
             if (i == to || entries[i] >> 32 != entries[first] >> 32) {
-                if (i - first > 1) { sort(entries, first, i, depth + Integer.BYTES); }
+                if (i - first > 1) {
+                    sort(entries, first, i, depth + Integer.BYTES);
+                }
                 first = i;
             }
         }
@@ -67,13 +76,19 @@ final class SortBuffer {
 
     private void sortWhole(long[] entries, int from, int to) {
         byte[] all = bytes.array();
-        long[] sorted = Arrays.stream(entries, from, to).boxed()
-            .sorted((a, b) -> Arrays.compareUnsigned(all, start(a), end(a), all, start(b), end(b)))
-            .mapToLong(Long::longValue).toArray();
+        long[] sorted = Arrays.stream(entries, from, to)
+                .boxed()
+                .sorted((a, b) -> Arrays.compareUnsigned(all, start(a), end(a), all, start(b), end(b)))
+                .mapToLong(Long::longValue)
+                .toArray();
         System.arraycopy(sorted, 0, entries, from, sorted.length);
     }
 
-    private static int start(long entry) { return (int) entry + Integer.BYTES; }
+    private static int start(long entry) {
+        return (int) entry + Integer.BYTES;
+    }
 
-    private int end(long entry) { return start(entry) + bytes.getInt((int) entry); }
+    private int end(long entry) {
+        return start(entry) + bytes.getInt((int) entry);
+    }
 }

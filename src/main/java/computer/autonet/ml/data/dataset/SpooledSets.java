@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.base.BlobId;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.SpoolFile;
 import computer.autonet.port.training.EncodedExamples;
@@ -13,7 +14,7 @@ import java.util.function.UnaryOperator;
 
 /** Cuts a stream of records into sets of given sizes, which it keeps on disk. */
 final class SpooledSets extends AbstractList<EncodedExamples> implements RandomAccess {
-    private record Extent(long start, int length) {}
+    private record Extent(long start, int length, BlobId id) {}
 
     private final SpoolFile spool;
     private final ExampleSchema schema;
@@ -58,7 +59,7 @@ final class SpooledSets extends AbstractList<EncodedExamples> implements RandomA
 
     private Extent write(EncodedExamples set) {
         byte[] bytes = set.toBytes();
-        var extent = new Extent(spool.size(), bytes.length);
+        var extent = new Extent(spool.size(), bytes.length, set.id());
         spool.append(bytes);
         return extent;
     }
@@ -66,7 +67,12 @@ final class SpooledSets extends AbstractList<EncodedExamples> implements RandomA
     @Override
     public EncodedExamples get(int index) {
         Extent set = sets.get(index);
-        return EncodedExamples.parse(spool.read(set.start(), set.length()).array());
+        return EncodedExamples.wrap(spool.read(set.start(), set.length()).array());
+    }
+
+    /** The hash of each set, without reading it. */
+    List<BlobId> ids() {
+        return sets.stream().map(Extent::id).toList();
     }
 
     @Override

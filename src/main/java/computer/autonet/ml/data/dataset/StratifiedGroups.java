@@ -94,7 +94,12 @@ final class StratifiedGroups {
     }
 
     private boolean canSpare(Group group) {
-        return group.sizes().keySet().stream().allMatch(label -> heldGroups[label] < spare(classGroups[label]));
+        for (int label : group.sizes().keySet()) {
+            if (heldGroups[label] >= spare(classGroups[label])) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private double gain(Group group, long[] shares) {

@@ -50,6 +50,8 @@ final class TableProfile {
         options.categorical().forEach(name -> table.find(name).ifPresent(categorical::add));
         wanted.forEach(index ->
                 columns.put(index, new ColumnProfile(categorical.contains(index), table.revision(), this::reserve)));
+        int[] indices = columns.keySet().stream().mapToInt(Integer::intValue).toArray();
+        ColumnProfile[] profiles = columns.values().toArray(ColumnProfile[]::new);
         table.forEach("scanning", row -> {
             totals.notice(row);
             boolean used = label.isEmpty() || label.get().rows().test(row);
@@ -62,13 +64,14 @@ final class TableProfile {
             } else {
                 rows.leaveOut(row, labelIndex);
             }
-            columns.forEach((index, column) -> {
+            for (int i = 0; i < indices.length; i++) {
+                int index = indices[i];
                 if (used || index == labelIndex) {
-                    column.add(row.line(), row.cell(index), row.type(index));
+                    profiles[i].add(row.line(), row.cell(index), row.type(index));
                 } else {
-                    column.skip(row.cell(index));
+                    profiles[i].skip(row.cell(index));
                 }
-            });
+            }
         });
     }
 

@@ -1,16 +1,16 @@
 package computer.autonet.ml.data.dataset;
 
-import java.util.HashSet;
-import java.util.Set;
 import computer.autonet.ml.data.column.CellTally;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.table.TableRow;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -30,7 +30,7 @@ final class TotalRows {
     private static final Pattern CLEAR = Pattern.compile("(?:.* (?=\\p{Lu}))?(?iu:" + TOTALS + "):?");
 
     private static final int MAX_WORD_CHARS = 14;
-private static final int MAX_ORDINARY = 10_000;
+    private static final int MAX_ORDINARY = 10_000;
 
     /** The number of columns with such words that are checked, from the left. */
     private static final int MAX_COLUMNS = 8;
@@ -74,8 +74,8 @@ private static final int MAX_ORDINARY = 10_000;
     private final List<String> kept;
     private final BitSet columns = new BitSet();
 
-/** Cells without such a word. Most repeat, and a lookup is cheaper than the pattern. */
-private final Set<String> ordinary = new HashSet<>();
+    /** Cells without such a word. Most repeat, and a lookup is cheaper than the pattern. */
+    private final Set<String> ordinary = new HashSet<>();
 
     /** @param kept columns whose words the user declared to be categories */
     TotalRows(TableFile table, List<String> kept) {
@@ -87,23 +87,33 @@ private final Set<String> ordinary = new HashSet<>();
     void notice(TableRow row) {
         for (int i = 0; table.revision().isCurrent() && i < table.columns().size(); i++) {
             String cell = row.cell(i);
-if (mayHaveWord(cell) && !columns.get(i) && !ordinary.contains(cell)) {
-if (word(cell).isPresent()) { columns.set(i); } else if (ordinary.size() < MAX_ORDINARY) { ordinary.add(cell); }
-}
+            if (mayHaveWord(cell) && !columns.get(i) && !ordinary.contains(cell)) {
+                if (word(cell).isPresent()) {
+                    columns.set(i);
+                } else if (ordinary.size() < MAX_ORDINARY) {
+                    ordinary.add(cell);
+                }
+            }
         }
     }
 
     /** The cell's last or first word, if it announces a total. */
     private static Optional<String> word(String cell) {
-        if (!mayHaveWord(cell)) { return Optional.empty(); }
-int space = cell.indexOf(' ');
+        if (!mayHaveWord(cell)) {
+            return Optional.empty();
+        }
+        int space = cell.indexOf(' ');
         Optional<String> last = known(cell.substring(cell.lastIndexOf(' ') + 1));
         return last.isPresent() || space < 0 ? last : known(cell.substring(0, space));
     }
 
-    private static boolean mayHaveWord(String cell) { return cell.length() >= 2 && cell.length() <= MAX_CHARS && (Character.isLetter(cell.charAt(0)) || cell.indexOf(' ') >= 0); }
+    private static boolean mayHaveWord(String cell) {
+        return cell.length() >= 2
+                && cell.length() <= MAX_CHARS
+                && (Character.isLetter(cell.charAt(0)) || cell.indexOf(' ') >= 0);
+    }
 
-private static Optional<String> known(String word) {
+    private static Optional<String> known(String word) {
         return Optional.of(word.replace(":", ""))
                 .filter(each -> each.length() <= MAX_WORD_CHARS)
                 .map(each -> each.toLowerCase(Locale.ROOT))

@@ -118,8 +118,10 @@ final class TreeEncoding {
                 values[i] = readers.get(i).applyAsDouble(row);
                 hash = new SplittableRandom(hash + Double.doubleToLongBits(values[i])).nextLong();
             }
-            if (lowest.size() == size && hash > lowest.lastKey()) { return; }
-lowest.put(lowest.containsKey(hash) ? hash + 1 : hash, values);
+            if (lowest.size() == size && hash > lowest.lastKey()) {
+                return;
+            }
+            lowest.put(lowest.containsKey(hash) ? hash + 1 : hash, values);
             if (lowest.size() > size) {
                 lowest.pollLastEntry();
             }

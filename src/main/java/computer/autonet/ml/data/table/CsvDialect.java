@@ -1,26 +1,21 @@
 package computer.autonet.ml.data.table;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.Optional;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.DataLimits;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import org.apache.commons.csv.CSVException;
-import org.apache.commons.csv.CSVFormat;
-import org.apache.commons.csv.CSVParser;
-import org.apache.commons.csv.CSVRecord;
 
 /** A way to separate cells. When two fit a file equally well, the earlier one is chosen. */
 enum CsvDialect {
@@ -123,10 +118,12 @@ enum CsvDialect {
     private boolean readSample(String text, List<TableRow> rows) {
         try {
             ReadAhead.Source source = rows(new StringReader(text), "", line -> {});
-for (Optional<TableRow> row = source.next(); row.isPresent(); row = source.next()) {
-if (row.get().usedWidth() > 0 && rows.add(row.get()) && rows.size() == SAMPLE_ROWS) { break; }
-}
-return true;
+            for (Optional<TableRow> row = source.next(); row.isPresent(); row = source.next()) {
+                if (row.get().usedWidth() > 0 && rows.add(row.get()) && rows.size() == SAMPLE_ROWS) {
+                    break;
+                }
+            }
+            return true;
         } catch (DataException | IOException misquoted) {
             return false;
         }
@@ -135,33 +132,41 @@ return true;
     /** Passes each row to {@code more}, until it returns false. Blank lines at the end are rows only in a single column. */
     void read(DataFile file, Predicate<TableRow> more) throws IOException {
         try (TableText text = TableText.open(file)) {
-            ReadAhead.forEach(rows(text, file.name(), text::startRow), this == SINGLE_COLUMN ? more : withoutTrailingBlanks(more));
+            ReadAhead.forEach(
+                    rows(text, file.name(), text::startRow),
+                    this == SINGLE_COLUMN ? more : withoutTrailingBlanks(more));
         }
     }
 
     private static Predicate<TableRow> withoutTrailingBlanks(Predicate<TableRow> more) {
-var blank = new AtomicLong();
-return row -> {
-if (row.cells().size() == 1 && row.cell(0).isEmpty()) { blank.incrementAndGet(); return true; }
-while (blank.get() > 0) {
-if (!more.test(new TableRow(row.line() - blank.getAndDecrement(), List.of()))) { return false; }
-}
-return more.test(row);
-};
-}
+        var blank = new AtomicLong();
+        return row -> {
+            if (row.cells().size() == 1 && row.cell(0).isEmpty()) {
+                blank.incrementAndGet();
+                return true;
+            }
+            while (blank.get() > 0) {
+                if (!more.test(new TableRow(row.line() - blank.getAndDecrement(), List.of()))) {
+                    return false;
+                }
+            }
+            return more.test(row);
+        };
+    }
 
-private ReadAhead.Source rows(Reader text, String name, LongConsumer rowStarts) {
-var lexer = new CsvLexer(text, delimiter, this != UNQUOTED_TAB);
-return () -> {
-long line = lexer.line();
-rowStarts.accept(line);
-try {
-return lexer.next().map(cells -> TableRow.cleaned(line, this == SPACE ? SPACES.split(cells[0], -1) : cells));
-} catch (CsvLexer.MisquotedException e) {
-throw DataException.malformed(
-name + ", line " + line + ": a quoted cell is not closed, or text follows its closing quote",
-"put the whole cell in quotes and double each quote inside it");
-}
-};
-}
+    private ReadAhead.Source rows(Reader text, String name, LongConsumer rowStarts) {
+        var lexer = new CsvLexer(text, delimiter, this != UNQUOTED_TAB);
+        return () -> {
+            long line = lexer.line();
+            rowStarts.accept(line);
+            try {
+                return lexer.next()
+                        .map(cells -> TableRow.cleaned(line, this == SPACE ? SPACES.split(cells[0], -1) : cells));
+            } catch (CsvLexer.MisquotedException e) {
+                throw DataException.malformed(
+                        name + ", line " + line + ": a quoted cell is not closed, or text follows its closing quote",
+                        "put the whole cell in quotes and double each quote inside it");
+            }
+        };
+    }
 }

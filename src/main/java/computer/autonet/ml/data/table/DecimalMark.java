@@ -1,9 +1,9 @@
 package computer.autonet.ml.data.table;
 
-import java.util.stream.DoubleStream;
 import com.fasterxml.jackson.core.io.NumberInput;
 import java.math.BigDecimal;
 import java.util.regex.Pattern;
+import java.util.stream.DoubleStream;
 
 /** A convention for writing numbers. The other mark, a space or an apostrophe may separate thousands. */
 public enum DecimalMark {
@@ -15,7 +15,8 @@ public enum DecimalMark {
     /** A double holds every integer of this many digits exactly, so one division rounds correctly. */
     private static final int EXACT_DIGITS = 15;
 
-private static final double[] POWERS_OF_TEN = DoubleStream.iterate(1, power -> 10 * power).limit(EXACT_DIGITS + 1).toArray();
+    private static final double[] POWERS_OF_TEN =
+            DoubleStream.iterate(1, power -> 10 * power).limit(EXACT_DIGITS + 1).toArray();
 
     private final char mark;
     private final char other;
@@ -67,20 +68,31 @@ private static final double[] POWERS_OF_TEN = DoubleStream.iterate(1, power -> 1
         for (int i = start; i < length; i++) {
             char c = cell.charAt(i);
             if (c >= '0' && c <= '9') {
-digits = digits * 10 + (c - '0'); count++;
-} else if (c == mark && wholeDigits < 0) { wholeDigits = count;
-} else if (c == other && (!hasGroupAfter(cell, i) || cell.charAt(start) == '0')) { return Double.NaN;
-} else if (c != other || count == 0 || count > 3 || wholeDigits >= 0 || !isLastGroup(cell, i)) { return parseAnyForm(cell); }
-}
-if (count > EXACT_DIGITS) { return NumberInput.parseDouble(cell.replace(mark, '.'), true) + 0.0; }
-return count == 0 ? Double.NaN : (double) (digits * (1 - 2 * start)) / POWERS_OF_TEN[wholeDigits < 0 ? 0 : count - wholeDigits];
-}
+                digits = digits * 10 + (c - '0');
+                count++;
+            } else if (c == mark && wholeDigits < 0) {
+                wholeDigits = count;
+            } else if (c == other && (!hasGroupAfter(cell, i) || cell.charAt(start) == '0')) {
+                return Double.NaN;
+            } else if (c != other || count == 0 || count > 3 || wholeDigits >= 0 || !isLastGroup(cell, i)) {
+                return parseAnyForm(cell);
+            }
+        }
+        if (count > EXACT_DIGITS) {
+            return NumberInput.parseDouble(cell.replace(mark, '.'), true) + 0.0;
+        }
+        return count == 0
+                ? Double.NaN
+                : (double) (digits * (1 - 2 * start)) / POWERS_OF_TEN[wholeDigits < 0 ? 0 : count - wholeDigits];
+    }
 
-private static boolean isLastGroup(String cell, int index) {
-int end = index + 1;
-while (end < cell.length() && cell.charAt(end) >= '0' && cell.charAt(end) <= '9') { end++; }
-return end == cell.length() && end == index + 4;
-}
+    private static boolean isLastGroup(String cell, int index) {
+        int end = index + 1;
+        while (end < cell.length() && cell.charAt(end) >= '0' && cell.charAt(end) <= '9') {
+            end++;
+        }
+        return end == cell.length() && end == index + 4;
+    }
 
     private static boolean hasGroupAfter(String cell, int index) {
         int end = index + 4;

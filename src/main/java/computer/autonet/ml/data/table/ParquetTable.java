@@ -47,9 +47,11 @@ final class ParquetTable extends TableFile {
     }
 
     @Override
-public long expectedRows() { return parquet.rows(); }
+    public long expectedRows() {
+        return parquet.rows();
+    }
 
-@Override
+    @Override
     public String format() {
         return "Parquet";
     }

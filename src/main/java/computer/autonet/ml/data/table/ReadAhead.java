@@ -61,7 +61,12 @@ final class ReadAhead {
             }
             return new Batch(rows, () -> true, true);
         } catch (IOException | RuntimeException e) {
-            return new Batch(rows, () -> { throw e; }, false);
+            return new Batch(
+                    rows,
+                    () -> {
+                        throw e;
+                    },
+                    false);
         }
     }
 }

@@ -1,16 +1,16 @@
 package computer.autonet.ml.data.table;
 
-import computer.autonet.ml.data.Cancellation;
-import computer.autonet.support.ProgressMeter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.port.file.FileFormat;
+import computer.autonet.support.ProgressMeter;
 import java.io.IOException;
 import java.util.BitSet;
 import java.util.Collection;
@@ -37,7 +37,7 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
 
     private Predicate<TableRow> weightless = row -> false;
     private Predicate<TableRow> unusable = row -> false;
-private long knownRows = ProgressMeter.UNKNOWN;
+    private long knownRows = ProgressMeter.UNKNOWN;
 
     TableFile(DataFile file) {
         this.file = file;
@@ -118,16 +118,22 @@ private long knownRows = ProgressMeter.UNKNOWN;
     }
 
     /** The same, and shows the progress of an {@code activity} such as "scanning". */
-public final void forEach(String activity, Consumer<TableRow> rows) {
-try (var meter = ProgressMeter.start(activity + " " + name, expectedRows(), "rows")) {
-forEach(row -> { Cancellation.check(); rows.accept(row); meter.advance(1); });
-}
-}
+    public final void forEach(String activity, Consumer<TableRow> rows) {
+        try (var meter = ProgressMeter.start(activity + " " + name, expectedRows(), "rows")) {
+            forEach(row -> {
+                Cancellation.check();
+                rows.accept(row);
+                meter.advance(1);
+            });
+        }
+    }
 
-/** The rows of the last whole pass, or else {@link ProgressMeter#UNKNOWN}. The first pass over a text shows its bytes instead. */
-public long expectedRows() { return knownRows; }
+    /** The rows of the last whole pass, or else {@link ProgressMeter#UNKNOWN}. The first pass over a text shows its bytes instead. */
+    public long expectedRows() {
+        return knownRows;
+    }
 
-/** Also streams the rows of weight 0, which a total includes. */
+    /** Also streams the rows of weight 0, which a total includes. */
     public final void forEach(Consumer<TableRow> rows, Consumer<TableRow> weightlessRows) {
         var count = new AtomicLong();
         var found = new AtomicLong();
@@ -154,7 +160,7 @@ public long expectedRows() { return knownRows; }
             throw DataException.unreadable(name, e);
         }
         knownRows = found.get();
-if (found.get() == 0) {
+        if (found.get() == 0) {
             throw empty(name);
         }
     }

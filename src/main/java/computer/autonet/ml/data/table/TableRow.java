@@ -15,7 +15,9 @@ public record TableRow(long line, List<String> cells, List<CellType> types, List
     /** A row of untyped cells, which are cleaned here. */
     static TableRow cleaned(long line, String[] originals) {
         String[] cells = new String[originals.length];
-        for (int i = 0; i < cells.length; i++) { cells[i] = Cells.clean(originals[i]); }
+        for (int i = 0; i < cells.length; i++) {
+            cells[i] = Cells.clean(originals[i]);
+        }
         return new TableRow(
                 line,
                 Arrays.asList(cells),

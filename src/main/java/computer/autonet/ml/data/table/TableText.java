@@ -82,7 +82,11 @@ final class TableText extends Reader {
         int end = offset;
         for (int i = offset; i < offset + count; i++) {
             char c = text[i];
-if (c > '\r' && c < UNDECODABLE) { text[end++] = c; previous = c; continue; }
+            if (c > '\r' && c < UNDECODABLE) {
+                text[end++] = c;
+                previous = c;
+                continue;
+            }
             if (c == 0 || (c == UNDECODABLE && !Character.isHighSurrogate(previous))) {
                 throw DataException.malformed(
                         name + ", line " + line + ": "

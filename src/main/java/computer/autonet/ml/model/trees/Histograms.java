@@ -3,6 +3,7 @@ package computer.autonet.ml.model.trees;
 import computer.autonet.ml.tensor.ParallelLoop;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /** Sums packed {@link Gradients} by bin, for the columns of one tree. A histogram is one array with each column's bins in turn. */
 final class Histograms {
@@ -13,11 +14,18 @@ final class Histograms {
     private static final int BLOCK_ROWS = 1_024;
 
     private final List<BinnedColumn> columns;
+    private final Optional<PackedBins> packed;
     private final int[] offsets;
     private final long[] gradients;
     private final ParallelLoop loop;
 
     Histograms(List<BinnedColumn> columns, Gradients gradients, ParallelLoop loop) {
+        this(columns, Optional.empty(), gradients, loop);
+    }
+
+    /** @param packed the same bins, which are faster to sum in a large table */
+    Histograms(List<BinnedColumn> columns, Optional<PackedBins> packed, Gradients gradients, ParallelLoop loop) {
+        this.packed = packed;
         this.columns = columns;
         this.gradients = gradients.packed();
         this.loop = loop;
@@ -43,6 +51,28 @@ final class Histograms {
     /** Overwrites {@code histogram} with the sums of a range of {@code rows}. */
     void fill(long[] histogram, int[] rows, int from, int to) {
         Arrays.fill(histogram, 0, size(), 0);
+        packed.ifPresentOrElse(
+                bins -> addPacked(histogram, bins, rows, from, to), () -> addColumns(histogram, rows, from, to));
+    }
+
+    private void addPacked(long[] histogram, PackedBins bins, int[] rows, int from, int to) {
+        loop.run(bins.wordsPerRow(), (long) columns.size() * (to - from), (firstWord, endWord) -> {
+            long[] words = new long[Math.min(BLOCK_ROWS, to - from)];
+            long[] gathered = new long[words.length];
+            for (int start = from; start < to; start += BLOCK_ROWS) {
+                int count = Math.min(BLOCK_ROWS, to - start);
+                for (int i = 0; i < count; i++) {
+                    gathered[i] = gradients[rows[start + i]];
+                }
+                for (int word = firstWord; word < endWord; word++) {
+                    bins.gather(word, rows, start, count, words);
+                    PackedBins.add(histogram, offsets, word, words, gathered, count);
+                }
+            }
+        });
+    }
+
+    private void addColumns(long[] histogram, int[] rows, int from, int to) {
         loop.run((columns.size() + GROUP - 1) / GROUP, (long) columns.size() * (to - from), (firstGroup, endGroup) -> {
             int endColumn = Math.min(columns.size(), GROUP * endGroup);
             for (int start = from; start < to; start += BLOCK_ROWS) {

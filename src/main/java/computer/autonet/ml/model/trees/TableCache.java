@@ -15,6 +15,10 @@ import java.util.List;
  */
 final class TableCache {
     private static final int MAX_ENTRIES = 128;
+
+    /** Enough for the start of every round that may still be checked. */
+    private static final int MAX_SCORES_PER_SET = 6;
+
     private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 16;
 
     private sealed interface Entry {
@@ -23,7 +27,7 @@ final class TableCache {
 
     private record Bins(BlobId examples, List<BinnedColumn> columns, long bytes) implements Entry {}
 
-    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    @SuppressWarnings("ArrayRecordComponent") // Compared by identity.
     private record Scores(BlobId examples, TreeEnsemble ensemble, float[][] values, long bytes) implements Entry {}
 
     /** The least recently used entry comes first. */
@@ -37,7 +41,7 @@ final class TableCache {
         this.loop = loop;
     }
 
-    List<BinnedColumn> columns(EncodedExamples examples) {
+    synchronized List<BinnedColumn> columns(EncodedExamples examples) {
         for (int i = 0; i < entries.size(); i++) {
             if (entries.get(i) instanceof Bins bins && bins.examples().equals(examples.id())) {
                 entries.add(entries.remove(i));
@@ -50,7 +54,7 @@ final class TableCache {
     }
 
     /** The ensemble's scores by output and row. The caller must not change them. */
-    float[][] scores(TreeEnsemble ensemble, EncodedExamples examples) {
+    synchronized float[][] scores(TreeEnsemble ensemble, EncodedExamples examples) {
         int longest = -1;
         int known = 0;
         for (int i = entries.size() - 1; i >= 0; i--) {
@@ -83,6 +87,13 @@ final class TableCache {
             long floats = (long) scores.length * examples.count()
                     + (long) ensemble.steps() * ensemble.shape().stepSize();
             add(new Scores(examples.id(), ensemble, scores, Float.BYTES * floats));
+            List<Entry> alike = entries.stream()
+                    .filter(entry ->
+                            entry instanceof Scores other && other.examples().equals(examples.id()))
+                    .toList();
+            if (alike.size() > MAX_SCORES_PER_SET) {
+                entries.remove(alike.get(0));
+            }
         }
         return scores;
     }

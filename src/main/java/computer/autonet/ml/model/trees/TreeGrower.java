@@ -4,26 +4,34 @@ import computer.autonet.ml.tensor.ParallelLoop;
 import computer.autonet.protocol.learning.Tree;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Grows trees on one binned table, always splitting the leaf with the largest gain (TREE-06). It reuses its buffers between trees. */
 final class TreeGrower {
 
+    /** The columns of a smaller table stay in the processor's cache. */
+    private static final int MIN_PACKED_ROWS = 50_000;
+
     private final TreeSettings settings;
     private final List<BinnedColumn> columns;
-    private final ParallelLoop loop;
+    private final Optional<PackedBins> packed;
+    private final Supplier<ParallelLoop> loop;
     private final RowPartition sampled;
     private final RowPartition unsampled;
     private final long[][] leafHistograms;
     private long checksum;
 
-    TreeGrower(TreeSettings settings, List<BinnedColumn> columns, int rows, ParallelLoop loop) {
+    /** @param loop gives the threads that the next tree may use */
+    TreeGrower(TreeSettings settings, List<BinnedColumn> columns, int rows, Supplier<ParallelLoop> loop) {
         this.settings = settings;
         this.columns = columns;
         this.loop = loop;
+        packed = rows < MIN_PACKED_ROWS ? Optional.empty() : Optional.of(new PackedBins(columns, rows));
         int[] scratch = new int[rows];
         sampled = new RowPartition(scratch);
         unsampled = new RowPartition(scratch);
@@ -74,7 +82,7 @@ final class TreeGrower {
             this.gradients = gradients;
             this.random = random;
             randomThresholds = 100 * uniform() < settings.randomPercent();
-            histograms = new Histograms(columns, gradients, loop);
+            histograms = new Histograms(columns, packed, gradients, loop.get());
             columnOrder = IntStream.range(0, columns.size()).toArray();
         }
 

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
  * the mispredictions of walking one row at a time.
  */
 final class TreeScorer {
-    private static final int BLOCK_ROWS = 1_024;
+    private static final int BLOCK_ROWS = 2_048;
     private static final int COST_PER_TREE = 20;
 
     private final EncodedExamples examples;

@@ -16,11 +16,13 @@ import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.learning.Tree;
 import computer.autonet.protocol.learning.TreeEnsemble;
+import computer.autonet.support.ProgressMeter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Boosts and evaluates the trees of one manifest. A training step appends one tree per output (TREE-07). */
 final class TreesModel implements TrainableModel {
@@ -37,6 +39,7 @@ final class TreesModel implements TrainableModel {
     private final Objective objective;
     private final ParallelLoop loop;
     private final TableCache cache;
+    private final AtomicInteger trainings = new AtomicInteger();
 
     TreesModel(ModelManifest manifest, TreeSettings settings, ClassWeights weights, int threads) {
         this.manifest = manifest;
@@ -62,10 +65,29 @@ final class TreesModel implements TrainableModel {
 
     @Override
     public TrainedSegment advance(TrainingPlan plan, TrainingPoint from, EncodedExamples examples) {
+        trainings.incrementAndGet();
+        try (var meter = ProgressMeter.start("growing trees", plan.nextPoint(from.step()) - from.step(), "steps")) {
+            return grow(plan, from, examples, meter);
+        } finally {
+            trainings.decrementAndGet();
+        }
+    }
+
+    /** Half of a tree's work is serial, so whole trainings use several cores better. */
+    @Override
+    public boolean trainsConcurrently() {
+        return true;
+    }
+
+    private ParallelLoop shareOfThreads() {
+        return new ParallelLoop(Math.max(1, loop.threads() / trainings.get()));
+    }
+
+    private TrainedSegment grow(TrainingPlan plan, TrainingPoint from, EncodedExamples examples, ProgressMeter meter) {
         TreeEnsemble base = read(from.parameters(), examples);
         float[][] scores = TableCache.copy(cache.scores(base, examples));
         var loss = new BoostingLoss(examples, weights);
-        var grower = new TreeGrower(settings, cache.columns(examples), examples.count(), loop);
+        var grower = new TreeGrower(settings, cache.columns(examples), examples.count(), this::shareOfThreads);
         long seed = new SplittableRandom(plan.seed()).nextLong();
         List<Tree> grown = new ArrayList<>();
         float[] losses = new float[plan.nextPoint(from.step()) - from.step()];
@@ -77,6 +99,7 @@ final class TreesModel implements TrainableModel {
                 grown.addAll(boost(loss, grower, scores, step == 0, rate, new SplittableRandom(seed + step)));
             }
             losses[i] = withChecksum(meanLoss, grower.takeChecksum());
+            meter.advance(1);
         }
         return new TrainedSegment(
                 new TrainingPoint(

@@ -55,9 +55,11 @@ public final class ParquetFile {
     }
 
     /** The number of records that the footer declares. */
-public long rows() { return footer.groups.stream().mapToLong(ParquetFooter.Group::rows).sum(); }
+    public long rows() {
+        return footer.groups.stream().mapToLong(ParquetFooter.Group::rows).sum();
+    }
 
-/** The column names, unless a field is nested. */
+    /** The column names, unless a field is nested. */
     public Optional<List<String>> flatColumns() {
         return root.children().stream()
                         .anyMatch(
