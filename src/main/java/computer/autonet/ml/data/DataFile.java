@@ -11,6 +11,8 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import org.apache.commons.io.input.ProxyInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,10 +64,19 @@ public final class DataFile {
         return Decompressor.open(this, Files.newInputStream(path));
     }
 
-    /** The same for a whole pass, whose progress is shown until the stream is closed. */
-    public InputStream openWithProgress() throws IOException {
-        return Decompressor.open(
-                this, ProgressMeter.reading("reading " + name, Files.size(path), Files.newInputStream(path)));
+    /** The same; {@code stored} is told how many bytes each read takes from the file. */
+    public InputStream open(LongConsumer stored) throws IOException {
+        return Decompressor.open(this, new ProxyInputStream(Files.newInputStream(path)) {
+            @Override
+            protected void afterRead(int count) {
+                stored.accept(Math.max(0, count));
+            }
+        });
+    }
+
+    /** Starts a meter for one pass over the file's stored bytes. */
+    public ProgressMeter meter() throws IOException {
+        return ProgressMeter.start("reading " + name, Files.size(path), ProgressMeter.BYTES);
     }
 
     /** The first bytes of the decompressed content. */

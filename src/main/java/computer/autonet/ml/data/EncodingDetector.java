@@ -81,7 +81,8 @@ final class EncodingDetector {
     }
 
     private void scan(DataFile file) throws IOException {
-        try (InputStream in = file.openWithProgress()) {
+        try (var meter = file.meter();
+                InputStream in = file.open(meter::advance)) {
             byte[] buffer = new byte[1 << 16];
             for (int count = in.read(buffer); count >= 0; count = in.read(buffer)) {
                 for (int i = 0; i < count; i++) {

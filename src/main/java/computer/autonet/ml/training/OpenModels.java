@@ -44,6 +44,7 @@ final class OpenModels {
     private final ThreadPoolExecutor concurrentTrainings;
 
     private final Executor jobs;
+    private final Executor concurrentJobs;
     private final Executor loaders;
 
     OpenModels(int threads, ComputeEngine engine) {
@@ -58,6 +59,7 @@ final class OpenModels {
         this.threads = threads;
         int atOnce = (int) Math.min(threads, Runtime.getRuntime().maxMemory() / HEAP_PER_TRAINING);
         concurrentTrainings = atOnce < 2 ? executor : pool(atOnce);
+        concurrentJobs = context.apply(concurrentTrainings);
     }
 
     private static ThreadPoolExecutor pool(int size) {
@@ -81,8 +83,8 @@ final class OpenModels {
     /** As {@link #run}, but beside other trainings if the model allows it. */
     <T> CompletionStage<T> train(ModelManifest manifest, BlobSource blobs, Function<TrainableModel, T> work) {
         return model(manifest, blobs)
-                .thenCompose(model ->
-                        submit(model.trainsConcurrently() ? concurrentTrainings : executor, () -> work.apply(model)));
+                .thenCompose(
+                        model -> submit(model.trainsConcurrently() ? concurrentJobs : jobs, () -> work.apply(model)));
     }
 
     synchronized void shutDown() {
@@ -141,11 +143,11 @@ final class OpenModels {
     }
 
     private <T> CompletionStage<T> submit(Supplier<T> work) {
-        return submit(executor, work);
+        return submit(jobs, work);
     }
 
     /** Completes on another thread, so that a caller's continuation never delays training. */
-    private static <T> CompletionStage<T> submit(ThreadPoolExecutor executor, Supplier<T> work) {
+    private static <T> CompletionStage<T> submit(Executor jobs, Supplier<T> work) {
         try {
             return CompletableFuture.supplyAsync(work, jobs).whenCompleteAsync((result, failure) -> {});
         } catch (RejectedExecutionException e) {

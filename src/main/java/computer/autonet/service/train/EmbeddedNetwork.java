@@ -61,7 +61,7 @@ final class EmbeddedNetwork implements AutoCloseable {
     private static final long REWARD_ATN = 100;
     private static final SigningKey OWNER = key("owner");
 
-    /** Parameters times rounds. Smaller jobs do not repay loading the native cipher. */
+    /** Parameters times rounds, where each tree is sent only once. Smaller jobs do not repay loading the native cipher. */
     private static final int NATIVE_SEALING_SIZE = 100_000;
 
     /** The rules version of a run whose marker names none. */
@@ -98,7 +98,8 @@ final class EmbeddedNetwork implements AutoCloseable {
         int rulesVersion = claim(folder, fingerprint);
         long rounds = order.schedule().totalRounds();
         if (order.jobs().stream()
-                .anyMatch(job -> job.initial().manifest().parameterCount() * rounds >= NATIVE_SEALING_SIZE)) {
+                .anyMatch(job -> job.initial().manifest().parameterCount() * (job.growsTrees() ? 1 : rounds)
+                        >= NATIVE_SEALING_SIZE)) {
             // Java's cipher gives the same bytes, so nothing has to wait for the library.
             DaemonThreads.start("autonet-cipher", NativeBulk::useForSealing);
         }

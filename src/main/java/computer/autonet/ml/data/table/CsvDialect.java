@@ -117,7 +117,7 @@ enum CsvDialect {
 
     private boolean readSample(String text, List<TableRow> rows) {
         try {
-            ReadAhead.Source source = rows(new StringReader(text), "", line -> {});
+            RowPrefetch.Source source = rows(new StringReader(text), "", line -> {});
             for (Optional<TableRow> row = source.next(); row.isPresent(); row = source.next()) {
                 if (row.get().usedWidth() > 0 && rows.add(row.get()) && rows.size() == SAMPLE_ROWS) {
                     break;
@@ -132,9 +132,10 @@ enum CsvDialect {
     /** Passes each row to {@code more}, until it returns false. Blank lines at the end are rows only in a single column. */
     void read(DataFile file, Predicate<TableRow> more) throws IOException {
         try (TableText text = TableText.open(file)) {
-            ReadAhead.forEach(
+            RowPrefetch.forEach(
                     rows(text, file.name(), text::startRow),
-                    this == SINGLE_COLUMN ? more : withoutTrailingBlanks(more));
+                    this == SINGLE_COLUMN ? more : withoutTrailingBlanks(more),
+                    text::showProgress);
         }
     }
 
@@ -154,7 +155,7 @@ enum CsvDialect {
         };
     }
 
-    private ReadAhead.Source rows(Reader text, String name, LongConsumer rowStarts) {
+    private RowPrefetch.Source rows(Reader text, String name, LongConsumer rowStarts) {
         var lexer = new CsvLexer(text, delimiter, this != UNQUOTED_TAB);
         return () -> {
             long line = lexer.line();

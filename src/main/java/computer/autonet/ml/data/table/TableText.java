@@ -3,13 +3,14 @@ package computer.autonet.ml.data.table;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.DataLimits;
+import computer.autonet.support.ProgressMeter;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.CodingErrorAction;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** The characters of a text file. All line ends become {@code \n}, and the limit on the size of a row is enforced. */
 final class TableText extends Reader {
@@ -19,26 +20,36 @@ final class TableText extends Reader {
     private final String name;
     private final Charset charset;
     private final Reader decoded;
+    private final ProgressMeter meter;
+    private final Thread owner = Thread.currentThread();
+    private final AtomicLong unreportedBytes = new AtomicLong();
     private long line = 1;
     private long total;
     private long rowStart;
     private long rowLine = 1;
     private char previous;
 
-    private TableText(String name, InputStream in, Charset charset) {
-        this.name = name;
-        this.charset = charset;
+    private TableText(DataFile file) throws IOException {
+        this.name = file.name();
+        this.charset = file.charset();
         this.decoded = new InputStreamReader(
-                in,
+                file.open(unreportedBytes::addAndGet),
                 charset.newDecoder()
                         .onMalformedInput(CodingErrorAction.REPLACE)
                         .onUnmappableCharacter(CodingErrorAction.REPLACE)
                         .replaceWith("" + UNDECODABLE));
+        this.meter = file.meter();
     }
 
     static TableText open(DataFile file) throws IOException {
-        Charset charset = file.charset();
-        return new TableText(file.name(), file.openWithProgress(), charset);
+        return new TableText(file);
+    }
+
+    /** Listeners expect progress on the thread that opened the text, so that thread calls this while another one reads. */
+    void showProgress() {
+        if (Thread.currentThread().equals(owner)) {
+            meter.advance(unreportedBytes.getAndSet(0));
+        }
     }
 
     /** The start of the text, long enough to hold one row of any permitted size. */
@@ -75,6 +86,7 @@ final class TableText extends Reader {
             kept = normalize(target, offset, count);
         }
         total += kept;
+        showProgress();
         return kept;
     }
 
@@ -107,6 +119,8 @@ final class TableText extends Reader {
 
     @Override
     public void close() throws IOException {
-        decoded.close();
+        try (meter) {
+            decoded.close();
+        }
     }
 }

@@ -10,7 +10,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-class ReadAheadTest {
+class RowPrefetchTest {
     private static final int ROWS = 5_000;
     private static final List<String> CELLS = List.of("x".repeat(1_000));
 
@@ -26,24 +26,27 @@ class ReadAheadTest {
 
     @Test
     void anErrorComesAfterAllEarlierRowsInOrder() {
-        assertThatThrownBy(() -> ReadAhead.forEach(this::next, row -> row.line() == seen.incrementAndGet()))
+        assertThatThrownBy(() -> RowPrefetch.forEach(this::next, row -> row.line() == seen.incrementAndGet(), () -> {}))
                 .hasMessage("damaged");
         assertThat(seen).hasValue(ROWS);
     }
 
     @Test
     void aCallerThatStopsNeverSeesALaterError() throws IOException {
-        ReadAhead.forEach(this::next, row -> seen.incrementAndGet() < ROWS - 1);
+        RowPrefetch.forEach(this::next, row -> seen.incrementAndGet() < ROWS - 1, () -> {});
         assertThat(seen).hasValue(ROWS - 1);
     }
 
     @Test
     void anInterruptEndsThePass() {
         try {
-            assertThatThrownBy(() -> ReadAhead.forEach(this::next, row -> {
-                        Thread.currentThread().interrupt();
-                        return true;
-                    }))
+            assertThatThrownBy(() -> RowPrefetch.forEach(
+                            this::next,
+                            row -> {
+                                Thread.currentThread().interrupt();
+                                return true;
+                            },
+                            () -> {}))
                     .isInstanceOf(CancellationException.class);
         } finally {
             assertThat(Thread.interrupted()).isTrue();

@@ -12,7 +12,7 @@ import java.util.concurrent.Executors;
 import java.util.function.Predicate;
 
 /** Reads a table's next rows on a second thread while the caller works on the last ones. Rows and errors keep their order. */
-final class ReadAhead {
+final class RowPrefetch {
     /** Both batches then stay in the processor's cache. */
     private static final int BATCH_BYTES = 1 << 20;
 
@@ -27,10 +27,10 @@ final class ReadAhead {
     /** @param hasMore throws if reading failed after these rows */
     private record Batch(List<TableRow> rows, Cancellation.Action<Boolean, IOException> hasMore, boolean full) {}
 
-    private ReadAhead() {}
+    private RowPrefetch() {}
 
     /** Passes each row to {@code more}, until it returns false. A small table needs no thread. The source is idle afterwards. */
-    static void forEach(Source source, Predicate<TableRow> more) throws IOException {
+    static void forEach(Source source, Predicate<TableRow> more, Runnable eachBatch) throws IOException {
         var pending = CompletableFuture.completedFuture(read(source));
         try {
             Batch batch;
@@ -40,6 +40,7 @@ final class ReadAhead {
                     pending = CompletableFuture.supplyAsync(() -> read(source), THREADS);
                 }
                 Cancellation.check();
+                eachBatch.run();
             } while (batch.rows().stream().allMatch(more) && batch.hasMore().run());
         } finally {
             pending.join();
