@@ -15,8 +15,12 @@ import java.util.Optional;
  * row counts (FEDL-04). One row's influence has no bound, so no privacy budget covers it.
  *
  * @param plan of the first round; its learning rate falls linearly
+ * @param shortRounds how many opening rounds take only a part of the steps, at the full rate; the others make up those steps
  */
-record AveragingRounds(TrainingPlan plan, int rounds) {
+record AveragingRounds(TrainingPlan plan, int rounds, int shortRounds) {
+    private static final int SHORT_ROUNDS = 2;
+    private static final int SHORT_DIVISOR = 4;
+
     static final StudyPreview.Sum PREVIEW = new StudyPreview.Sum(
             "rounds",
             "the row count and the model updates of the members present, so a member's absence shows its row count");
@@ -28,7 +32,13 @@ record AveragingRounds(TrainingPlan plan, int rounds) {
         int steps = study.steps().orElse(defaults.steps());
         return new AveragingRounds(
                 new TrainingPlan(manifest, 0, steps, defaults.batch(), defaults.learningRateMicros(), steps),
-                study.rounds().orElse(defaults.rounds()));
+                study.rounds().orElse(defaults.rounds()),
+                0);
+    }
+
+    /** With a rare outcome, members overfit within one full round. Short rounds give earlier models to choose from. */
+    AveragingRounds withShortStart() {
+        return new AveragingRounds(plan, rounds, SHORT_ROUNDS);
     }
 
     /** A member's {@code own} rows are absent if the split left it none. */
@@ -59,8 +69,11 @@ record AveragingRounds(TrainingPlan plan, int rounds) {
     }
 
     private TrainingPlan planOf(int round) {
-        int rate = (int) Math.max(1, (long) plan.learningRateMicros() * (rounds - round + 1) / rounds);
-        return new TrainingPlan(plan.model(), round, plan.steps(), plan.batch(), rate, plan.steps());
+        int full = rounds - shortRounds;
+        int rate = (int) Math.max(1, (long) plan.learningRateMicros() * Math.min(full, rounds - round + 1) / full);
+        int few = plan.steps() / SHORT_DIVISOR;
+        int steps = round <= shortRounds ? few : plan.steps() + shortRounds * (plan.steps() - few) / full;
+        return new TrainingPlan(plan.model(), round, steps, plan.batch(), rate, steps);
     }
 
     private static long[] weightedChange(TrainableModel model, TrainingPlan plan, float[] base, EncodedExamples rows) {
@@ -77,8 +90,9 @@ record AveragingRounds(TrainingPlan plan, int rounds) {
     private String describe() {
         return String.format(
                 Locale.ROOT,
-                "%d rounds of federated averaging, each of %,d steps of %d rows; learning rate from %.3g",
+                "%d rounds of federated averaging, %s %,d steps of %d rows; learning rate from %.3g",
                 rounds,
+                shortRounds == 0 ? "each of" : "on average of",
                 plan.steps(),
                 plan.batch(),
                 plan.learningRateMicros() / 1e6);

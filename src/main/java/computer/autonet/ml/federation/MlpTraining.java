@@ -83,7 +83,8 @@ record MlpTraining(StudySettings study, MemberTable table, TargetEncoding target
                     schema.rows(),
                     validation);
         } else {
-            var rounds = AveragingRounds.of(study, manifest, schema.rows(), sums.members());
+            var even = AveragingRounds.of(study, manifest, schema.rows(), sums.members());
+            AveragingRounds rounds = policy.keepsBestRound() && hasDefaultSchedule() ? even.withShortStart() : even;
             kept = rounds.train(policy, sums, model, model.initial(StudyRows.SEED), own, validation);
         }
         return new TrainedModel(
@@ -93,9 +94,12 @@ record MlpTraining(StudySettings study, MemberTable table, TargetEncoding target
     /** A study that sets its rounds or steps has chosen averaging. */
     private boolean dependsOnClasses() {
         return study.options().training() == StudyOptions.Training.AUTO
-                && study.rounds().isEmpty()
-                && study.steps().isEmpty()
+                && hasDefaultSchedule()
                 && target instanceof ClassTarget;
+    }
+
+    private boolean hasDefaultSchedule() {
+        return study.rounds().isEmpty() && study.steps().isEmpty();
     }
 
     private boolean needsGradients(boolean noisy) {
