@@ -1,6 +1,7 @@
 """Tests of train, load and the estimators. PythonTrainingTest runs each class, with AUTONET_PROGRAM set."""
 
 import datetime
+import io
 import json
 import multiprocessing
 import os
@@ -33,6 +34,7 @@ import autonet
 from autonet import AutonetClassifier, AutonetError, AutonetRegressor, AutonetWarning, connection
 from autonet.frames import json_lines
 from autonet.labels import Labels
+from autonet.progress import listener
 
 SDK = Path(__file__).resolve().parents[1]
 PENGUINS = SDK.parents[1] / "examples/penguins.csv"
@@ -116,6 +118,19 @@ class InFolder(unittest.TestCase):
 
 
 class WithoutProgram(InFolder):
+    def test_a_log_gets_the_status_every_ten_seconds(self):
+        with mock.patch("sys.stderr", io.StringIO()) as log, mock.patch("time.monotonic", return_value=0) as clock:
+            show = listener(True)
+            for second in range(25):
+                clock.return_value = second
+                show(autonet.Progress("status", f"at {second}"))
+        self.assertEqual(log.getvalue(), "... at 10\n... at 20\n")
+
+    def test_a_narrow_terminal_keeps_the_time_left(self):
+        with mock.patch("sys.stderr") as terminal, mock.patch.dict(os.environ, COLUMNS="40"):
+            listener(True)(autonet.Progress("status", "reading a long name: 1 of 9 rows, about 8 s left"))
+        terminal.write.assert_called_once_with("\r\x1b[2Kreading ... 1 of 9 rows, about 8 s left")
+
     def test_cells_keep_their_types_and_bits(self):
         frame = pd.DataFrame(
             {

@@ -1,8 +1,5 @@
 package computer.autonet.support;
 
-import java.io.FilterInputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Locale;
@@ -65,33 +62,6 @@ public final class ProgressMeter implements AutoCloseable {
         try (var meter = start(activity, items.size(), unit)) {
             items.forEach(item -> meter.run(1, () -> work.accept(item)));
         }
-    }
-
-    /** Meters the bytes read from a stream, until it is closed. */
-    public static InputStream reading(String activity, long bytes, InputStream source) {
-        ProgressMeter meter = start(activity, bytes, BYTES);
-        return new FilterInputStream(source) {
-            @Override
-            public int read() throws IOException {
-                int value = in.read();
-                meter.advance(value < 0 ? 0 : 1);
-                return value;
-            }
-
-            @Override
-            public int read(byte[] buffer, int offset, int length) throws IOException {
-                int count = in.read(buffer, offset, length);
-                meter.advance(Math.max(0, count));
-                return count;
-            }
-
-            @Override
-            public void close() throws IOException {
-                try (meter) {
-                    in.close();
-                }
-            }
-        };
     }
 
     /** Delays the first report, for a phase whose end is reported in another way. */

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Real calls under a clock that makes every phase long. */
-@Tag("models")
 class LongPhasesTest {
     private static final Path PENGUINS = Path.of("examples/penguins.csv");
 
@@ -51,6 +50,7 @@ class LongPhasesTest {
     }
 
     @Test
+    @Tag("integration")
     void cli23EachPhaseFromATableToItsVerifiedModelHasATimeLeft() throws IOException {
         Thread caller = Thread.currentThread();
         try (var scope = slowMachine()) {
@@ -84,6 +84,7 @@ class LongPhasesTest {
     }
 
     @Test
+    @Tag("models")
     void cli23LearningFromRewardsHasATimeLeftBeforeItsFirstRoundAndForItsBaseline() throws IOException {
         Path questions = Files.write(
                 folder.resolve("questions.jsonl"),

@@ -2,8 +2,6 @@ package computer.autonet.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,13 +72,13 @@ class ProgressMeterTest {
     }
 
     @Test
-    void onlyTheOldestMeterWithATotalIsShown() throws IOException {
+    void onlyTheOldestMeterWithATotalIsShown() {
         try (var scope = scope();
                 var unknown = ProgressMeter.start("scanning", ProgressMeter.UNKNOWN, "rows")) {
-            try (var in = ProgressMeter.reading("reading", 4 << 20, new ByteArrayInputStream(new byte[4 << 20]))) {
+            try (var bytes = ProgressMeter.start("reading", 4 << 20, ProgressMeter.BYTES)) {
                 work(unknown, 1, 1_000);
                 phase(1, 1_000);
-                assertThat(in.read(new byte[1 << 20])).isEqualTo(1 << 20);
+                bytes.advance(1 << 20);
             }
             work(unknown, 1, 1_000);
         }

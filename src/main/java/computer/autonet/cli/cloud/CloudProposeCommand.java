@@ -1,5 +1,6 @@
 package computer.autonet.cli.cloud;
 
+import computer.autonet.adapter.workload.WorkloadManifest;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
@@ -41,10 +42,7 @@ import picocli.CommandLine.Parameters;
 final class CloudProposeCommand implements Callable<Integer> {
     private static final Pattern RANGE = Pattern.compile("(\\d{1,9})(?:(?:[.][.]|-)(\\d{1,9}))?");
 
-    private static final long PROGRESS_BYTES = 128 << 20;
-
     private final CliContext context;
-    private long shownBytes;
 
     @Mixin
     OutputOptions output = new OutputOptions();
@@ -127,7 +125,8 @@ final class CloudProposeCommand implements Callable<Integer> {
         Amount funds = Parse.amount(budget);
         long lifeMillis = Parse.time("--keep", keep).toMillis();
         WorkloadFolder folder = WorkloadFolder.open(path);
-        ApprovedTerms terms = terms(folder);
+        WorkloadManifest manifest = folder.pack();
+        ApprovedTerms terms = terms(folder, manifest);
         terms.unfit(funds).ifPresent(refusal -> {
             throw CliException.users(refusal.code().name(), refusal.detail(), refusal.remedy());
         });
@@ -146,7 +145,9 @@ final class CloudProposeCommand implements Callable<Integer> {
             long version = existing.map(id -> nextVersion(cloud.state(id), proposer.circle()))
                     .orElse(1L);
             output.progress("uploading " + path);
-            if (!folder.upload(cloud, key, this::showProgress).id().equals(terms.manifest())) {
+            if (!folder.upload(cloud, key, manifest.archive().size() + manifest.lazyBytes())
+                    .id()
+                    .equals(terms.manifest())) {
                 throw CliException.users("FILE_CHANGED", path + " changed during the upload", "propose it again");
             }
             ProcessId id = existing.orElseGet(() -> session.submit(
@@ -163,13 +164,6 @@ final class CloudProposeCommand implements Callable<Integer> {
         return 0;
     }
 
-    private void showProgress(long storedBytes) {
-        if (storedBytes - shownBytes >= PROGRESS_BYTES) {
-            shownBytes = storedBytes;
-            output.progress("uploaded " + (storedBytes >> 20) + " MiB");
-        }
-    }
-
     private static long nextVersion(DeploymentState state, ProcessId circle) {
         if (!state.circle().equals(Optional.of(circle))) {
             throw CliException.users(
@@ -178,7 +172,7 @@ final class CloudProposeCommand implements Callable<Integer> {
         return state.version() + 1;
     }
 
-    private ApprovedTerms terms(WorkloadFolder folder) throws IOException {
+    private ApprovedTerms terms(WorkloadFolder folder, WorkloadManifest manifest) throws IOException {
         Matcher range = RANGE.matcher(replicas);
         if (!range.matches()) {
             throw CliException.users(
@@ -186,7 +180,7 @@ final class CloudProposeCommand implements Callable<Integer> {
         }
         int min = Integer.parseInt(range.group(1));
         return new ApprovedTerms(
-                folder.pack().id(),
+                manifest.id(),
                 min,
                 range.group(2) == null ? min : Integer.parseInt(range.group(2)),
                 Parse.amount(price),

@@ -2,6 +2,7 @@ package computer.autonet.ml.data;
 
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.port.file.FileFormat;
+import computer.autonet.support.ProgressMeter;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,7 +49,8 @@ public final class ArchiveExtractor {
         }
         if (!file.isText() && !FileFormat.of(file.path()).equals(file.format())) {
             Path plain = scratch.newPathFor(file.name());
-            try (InputStream in = file.open()) {
+            try (var meter = file.meter();
+                    InputStream in = file.open(meter::advance)) {
                 write(in, plain);
             }
             return extract(file.unpacked(plain));
@@ -68,12 +70,15 @@ public final class ArchiveExtractor {
 
     private Path extractZip(DataFile file, ZipArchive zip) throws IOException {
         Path root = newFolder(file);
-        for (var entries = zip.entries(); entries.hasNext(); ) {
-            ZipEntry entry = entries.next();
-            if (!entry.isDirectory() && !entry.getName().endsWith("\\")) {
-                try (InputStream in = zip.open(entry)) {
-                    write(in, target(file, root, entry.getName()));
+        try (var meter = ProgressMeter.start("unpacking " + file.name(), zip.entryCount(), "entries")) {
+            for (var entries = zip.entries(); entries.hasNext(); ) {
+                ZipEntry entry = entries.next();
+                if (!entry.isDirectory() && !entry.getName().endsWith("\\")) {
+                    try (InputStream in = zip.open(entry)) {
+                        write(in, target(file, root, entry.getName()));
+                    }
                 }
+                meter.advance(1);
             }
         }
         return root;
@@ -84,7 +89,8 @@ public final class ArchiveExtractor {
         var header = SizeBudget.of(file.name(), MAX_TAR_HEADER_BYTES, "bytes in one header", "unpack it first");
         SizeBudget declared = file.budget();
         var special = new NoteTally();
-        try (InputStream in = file.open();
+        try (var meter = file.meter();
+                InputStream in = file.open(meter::advance);
                 var tar = new CompleteTar(header.meter(in))) {
             InputStream content = new ProxyInputStream(tar) {
                 @Override

@@ -105,6 +105,10 @@ public final class ZipArchive implements Closeable {
         return zip.entries().asIterator();
     }
 
+    int entryCount() {
+        return zip.size();
+    }
+
     private Optional<ZipEntry> find(String entry) {
         return Optional.ofNullable(zip.getEntry(entry))
                 .or(() -> Optional.ofNullable(zip.getEntry(entry.replace('/', '\\'))));
