@@ -51,25 +51,12 @@ final class Histograms {
     /** Overwrites {@code histogram} with the sums of a range of {@code rows}. */
     void fill(long[] histogram, int[] rows, int from, int to) {
         Arrays.fill(histogram, 0, size(), 0);
-        packed.ifPresentOrElse(
-                bins -> addPacked(histogram, bins, rows, from, to), () -> addColumns(histogram, rows, from, to));
-    }
-
-    private void addPacked(long[] histogram, PackedBins bins, int[] rows, int from, int to) {
-        loop.run(bins.wordsPerRow(), (long) columns.size() * (to - from), (firstWord, endWord) -> {
-            long[] words = new long[Math.min(BLOCK_ROWS, to - from)];
-            long[] gathered = new long[words.length];
-            for (int start = from; start < to; start += BLOCK_ROWS) {
-                int count = Math.min(BLOCK_ROWS, to - start);
-                for (int i = 0; i < count; i++) {
-                    gathered[i] = gradients[rows[start + i]];
-                }
-                for (int word = firstWord; word < endWord; word++) {
-                    bins.gather(word, rows, start, count, words);
-                    PackedBins.add(histogram, offsets, word, words, gathered, count);
-                }
-            }
-        });
+        if (packed.isPresent()) {
+            packed.get().sum(gradients, rows, from, to, loop);
+            packed.get().drainTo(histogram, this);
+        } else {
+            addColumns(histogram, rows, from, to);
+        }
     }
 
     private void addColumns(long[] histogram, int[] rows, int from, int to) {

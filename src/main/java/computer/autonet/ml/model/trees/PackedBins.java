@@ -1,85 +1,101 @@
 package computer.autonet.ml.model.trees;
 
+import computer.autonet.ml.tensor.ParallelLoop;
+import java.util.Arrays;
 import java.util.List;
 
 /**
- * A copy of the bins in row order, with eight columns in a word. A leaf's rows are scattered over the table, so in column order
- * each of their cells would cost a cache miss.
+ * A copy of the bins in row order, with the codes of eight {@link ColumnBundle}s in a word. A leaf's rows are scattered over the
+ * table, so in column order each of their cells would cost a cache miss. It sums one leaf at a time.
  */
 final class PackedBins {
-    static final int COLUMNS_PER_WORD = Long.BYTES;
-
     private static final int BLOCK_ROWS = 512;
-    private static final int NO_COLUMN = -1;
+    private static final int CODES = BinnedColumn.MAX_BINS;
 
-    private final long[] words;
+    private final List<ColumnBundle> bundles;
     private final int wordsPerRow;
+    private final long[] words;
+
+    /** For each word of a row, the sums of its bundles by code. They are zero between leaves. */
+    private final long[][] sums;
 
     PackedBins(List<BinnedColumn> columns, int rows) {
-        wordsPerRow = (columns.size() + COLUMNS_PER_WORD - 1) / COLUMNS_PER_WORD;
+        bundles = ColumnBundle.of(columns);
+        wordsPerRow = (bundles.size() + Long.BYTES - 1) / Long.BYTES;
         words = new long[wordsPerRow * rows];
+        sums = new long[wordsPerRow][Long.BYTES * CODES];
+        long[] block = new long[BLOCK_ROWS];
         for (int from = 0; from < rows; from += BLOCK_ROWS) {
-            for (int column = 0; column < columns.size(); column++) {
-                pack(column, columns.get(column).bins(), from, Math.min(rows, from + BLOCK_ROWS));
+            for (int word = 0; word < wordsPerRow; word++) {
+                pack(word, from, Math.min(BLOCK_ROWS, rows - from), block);
             }
         }
     }
 
-    private void pack(int column, byte[] bins, int from, int to) {
-        int word = column / COLUMNS_PER_WORD;
-        int shift = Byte.SIZE * (column % COLUMNS_PER_WORD);
-        for (int row = from; row < to; row++) {
-            words[row * wordsPerRow + word] |= (bins[row] & 0xffL) << shift;
+    private List<ColumnBundle> bundlesOf(int word) {
+        return bundles.subList(Long.BYTES * word, Math.min(bundles.size(), Long.BYTES * (word + 1)));
+    }
+
+    private void pack(int word, int firstRow, int count, long[] block) {
+        Arrays.fill(block, 0);
+        List<ColumnBundle> own = bundlesOf(word);
+        for (int i = 0; i < own.size(); i++) {
+            own.get(i).encode(firstRow, count, Byte.SIZE * i, block);
+        }
+        for (int i = 0; i < count; i++) {
+            words[(firstRow + i) * wordsPerRow + word] = block[i];
         }
     }
 
-    int wordsPerRow() {
-        return wordsPerRow;
+    /** Sums the gradients of a range of {@code rows}, for {@link #drainTo}. */
+    void sum(long[] gradients, int[] rows, int from, int to, ParallelLoop loop) {
+        loop.run(wordsPerRow, (long) bundles.size() * (to - from), (firstWord, endWord) -> {
+            long[] codes = new long[Math.min(BLOCK_ROWS, to - from)];
+            long[] values = new long[codes.length];
+            for (int start = from; start < to; start += BLOCK_ROWS) {
+                int count = Math.min(BLOCK_ROWS, to - start);
+                for (int i = 0; i < count; i++) {
+                    values[i] = gradients[rows[start + i]];
+                }
+                for (int word = firstWord; word < endWord; word++) {
+                    gather(word, rows, start, count, codes);
+                    add(sums[word], codes, values, count);
+                }
+            }
+        });
     }
 
-    /** Copies one word of each row in a range. A loop this short keeps many cache misses in flight at once. */
-    void gather(int word, int[] rows, int from, int count, long[] target) {
+    /** A loop this short keeps many cache misses in flight at once. */
+    private void gather(int word, int[] rows, int from, int count, long[] target) {
         for (int i = 0; i < count; i++) {
             target[i] = words[rows[from + i] * wordsPerRow + word];
         }
     }
 
-    /**
-     * Adds gradients to the bins in gathered words.
-     *
-     * @param offsets where each column starts in the histogram, and where the last one ends
-     */
-    static void add(long[] histogram, int[] offsets, int word, long[] bins, long[] gradients, int count) {
-        int offset0 = offset(offsets, word, 0);
-        int offset1 = offset(offsets, word, 1);
-        int offset2 = offset(offsets, word, 2);
-        int offset3 = offset(offsets, word, 3);
-        int offset4 = offset(offsets, word, 4);
-        int offset5 = offset(offsets, word, 5);
-        int offset6 = offset(offsets, word, 6);
-        int offset7 = offset(offsets, word, 7);
+    private static void add(long[] sums, long[] codes, long[] values, int count) {
         for (int i = 0; i < count; i++) {
-            long packed = bins[i];
-            long gradient = gradients[i];
-            addCell(histogram, offset0, packed, gradient);
-            addCell(histogram, offset1, packed >>> 8, gradient);
-            addCell(histogram, offset2, packed >>> 16, gradient);
-            addCell(histogram, offset3, packed >>> 24, gradient);
-            addCell(histogram, offset4, packed >>> 32, gradient);
-            addCell(histogram, offset5, packed >>> 40, gradient);
-            addCell(histogram, offset6, packed >>> 48, gradient);
-            addCell(histogram, offset7, packed >>> 56, gradient);
+            int low = (int) codes[i];
+            int high = (int) (codes[i] >>> 32);
+            long value = values[i];
+            sums[low & 0xff] += value;
+            sums[CODES + ((low >>> 8) & 0xff)] += value;
+            sums[2 * CODES + ((low >>> 16) & 0xff)] += value;
+            sums[3 * CODES + (low >>> 24)] += value;
+            sums[4 * CODES + (high & 0xff)] += value;
+            sums[5 * CODES + ((high >>> 8) & 0xff)] += value;
+            sums[6 * CODES + ((high >>> 16) & 0xff)] += value;
+            sums[7 * CODES + (high >>> 24)] += value;
         }
     }
 
-    private static int offset(int[] offsets, int word, int position) {
-        int column = COLUMNS_PER_WORD * word + position;
-        return column < offsets.length - 1 ? offsets[column] : NO_COLUMN;
-    }
-
-    private static void addCell(long[] histogram, int offset, long bins, long gradient) {
-        if (offset != NO_COLUMN) {
-            histogram[offset + ((int) bins & 0xff)] += gradient;
+    /** Adds the sums to a histogram, and clears them. */
+    void drainTo(long[] histogram, Histograms layout) {
+        for (int word = 0; word < wordsPerRow; word++) {
+            List<ColumnBundle> own = bundlesOf(word);
+            for (int i = 0; i < own.size(); i++) {
+                own.get(i).distribute(sums[word], CODES * i, layout, histogram);
+            }
+            Arrays.fill(sums[word], 0);
         }
     }
 }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,28 @@ class TreesFamilyTest {
                 rows,
                 Optional.empty(),
                 0);
+    }
+
+    @Test
+    void concurrentTrainingsGiveTheTreesOfSeparateOnes() {
+        TrainableModel shared = family.open(manifest, Map.of(), 4);
+        List<Parameters> together = IntStream.range(0, 32)
+                .parallel()
+                .mapToObj(seed -> grownInSegments(shared, seed))
+                .toList();
+        assertThat(together)
+                .isEqualTo(IntStream.range(0, 32)
+                        .mapToObj(seed -> grownInSegments(SampleTrees.open(manifest), seed))
+                        .toList());
+    }
+
+    private Parameters grownInSegments(TrainableModel model, int seed) {
+        var plan = new TrainingPlan(manifest, seed, 3, 1, 200_000, 1);
+        TrainingPoint point = TrainingPoint.start(model.initial(0));
+        while (point.step() < plan.steps()) {
+            point = model.advance(plan, point, table).end();
+        }
+        return Parameters.of(point.parameters());
     }
 
     @ParameterizedTest
