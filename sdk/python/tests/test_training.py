@@ -667,6 +667,10 @@ class Network(InFolder):
             f"name=python\nmembers={os.environ['MEMBERS']}\nlabel=y\nclasses=[10, -2]\npartner-sees-update=true\n"
         )
 
+        with self.assertWarnsRegex(AutonetWarning, "other member"):
+            preview = autonet.train(frame, federation="study.conf", dry_run=True, progress=False)
+        self.assertIn("colour", preview["usedColumns"])
+
         def take_part(member):
             keys = self.keys("b", f"solver-{member + 1}")
             return autonet.train(frame[member::2], federation="study.conf", out=f"m{member}", progress=False, **keys)

@@ -86,6 +86,36 @@ class NodeFoldersCompatTest {
     }
 
     @Test
+    void fed19AReleasedStudyKeepsItsModelAndLedgerAlsoOnceItsSecretIsErased() throws Exception {
+        Released.D98CDFE3.unpack("node", folder);
+        System.setProperty(
+                "autonet.profiles", folder.resolve("m1/.autonet/profiles").toString());
+        try (Node node = start(settings("net"))) {
+            for (int run = 0; run < 2; run++) {
+                JsonNode result = new ObjectMapper()
+                        .readTree(Printed.by(
+                                "train",
+                                folder.resolve("m1/rows.csv").toString(),
+                                "--federation=" + folder.resolve("study.conf"),
+                                "--profile=m1",
+                                "--out=" + folder.resolve("joint"),
+                                "--gateway=127.0.0.1:" + port(node),
+                                "--json"));
+                assertThat(result.path("model").asText())
+                        .isEqualTo("d9859f010e0dacea89a5643faa4278cc8ca9e7539cfa6617f48d8580d80049ff");
+                assertThat(result.at("/local/studies").asInt()).isEqualTo(2);
+                assertThat(result.required("readOnly").asBoolean()).isFalse();
+                try (Stream<Path> files = Files.walk(folder.resolve("m1"))) {
+                    assertThat(files.map(file -> String.valueOf(file.getFileName())))
+                            .noneMatch(name -> name.startsWith("secret"));
+                }
+            }
+        } finally {
+            System.clearProperty("autonet.profiles");
+        }
+    }
+
+    @Test
     void law03ANodeOfVersion3EnactsVersion4AndThenReusesAStake() throws Exception {
         List<String> later = FakeTime.afterTheEnactmentNotice();
         Released.D98CDFE3.unpack("node", folder);

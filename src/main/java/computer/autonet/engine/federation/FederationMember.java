@@ -10,6 +10,8 @@ import computer.autonet.port.training.WorkStore;
 import computer.autonet.process.host.Request;
 import computer.autonet.protocol.crypto.HybridKey;
 import computer.autonet.protocol.crypto.MersenneField;
+import computer.autonet.protocol.crypto.NativeBulk;
+import computer.autonet.protocol.crypto.SignatureScheme;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.federation.FederationCommand;
 import computer.autonet.protocol.federation.FederationRules;
@@ -17,6 +19,7 @@ import computer.autonet.protocol.federation.FederationTerms;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.task.Quorum;
+import computer.autonet.support.DaemonThreads;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
@@ -75,6 +78,14 @@ public final class FederationMember implements SecureSums, AutoCloseable {
                 client.timer().await(client.network().toCompletableFuture()).id();
         var link = new GatewayLink(client, key, FederationRules.id(network, study.nameHash()), listener);
         return new FederationMember(network, link, key, study, store, listener);
+    }
+
+    /** Loads native encryption and signature checks on another thread. A member checks three signatures per member and sum. */
+    public static void preload() {
+        DaemonThreads.start("autonet-cipher", () -> {
+            NativeBulk.useForSealing();
+            SignatureScheme.hasten();
+        });
     }
 
     /** Fails unless the study lists this identity. */

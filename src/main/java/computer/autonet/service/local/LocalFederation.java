@@ -15,7 +15,6 @@ import computer.autonet.engine.federation.StudyHistory;
 import computer.autonet.port.federation.StudySettings;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.protocol.crypto.Ed25519Key;
-import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
@@ -83,7 +82,7 @@ public final class LocalFederation implements AutoCloseable {
 
     /** Continues from the folder, if it has been used before. */
     public static LocalFederation open(Path folder, int members) {
-        DaemonThreads.start("autonet-cipher", NativeBulk::useForSealing);
+        FederationMember.preload();
         return new LocalFederation(folder, members);
     }
 

@@ -10,10 +10,8 @@ import computer.autonet.ml.federation.StudyResult;
 import computer.autonet.port.federation.StudyProtocol;
 import computer.autonet.port.file.OwnedFile;
 import computer.autonet.port.training.Metric;
-import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.RulesFeature;
-import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.ConsolePaths;
 import computer.autonet.terminal.Report;
@@ -58,7 +56,7 @@ final class FederatedTraining {
     /** Connects only after every local check has passed. */
     Report run(SigningKey key, Supplier<Session> gateway) throws IOException, InterruptedException {
         FederationMember.requireMember(setup.written(), key.identity());
-        DaemonThreads.start("autonet-cipher", NativeBulk::useForSealing);
+        FederationMember.preload();
         Path folder = setup.workFolder(key.identity());
         try (OwnedFile lock = OwnedFile.take(folder, LOCK).orElseThrow(() -> inUse(folder))) {
             StudyHistory history = setup.history(List.of(key.identity()));

@@ -1,7 +1,6 @@
 package computer.autonet.service.train;
 
 import computer.autonet.ml.data.folder.ModelFolder;
-import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.support.UserError;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -92,7 +91,7 @@ final class MemberOptions {
         }
         if (!settings.has(TrainOption.FROM)) {
             ModelFolder.requireWritable(out);
-        } else if (Files.exists(out.resolve(ModelHub.CONFIG))) {
+        } else if (ModelFolder.holdsModel(out)) {
             throw new UserError(
                     "FLAG_INVALID",
                     "an evaluation would replace the report of the model in " + out,

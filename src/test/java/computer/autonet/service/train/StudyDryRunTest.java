@@ -63,7 +63,7 @@ class StudyDryRunTest {
         StudyDryRun result = dryRun(options);
         assertThat(result.epsilonBefore()).isZero();
         assertThat(result.epsilonAfter()).isCloseTo(3, within(1e-9));
-        assertThat(result.json()).contains("\"age\"", "\"sums\"");
+        assertThat(result.json()).contains("\"age\"", "\"note\"", "\"sums\"");
         assertThat(files()).isEqualTo(before);
     }
 
