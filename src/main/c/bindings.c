@@ -116,6 +116,17 @@ METHOD(void, softmax, jfloatArray x_array, jint from, jint rows, jint stride, ji
     for (int i = 0; i < rows; i++) softmax(x + from + i * stride, first_length + i * growth, scale);
 }
 
+METHOD(void, relu, jfloatArray x_array, jint from, jint count) {
+    PIN(x);
+    relu(x + from, count);
+}
+
+METHOD(void, reluGradient, jfloatArray y_array, jfloatArray gradient_array, jint from, jint count) {
+    PIN(y);
+    PIN(gradient);
+    relu_gradient(y + from, gradient + from, count);
+}
+
 METHOD(void, gelu, jfloatArray x_array, jfloatArray y_array, jfloatArray slope_array, jint from, jint count) {
     PIN(x);
     PIN(y);

@@ -2,7 +2,7 @@
 #include "kernels.h"
 #include "simd.h"
 
-enum { GROUP_ROWS = 4, VECTORS = PAIRS / LANES };
+enum { GROUP_ROWS = 4, STREAMS = 3, VECTORS = PAIRS / LANES };
 
 /* The values of some rows of a block, and of the rows PAIRS further on. */
 typedef struct {
@@ -128,15 +128,47 @@ INLINE void multiply_block(block_format format, int rows, int depth, matrix a, c
     if (rows == 1) pass(format, 1, VECTORS, depth, a, words, c, c_stride, &next);
 }
 
+/* One row is limited by memory, which a core reads faster from several blocks at once. */
+INLINE void stream_blocks(block_format format, int depth, const float *row, float *const *blocks, float *c) {
+    vec sums[STREAMS * 2 * VECTORS];
+    UNROLLED for (int j = 0; j < STREAMS; j++) {
+        UNROLLED for (int v = 0; v < 2 * VECTORS; v++) sums[j * 2 * VECTORS + v] = load(c + j * BLOCK_ROWS + v * LANES);
+    }
+    for (ptrdiff_t p = 0; p < depth; p++) {
+        vec factor = splat(row[p]);
+        UNROLLED for (int j = 0; j < STREAMS; j++) {
+            const float *words = blocks[j] + p * column_words(format);
+            prefetch(words, 512);
+            UNROLLED for (int v = 0; v < VECTORS; v++) {
+                pair weights = load_pair(format, words + v * LANES);
+                int low = j * 2 * VECTORS + v, high = low + VECTORS;
+                sums[low] = fused(factor, weights.low, sums[low]);
+                sums[high] = fused(factor, weights.high, sums[high]);
+            }
+        }
+    }
+    UNROLLED for (int j = 0; j < STREAMS; j++) {
+        UNROLLED for (int v = 0; v < 2 * VECTORS; v++) store(c + j * BLOCK_ROWS + v * LANES, sums[j * 2 * VECTORS + v]);
+    }
+}
+
+INLINE void multiply_in_format(int rows, int depth, int count, matrix a, block_format format, float *const *blocks,
+                               float *c, ptrdiff_t c_stride) {
+    int j = 0;
+    for (; rows == 1 && j + STREAMS <= count; j += STREAMS) {
+        stream_blocks(format, depth, a.values, blocks + j, c + j * BLOCK_ROWS);
+    }
+    for (; j < count; j++) {
+        multiply_block(format, rows, depth, a, blocks[j], blocks[min(j + 1, count - 1)], c + j * BLOCK_ROWS, c_stride);
+    }
+}
+
 /* C += A Wᵀ for a few contiguous rows of A and `count` blocks of W, without packing. */
 void multiply_blocks(int rows, int depth, int count, matrix a, block_format format, float *const *blocks, float *c,
                      ptrdiff_t c_stride) {
-    for (int j = 0; j < count; j++, c += BLOCK_ROWS) {
-        const float *following = blocks[min(j + 1, count - 1)];
-        switch (format) {
-            case BF16: multiply_block(BF16, rows, depth, a, blocks[j], following, c, c_stride); break;
-            case F16: multiply_block(F16, rows, depth, a, blocks[j], following, c, c_stride); break;
-            case F32: multiply_block(F32, rows, depth, a, blocks[j], following, c, c_stride); break;
-        }
+    switch (format) {
+        case BF16: multiply_in_format(rows, depth, count, a, BF16, blocks, c, c_stride); break;
+        case F16: multiply_in_format(rows, depth, count, a, F16, blocks, c, c_stride); break;
+        case F32: multiply_in_format(rows, depth, count, a, F32, blocks, c, c_stride); break;
     }
 }

@@ -82,6 +82,20 @@ void softmax(float *values, int count, float scale) {
     shift_and_scale(values, count, 0, 1 / ordered_sum(values, count));
 }
 
+void relu(float *values, int count) {
+    for (int i = 0; i < count; i += LANES) {
+        vec x = load_up_to(values + i, count - i);
+        store_up_to(values + i, choose(x <= 0, splat(0), x), count - i);
+    }
+}
+
+void relu_gradient(const float *y, float *gradient, int count) {
+    for (int i = 0; i < count; i += LANES) {
+        vec output = load_up_to(y + i, count - i);
+        store_up_to(gradient + i, load_up_to(gradient + i, count - i) * choose(output > 0, splat(1), output), count - i);
+    }
+}
+
 /* Two short loops over a chunk are faster than one whose chain of dependent operations fills the scheduler. */
 enum { CHUNK = 512 };
 

@@ -8,7 +8,7 @@
 #include <stddef.h>
 
 /* As in NativeCalls.java and FrozenBlock.java. */
-enum { PANEL_COLUMNS = 16, MAX_DEPTH = 768, MAX_BLOCKS = 16, BLOCK_ROWS = 32, PAIRS = BLOCK_ROWS / 2 };
+enum { PANEL_COLUMNS = 16, MAX_DEPTH = 576, MAX_BLOCKS = 12, BLOCK_ROWS = 32, PAIRS = BLOCK_ROWS / 2 };
 typedef enum { BF16, F16, F32 } block_format;
 
 typedef struct {
@@ -37,6 +37,8 @@ void exponentials(float *values, int count);
 float maximum(const float *values, int count);
 void shift_and_scale(float *values, int count, float shift, float scale);
 void softmax(float *values, int count, float scale);
+void relu(float *values, int count);
+void relu_gradient(const float *y, float *gradient, int count);
 void gelu(const float *x, float *y, float *slope, int count);
 void swiglu(const float *gate, const float *x, float *y, int count);
 void swiglu_gradient(const float *gate, const float *x, float *gate_gradient, float *gradient, int count);

@@ -30,15 +30,10 @@ final class ElementwiseOps {
 
     static CpuTensor relu(Tape tape, CpuTensor x) {
         float[] y = x.values().clone();
-        for (int i = 0; i < y.length; i++) {
-            y[i] = Math.max(y[i], 0f);
-        }
+tape.kernels().relu(y);
         return tape.record(new FloatMatrix(x.rows(), x.columns(), y), List.of(x), dy -> {
             float[] gradient = dy.values();
-            for (int i = 0; i < y.length; i++) {
-                // The factor is 1 where y is positive and 0 where it is zero; a branch would be unpredictable.
-                gradient[i] *= Math.min(y[i] * Float.MAX_VALUE * Float.MAX_VALUE, 1f);
-            }
+tape.kernels().reluGradient(y, gradient);
             x.accumulate(gradient);
         });
     }

@@ -54,9 +54,9 @@ final class KernelComparison {
     /** Small enough for the interpreter, with whole and partial tiles of each kind. */
     static Optional<String> atStart(Kernels kernels) {
         Trial[] trials = {
-            new Trial(11, 17, 35, Values.ORDINARY, FrozenBlock.Format.BF16, 1),
-            new Trial(2, 9, 24, Values.SUBNORMAL, FrozenBlock.Format.F32, 2),
-            new Trial(1, 9, 33, Values.ORDINARY, FrozenBlock.Format.F16, 3),
+            new Trial(11, 9, 35, Values.ORDINARY, FrozenBlock.Format.BF16, 1),
+            new Trial(2, 9, 24, Values.SUBNORMAL, FrozenBlock.Format.F16, 2),
+            new Trial(1, 3, 97, Values.ORDINARY, FrozenBlock.Format.BF16, 3),
             new Trial(3, 1, 17, Values.SIGNED_ZEROS, FrozenBlock.Format.BF16, 4),
             new Trial(4, 2, 17, Values.EXTREME, FrozenBlock.Format.F32, 5)
         };
@@ -135,7 +135,10 @@ final class KernelComparison {
         kernels.shiftAndScale(results.add("scaling", y).values(), from, to, input[0], 0.3f);
         kernels.softmax(results.add("softmax", y).view(), false, 0.3f);
         kernels.softmax(results.add("causal softmax", y).view(), trial.rows <= trial.columns, 9);
-        kernels.gelu(
+float[] rectified = results.add("ReLU", y).values();
+kernels.relu(rectified);
+kernels.reluGradient(rectified, results.add("ReLU's gradient", y).values());
+kernels.gelu(
                 input,
                 results.add("GELU", y).values(),
                 results.add("GELU's slope", y).values(),

@@ -9,8 +9,8 @@ import java.nio.ByteBuffer;
 final class NativeCalls {
     // As in kernels.h.
     static final int PANEL_COLUMNS = 16;
-    static final int MAX_DEPTH = 768;
-    static final int MAX_BLOCKS = 16;
+    static final int MAX_DEPTH = 576;
+    static final int MAX_BLOCKS = 12;
 
     private NativeCalls() {}
 
@@ -75,4 +75,8 @@ final class NativeCalls {
     static native void swiGlu(float[] gate, float[] x, float[] y, int from, int count);
 
     static native void swiGluGradient(float[] gate, float[] x, float[] dg, float[] dx, int from, int count);
+
+static native void relu(float[] x, int from, int count);
+
+static native void reluGradient(float[] y, float[] gradient, int from, int count);
 }

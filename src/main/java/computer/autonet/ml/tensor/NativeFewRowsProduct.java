@@ -3,7 +3,7 @@ package computer.autonet.ml.tensor;
 /** {@code y += x weightᵀ} on the native kernels, straight from the weight's blocks. */
 record NativeFewRowsProduct(MatrixView x, FrozenMatrix weight, MatrixView y) {
     /** With more rows it pays to widen each weight only once. */
-    static final int MAX_ROWS = Integer.getInteger("few", 32);
+    static final int MAX_ROWS = 32;
 
     NativeFewRowsProduct {
         RightOperand.checkShapes(x, weight.columns(), weight.rows(), y);

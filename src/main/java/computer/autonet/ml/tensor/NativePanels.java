@@ -8,7 +8,7 @@ import java.util.Objects;
 /** One thread's packed part of a right operand. It lies outside the heap, where it stays aligned to cache lines. */
 final class NativePanels {
     /** In values: about half of a small L2 cache. */
-    static final int CAPACITY = Integer.getInteger("cap", 384 * 192);
+    static final int CAPACITY = NativeCalls.MAX_DEPTH * 128;
 
     private static final int CACHE_LINE = 64;
 

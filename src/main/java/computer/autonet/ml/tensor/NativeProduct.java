@@ -2,8 +2,6 @@ package computer.autonet.ml.tensor;
 
 /** A right operand of the native kernels. It is packed part by part for each product, which is too cheap to be worth a lasting copy. */
 record NativeProduct(int depth, int columns, Packer packer) implements RightOperand.Frozen {
-    private static final int PART_DEPTH = Integer.getInteger("kc", 384);
-
     /** Rows of a left operand that are copied at a time, if it is not stored as a matrix. */
     private static final int COPIED_ROWS = 264;
 
@@ -23,7 +21,7 @@ record NativeProduct(int depth, int columns, Packer packer) implements RightOper
     @Override
     public void multiplyAdd(MatrixView a, MatrixView c, ParallelLoop loop) {
         RightOperand.checkShapes(a, depth, columns, c);
-        int step = evenStep(depth, PART_DEPTH);
+        int step = evenStep(depth, NativeCalls.MAX_DEPTH);
         split(c, loop, (row, column, share) -> {
             for (int p = 0; p < depth; p += step) {
                 multiplyPart(a.block(row, p, share.rows(), Math.min(step, depth - p)), p, column, share);
