@@ -64,7 +64,7 @@ class TrainingBenchmarkTest {
         PythonPeer.interpreter();
         Map<String, Object> figures = new TrainingBenchmark(List.of("encoder", "network")).measure(folder, 1);
         System.out.println(figures);
-        assertThat(figures).containsKeys("matmulSpeedRatio", "encoderStepRatio", "twoThreadSpeedup");
+        assertThat(figures).containsKeys("kernels", "matmulSpeedRatio", "encoderStepRatio", "twoThreadSpeedup");
         assertThat(figures).containsEntry("networkReplayedSteps", 3L * 3 * 3 * 2);
         assertThat(figures)
                 .hasEntrySatisfying(
