@@ -61,10 +61,12 @@ class DeployTest {
                 .singleElement()
                 .asString()
                 .matches("rocksdbjni-[0-9.]+jar");
-try (var jar = FileSystems.newFileSystem(unpacked.resolve("lib/autonet.jar"))) {
-for (String platform : List.of("linux-x86_64", "linux-aarch64")) {
-assertThat(jar.getPath("computer/autonet/ml/tensor/native", platform, "libautonet-kernels.so")).isNotEmptyFile();
-}}
+        try (var jar = FileSystems.newFileSystem(unpacked.resolve("lib/autonet.jar"))) {
+            for (String platform : List.of("linux-x86_64", "linux-aarch64")) {
+                assertThat(jar.getPath("computer/autonet/ml/tensor/native", platform, "libautonet-kernels.so"))
+                        .isNotEmptyFile();
+            }
+        }
         assertThat(unpacked.resolve("README.md")).isNotEmptyFile();
         assertThat(unpacked.resolve("docs/spec/node.md")).isNotEmptyFile();
         assertThat(List.of("autonet.bash", "node.conf", "autonet.1", "autonet.service", "bill-of-materials.json"))

@@ -30,10 +30,10 @@ final class ElementwiseOps {
 
     static CpuTensor relu(Tape tape, CpuTensor x) {
         float[] y = x.values().clone();
-tape.kernels().relu(y);
+        tape.kernels().relu(y);
         return tape.record(new FloatMatrix(x.rows(), x.columns(), y), List.of(x), dy -> {
             float[] gradient = dy.values();
-tape.kernels().reluGradient(y, gradient);
+            tape.kernels().reluGradient(y, gradient);
             x.accumulate(gradient);
         });
     }

@@ -75,14 +75,18 @@ interface JavaKernels extends Kernels {
         ElementwiseOps.multiply(dx, gate, dx, from, to);
     }
 
-@Override default void relu(float[] y) {        for (int i = 0; i < y.length; i++) {
+    @Override
+    default void relu(float[] y) {
+        for (int i = 0; i < y.length; i++) {
             y[i] = Math.max(y[i], 0f);
         }
-}
+    }
 
-@Override default void reluGradient(float[] y, float[] gradient) {            for (int i = 0; i < y.length; i++) {
-                // The factor is 1 where y is positive and 0 where it is zero; a branch would be unpredictable.
-                gradient[i] *= Math.min(y[i] * Float.MAX_VALUE * Float.MAX_VALUE, 1f);
-            }
-}
+    @Override
+    default void reluGradient(float[] y, float[] gradient) {
+        for (int i = 0; i < y.length; i++) {
+            // The factor is 1 where y is positive and 0 where it is zero; a branch would be unpredictable.
+            gradient[i] *= Math.min(y[i] * Float.MAX_VALUE * Float.MAX_VALUE, 1f);
+        }
+    }
 }

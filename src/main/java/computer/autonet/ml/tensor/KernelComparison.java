@@ -135,10 +135,10 @@ final class KernelComparison {
         kernels.shiftAndScale(results.add("scaling", y).values(), from, to, input[0], 0.3f);
         kernels.softmax(results.add("softmax", y).view(), false, 0.3f);
         kernels.softmax(results.add("causal softmax", y).view(), trial.rows <= trial.columns, 9);
-float[] rectified = results.add("ReLU", y).values();
-kernels.relu(rectified);
-kernels.reluGradient(rectified, results.add("ReLU's gradient", y).values());
-kernels.gelu(
+        float[] rectified = results.add("ReLU", y).values();
+        kernels.relu(rectified);
+        kernels.reluGradient(rectified, results.add("ReLU's gradient", y).values());
+        kernels.gelu(
                 input,
                 results.add("GELU", y).values(),
                 results.add("GELU's slope", y).values(),

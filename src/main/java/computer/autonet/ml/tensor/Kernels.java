@@ -55,9 +55,9 @@ interface Kernels {
     /** Turns {@code dx} from the gradient of {@link #swiGlu}'s result into that of {@code x}, and writes the gate's to {@code dg}. */
     void swiGluGradient(float[] gate, float[] x, float[] dg, float[] dx, int from, int to);
 
-/** Replaces each value by its maximum with zero. */
-void relu(float[] y);
+    /** Replaces each value by its maximum with zero. */
+    void relu(float[] y);
 
-/** Turns the gradient of {@code y}, a result of {@link #relu}, into that of its input. */
-void reluGradient(float[] y, float[] gradient);
+    /** Turns the gradient of {@code y}, a result of {@link #relu}, into that of its input. */
+    void reluGradient(float[] y, float[] gradient);
 }

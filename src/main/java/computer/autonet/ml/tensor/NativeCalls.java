@@ -76,7 +76,7 @@ final class NativeCalls {
 
     static native void swiGluGradient(float[] gate, float[] x, float[] dg, float[] dx, int from, int count);
 
-static native void relu(float[] x, int from, int count);
+    static native void relu(float[] x, int from, int count);
 
-static native void reluGradient(float[] y, float[] gradient, int from, int count);
+    static native void reluGradient(float[] y, float[] gradient, int from, int count);
 }

@@ -156,10 +156,20 @@ final class NativeKernels implements Kernels {
         }
     }
 
-@Override public void relu(float[] y) { for (int i = 0; i < y.length; i += count(i, y.length)) { NativeCalls.relu(y, i, count(i, y.length)); }}
+    @Override
+    public void relu(float[] y) {
+        for (int i = 0; i < y.length; i += count(i, y.length)) {
+            NativeCalls.relu(y, i, count(i, y.length));
+        }
+    }
 
-@Override public void reluGradient(float[] y, float[] gradient) { Objects.checkFromToIndex(0, y.length, gradient.length);
-for (int i = 0; i < y.length; i += count(i, y.length)) { NativeCalls.reluGradient(y, gradient, i, count(i, y.length)); }}
+    @Override
+    public void reluGradient(float[] y, float[] gradient) {
+        Objects.checkFromToIndex(0, y.length, gradient.length);
+        for (int i = 0; i < y.length; i += count(i, y.length)) {
+            NativeCalls.reluGradient(y, gradient, i, count(i, y.length));
+        }
+    }
 
     private static int count(int from, int to) {
         return Math.min(VALUES_PER_CALL, to - from);

@@ -79,8 +79,8 @@ class NativeKernelsTest {
         refused(() -> kernels.exp(small, 0, 64));
         refused(() -> kernels.max(fits, -1, 64));
         refused(() -> kernels.shiftAndScale(small, 0, 64, 0, 1));
-refused(() -> kernels.reluGradient(fits, small));
-refused(() -> kernels.gelu(fits, fits, small, 0, 64));
+        refused(() -> kernels.reluGradient(fits, small));
+        refused(() -> kernels.gelu(fits, fits, small, 0, 64));
         refused(() -> kernels.swiGlu(fits, small, fits, 0, 64));
         refused(() -> kernels.swiGluGradient(fits, fits, fits, small, 0, 64));
         refused(() -> kernels.pageKernel().multiplyRows(2, 2, fits, 0, 2, small, 0, fits, 0, 32));

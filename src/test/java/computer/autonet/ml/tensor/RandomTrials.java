@@ -13,7 +13,8 @@ final class RandomTrials {
         List<String> differences = new ArrayList<>();
         for (int seed = 0; seed < trials; seed++) {
             var random = new SplittableRandom(seed);
-            int[] sides = {random.nextInt(1, 15), random.nextInt(1, 1 + (2 << random.nextInt(6))), random.nextInt(1, 140)
+            int[] sides = {
+                random.nextInt(1, 15), random.nextInt(1, 1 + (2 << random.nextInt(6))), random.nextInt(1, 140)
             };
             if (seed % 5 == 0) {
                 sides[random.nextInt(3)] = random.nextInt(1, longSide);
