@@ -74,7 +74,7 @@
     <!-- Off: Javadoc may be nothing but what a method throws, && binds before ||, arrays hold numbers, and nested records are named with their outer type. -->
     <compiler.findings>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:ArrayRecordComponent:OFF -Xep:JavaLangClash:OFF -XepExcludedPaths:.*/target/generated-test-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</compiler.findings>
     <!-- Keystores of tests need not be costly to guess: with the JDK's usual counts that took half the time of tests of commands. -->
-    <surefire.argLine>-XX:TieredStopAtLevel=${tests.jit} -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m -Xmx2g -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -Dkeystore.pkcs12.keyPbeIterationCount=10 -Dkeystore.pkcs12.certPbeIterationCount=10 -Dkeystore.pkcs12.macIterationCount=10</surefire.argLine>
+    <surefire.argLine>-XX:TieredStopAtLevel=${tests.jit} -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:GCLockerRetryAllocationCount=10000 -XX:MetaspaceSize=256m -Xmx2g -Djava.util.concurrent.ForkJoinPool.common.parallelism=4 -Dkeystore.pkcs12.keyPbeIterationCount=10 -Dkeystore.pkcs12.certPbeIterationCount=10 -Dkeystore.pkcs12.macIterationCount=10</surefire.argLine>
     <!-- A test that hangs ends the build after these seconds, with the reports of those before it. -->
     <surefire.timeout>2700</surefire.timeout>
     <!-- The named suites (CONTRIBUTING.md), which a plain run leaves out unless -Dtest names a class. -->

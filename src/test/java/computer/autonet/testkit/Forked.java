@@ -91,6 +91,10 @@ public final class Forked implements AutoCloseable {
         List<String> command = new ArrayList<>(prefix);
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:MetaspaceSize=256m"));
+        if (Runtime.version().feature() < 25) {
+            // As in the launcher, so that the native kernels run.
+            command.addAll(List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:GCLockerRetryAllocationCount=10000"));
+        }
         if (ManagementFactory.getRuntimeMXBean().getInputArguments().contains(HUGE_PAGES)) {
             command.add(HUGE_PAGES);
         }

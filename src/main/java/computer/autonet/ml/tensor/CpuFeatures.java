@@ -42,6 +42,11 @@ public final class CpuFeatures {
         return option("CheckJNICalls").equals("false");
     }
 
+    /** Before JDK 25, an allocation throws OutOfMemoryError once pinned arrays have delayed its collection this often. */
+    static boolean allocationWaitsForPinnedArrays() {
+        return Runtime.version().feature() >= 25 || number("GCLockerRetryAllocationCount") >= 10_000;
+    }
+
     private static int number(String name) {
         String value = option(name);
         return value.isEmpty() ? 0 : Integer.parseInt(value);

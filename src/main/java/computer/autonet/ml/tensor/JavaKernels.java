@@ -49,6 +49,13 @@ interface JavaKernels extends Kernels {
     @Override
     default void softmax(MatrixView scores, boolean causal, float scale) {
         float[] values = scores.values();
+        if (!causal && scores.rows() * scores.columns() == values.length) {
+            // One exponential of all rows fills the vectors even if the rows are short.
+            Reductions.subtractRowMaximum(this, values, scores.columns(), scale);
+            exp(values, 0, values.length);
+            Reductions.normalizeRows(this, values, scores.columns());
+            return;
+        }
         for (int i = 0; i < scores.rows(); i++) {
             int from = scores.index(i, 0);
             int to = from + scores.columns() - (causal ? scores.rows() - 1 - i : 0);

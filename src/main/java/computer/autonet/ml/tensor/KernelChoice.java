@@ -3,7 +3,7 @@ package computer.autonet.ml.tensor;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * The kernels that this process uses. The choice affects speed only.
@@ -13,10 +13,8 @@ import java.util.function.BooleanSupplier;
 record KernelChoice(Kernels kernels, String description) {
     private static final String VARIABLE = "AUTONET_KERNELS";
 
-    static final KernelChoice CURRENT = of(
-            System.getenv().getOrDefault(VARIABLE, ""),
-            () -> CpuFeatures.allowsWideVectors() && javaKernels().vectorBits() >= 512,
-            NativeLibrary::load);
+    static final KernelChoice CURRENT =
+            of(System.getenv().getOrDefault(VARIABLE, ""), KernelChoice::reasonToPreferJava, NativeLibrary::load);
 
     /** The source of the native kernels. */
     interface Library {
@@ -34,13 +32,23 @@ record KernelChoice(Kernels kernels, String description) {
         return Fallback.KERNELS;
     }
 
-    static KernelChoice of(String setting, BooleanSupplier javaIsWider, Library library) {
+    static KernelChoice of(String setting, Supplier<Optional<String>> reasonToPreferJava, Library library) {
         return switch (setting.strip().toLowerCase(Locale.ROOT)) {
-            case "", "auto" -> javaIsWider.getAsBoolean() ? inJava("wider than the native kernels") : compared(library);
+            case "", "auto" ->
+                reasonToPreferJava.get().map(KernelChoice::inJava).orElseGet(() -> compared(library));
             case "native" -> compared(library);
             case "java" -> inJava(VARIABLE + " is java");
             default -> inJava(VARIABLE + " is none of auto, native and java");
         };
+    }
+
+    private static Optional<String> reasonToPreferJava() {
+        if (!CpuFeatures.allocationWaitsForPinnedArrays()) {
+            return Optional.of("this JVM's GCLockerRetryAllocationCount is too low for the native kernels");
+        }
+        return CpuFeatures.allowsWideVectors() && javaKernels().vectorBits() >= 512
+                ? Optional.of("wider than the native kernels")
+                : Optional.empty();
     }
 
     private static KernelChoice compared(Library library) {

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,14 +27,15 @@ class KernelChoiceTest {
     })
     void theSettingAndTheVectorWidthDecide(String setting, boolean javaIsWider, String description) {
         Kernels library = NativeKernelsTest.assumeLibrary();
-        KernelChoice choice = KernelChoice.of(setting, () -> javaIsWider, () -> library);
+        KernelChoice choice =
+                KernelChoice.of(setting, () -> javaIsWider ? Optional.of("wider") : Optional.empty(), () -> library);
         assertThat(choice.description()).matches(description);
         assertThat(choice.kernels()).isSameAs(description.startsWith("native") ? library : KernelChoice.javaKernels());
     }
 
     @Test
     void aMissingLibraryIsExplained() {
-        assertThat(KernelChoice.of("native", () -> false, () -> {
+        assertThat(KernelChoice.of("native", Optional::empty, () -> {
                             throw new IOException("no library");
                         })
                         .description())
@@ -51,7 +53,7 @@ class KernelChoiceTest {
                     }
                     return result;
                 });
-        KernelChoice choice = KernelChoice.of("", () -> false, () -> faulty);
+        KernelChoice choice = KernelChoice.of("", Optional::empty, () -> faulty);
         assertThat(choice.kernels()).isSameAs(KernelChoice.javaKernels());
         assertThat(choice.description()).contains("other bits in a projection");
     }
@@ -94,5 +96,21 @@ class KernelChoiceTest {
     @Test
     void aJvmThatCopiesArraysUsesTheJavaKernels() throws Exception {
         assertThat(trials(1, CLASS_PATH, JAVA, "-Xcheck:jni")).contains("Java, scalar (this JVM may copy arrays");
+    }
+
+    @Test
+    void aProgramGetsTheLibraryOnlyIfPinnedArraysCannotMakeItsAllocationsFail() throws Exception {
+        KernelLibraries.assumeLoaded();
+        assertThat(trials(1, CLASS_PATH, "AUTONET_KERNELS=", JAVA))
+                .contains(Runtime.version().feature() < 25 ? "GCLockerRetryAllocationCount is too low" : "native ");
+        assertThat(trials(
+                        1,
+                        CLASS_PATH,
+                        "AUTONET_KERNELS=",
+                        JAVA,
+                        "-XX:+IgnoreUnrecognizedVMOptions",
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:GCLockerRetryAllocationCount=10000"))
+                .startsWith("native");
     }
 }
