@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- Builds the native kernels for this machine; pom.xml runs it. Without a shell or a compiler the build goes on without them. -->
-<project xmlns:if="ant:if" xmlns:unless="ant:unless" default="compile">
+<project xmlns:unless="ant:unless" default="compile">
   <property name="native" location="${project.build.directory}/native"/>
   <property name="package" value="computer/autonet/ml/tensor/native"/>
   <uptodate property="current" targetfile="${native}/built.stamp">
@@ -10,15 +10,15 @@
   <target name="compile" unless="current">
     <delete dir="${native}"/>
     <mkdir dir="${native}/${package}"/>
-    <exec executable="sh" failifexecutionfails="false" resultproperty="status" output="${native}/build.log">
+    <!-- The shell always succeeds, because Maven would log any other status as an error. -->
+    <exec executable="sh" failifexecutionfails="false" output="${native}/build.log">
       <env key="JAVA_HOME" value="${java.home}"/>
+      <arg value="-c"/>
+      <arg value='if sh "$0" "$1"; then touch "$1/built.stamp"; fi'/>
       <arg file="src/main/c/build"/>
       <arg file="${native}"/>
     </exec>
-    <condition property="built">
-      <equals arg1="${status}" arg2="0"/>
-    </condition>
-    <touch if:set="built" file="${native}/built.stamp"/>
+    <available property="built" file="${native}/built.stamp"/>
     <echo unless:set="built" level="info" message="No native kernels were built, so the Java kernels will run; see ${native}/build.log"/>
   </target>
 
