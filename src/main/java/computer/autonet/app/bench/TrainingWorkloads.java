@@ -28,7 +28,7 @@ final class TrainingWorkloads {
 
     private TrainingWorkloads() {}
 
-    /** A trainable weight is packed in every call, as PyTorch does; a frozen one only once. */
+    /** A trainable weight is packed in every call, as PyTorch does. The Java kernels pack a frozen one only once. */
     static Runnable matmul(boolean frozen) {
         var random = new SplittableRandom(1);
         FloatMatrix inputs = FloatMatrix.uniform(ROWS, INPUTS, 1, random);

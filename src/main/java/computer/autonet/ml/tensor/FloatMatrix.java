@@ -4,8 +4,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A row-major matrix whose values do not change once an operator has read them. It caches its packed forms, so a
- * frozen weight is packed for multiplication only once.
+ * A row-major matrix whose values do not change once an operator has read them. It caches its packed forms, so the
+ * Java kernels pack a frozen weight only once.
  */
 public final class FloatMatrix {
     private final int rows;
