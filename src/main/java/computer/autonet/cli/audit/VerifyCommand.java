@@ -58,8 +58,8 @@ public final class VerifyCommand implements Callable<Integer> {
     @Option(
             names = "--certificate",
             paramLabel = "HEX",
-            description = "Checkpoint that the export must contain, such as another node's latest (committee "
-                    + "show). Without it, a truncated history can pass.")
+            description = "Checkpoint that the export must contain, as a trusted node's committee show printed it "
+                    + "before the export was made. Without it, a truncated history can pass.")
     @Nullable
     String certificate;
 
