@@ -670,6 +670,10 @@ class Network(InFolder):
         with self.assertWarnsRegex(AutonetWarning, "other member"):
             preview = autonet.train(frame, federation="study.conf", dry_run=True, progress=False)
         self.assertIn("colour", preview["usedColumns"])
+        Path("private.conf").write_text(Path("study.conf").read_text() + "epsilon=3\n")
+        with self.assertWarnsRegex(AutonetWarning, "other member"):
+            private = autonet.train(frame, federation="private.conf", dry_run=True, progress=False)
+        self.assertEqual(private["usedColumns"], preview["usedColumns"])
 
         def take_part(member):
             keys = self.keys("b", f"solver-{member + 1}")

@@ -138,6 +138,15 @@ public final class WorkFolder implements WorkStore {
         }
     }
 
+    /** Deletes the unfinished files that a kill has left. No other process may be using the folder. */
+    public synchronized void removeDrafts() throws IOException {
+        try (DirectoryStream<Path> drafts = Files.newDirectoryStream(folder, "*" + DRAFT_SUFFIX)) {
+            for (Path draft : drafts) {
+                Files.deleteIfExists(draft);
+            }
+        }
+    }
+
     /** Under the size limit, only the copies and traces of unreleased projects take room: other files give way. */
     @Override
     public long freeBytes() {

@@ -208,11 +208,6 @@ public final class FederationMember implements SecureSums, AutoCloseable {
             }
             member.records().eraseSecret();
             throw FederationException.stopped(member.self(), fault.stop);
-        } catch (FederationException failure) {
-            if (member.log().isStopped()) {
-                member.records().eraseSecret();
-            }
-            throw failure;
         }
         Hash read = Hash.digest(MersenneField.toBytes(total));
         if (!member.records().pinTotal(nextSum, read)) {
@@ -260,7 +255,15 @@ public final class FederationMember implements SecureSums, AutoCloseable {
     private <T> T complete(MemberPhase<T> phase) throws InterruptedException {
         while (true) {
             member.link().newEntries().forEach(member.log()::take);
-            Optional<T> result = phase.advance();
+            Optional<T> result;
+            try {
+                result = phase.advance();
+            } catch (FederationException failure) {
+                if (member.log().isStopped()) {
+                    member.records().eraseSecret();
+                }
+                throw failure;
+            }
             if (result.isPresent()) {
                 return result.get();
             }

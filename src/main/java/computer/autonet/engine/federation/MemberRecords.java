@@ -44,6 +44,10 @@ final class MemberRecords {
         this.protocol = study.settings().protocol();
         this.readsOnly = store.load(READER).isPresent();
         this.ended = store.load(ENDED).isPresent();
+        if (ended) {
+            // A kill may have interrupted the erasure.
+            removeSealed(SECRET);
+        }
     }
 
     /** Release d98cdfe3 recorded no protocol. Its unencrypted secret shows that the member has joined with protocol 1. */

@@ -59,6 +59,13 @@ public final class DataFile {
         }
     }
 
+    /** Like {@link #note}, for a warning. */
+    public void warn(String text) {
+        if (noted.add(text)) {
+            notes.accept("warning: " + text);
+        }
+    }
+
     /** The decompressed content. */
     public InputStream open() throws IOException {
         return Decompressor.open(this, Files.newInputStream(path));

@@ -1,7 +1,5 @@
 package computer.autonet.ml.federation;
 
-import computer.autonet.base.Hash;
-import computer.autonet.ml.data.dataset.MemberReading;
 import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
 import computer.autonet.ml.data.dataset.Preprocessing.TargetEncoding;
 import computer.autonet.port.federation.SecureSums;
@@ -15,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Texts or chats, on which the members train LoRA adapters by averaging (FEDL-04). */
-final class AdaptedRows implements StudyRows {
+final class AdaptedRows implements ExampleRows {
     /** Each needs a pass through the whole model. */
     private static final int MAX_SCORED = 256;
 
@@ -39,23 +37,8 @@ final class AdaptedRows implements StudyRows {
     }
 
     @Override
-    public int count() {
-        return examples.count();
-    }
-
-    @Override
-    public MemberReading reading() {
-        return examples.reading();
-    }
-
-    @Override
-    public List<String> used() {
-        return examples.used();
-    }
-
-    @Override
-    public Hash fingerprint() {
-        return examples.fingerprint();
+    public MemberExamples examples() {
+        return examples;
     }
 
     @Override

@@ -1,7 +1,5 @@
 package computer.autonet.ml.federation;
 
-import computer.autonet.base.Hash;
-import computer.autonet.ml.data.dataset.MemberReading;
 import computer.autonet.ml.data.dataset.ParsedColumn;
 import computer.autonet.ml.data.dataset.Preprocessing.ClassTarget;
 import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
@@ -24,7 +22,7 @@ import java.util.stream.IntStream;
  * Texts or images, on whose frozen embeddings the members train a linear head (FEDL-05). They add gradients also without a budget,
  * because averaging local models loses accuracy when members have different classes.
  */
-final class EmbeddedRows implements StudyRows {
+final class EmbeddedRows implements ExampleRows {
     /** The root mean square length of the centred embeddings on which the head is trained. */
     private static final double LENGTH = 4;
     /** The width at which the learning rates were chosen. */
@@ -66,23 +64,8 @@ final class EmbeddedRows implements StudyRows {
     }
 
     @Override
-    public int count() {
-        return examples.count();
-    }
-
-    @Override
-    public MemberReading reading() {
-        return examples.reading();
-    }
-
-    @Override
-    public List<String> used() {
-        return examples.used();
-    }
-
-    @Override
-    public Hash fingerprint() {
-        return examples.fingerprint();
+    public MemberExamples examples() {
+        return examples;
     }
 
     @Override

@@ -1,8 +1,8 @@
 package computer.autonet.ml.federation;
 
 import computer.autonet.base.Hash;
+import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.DataException;
-import computer.autonet.ml.data.dataset.MemberReading;
 import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.dataset.Preprocessing.ClassTarget;
 import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
@@ -11,10 +11,10 @@ import computer.autonet.ml.data.table.Cells;
 import computer.autonet.port.federation.SecureSums;
 import computer.autonet.port.federation.StudySettings;
 import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.MemoryAllowance;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;
-import computer.autonet.port.training.TrainingException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 
 /** Rows on which the members score an existing model, without training (FEDL-16). */
 record EvaluatedRows(StudySettings study, SavedModel model, MemberExamples examples, TrainableModel opened)
-        implements StudyRows {
+        implements ExampleRows {
     /** Heap for a row's score, besides its outputs. */
     private static final int SCORE_BYTES = 64;
 
@@ -71,16 +71,6 @@ record EvaluatedRows(StudySettings study, SavedModel model, MemberExamples examp
     }
 
     @Override
-    public int count() {
-        return examples.count();
-    }
-
-    @Override
-    public MemberReading reading() {
-        return examples.reading();
-    }
-
-    @Override
     public List<String> used() {
         Preprocessing reads = examples.data().preprocessing();
         Map<String, String> renamed = new HashMap<>();
@@ -89,11 +79,6 @@ record EvaluatedRows(StudySettings study, SavedModel model, MemberExamples examp
         return columns().stream()
                 .map(key -> Cells.columnKey(renamed.getOrDefault(key, key)))
                 .toList();
-    }
-
-    @Override
-    public Hash fingerprint() {
-        return examples.fingerprint();
     }
 
     @Override
@@ -144,13 +129,15 @@ record EvaluatedRows(StudySettings study, SavedModel model, MemberExamples examp
 
     /** A crafted model could mix the rows of a batch, or fail on one row to stop the member. A failure counts as a wrong prediction. */
     private RowScore scoreAlone(float[] parameters, EncodedExamples row) {
+        RowScore wrong = row.schema().target() instanceof ExampleSchema.Classes classes
+                ? new RowScore(0, row.label(0), new float[classes.count()])
+                : new RowScore(Double.POSITIVE_INFINITY, row.target(0), new float[1]);
         try {
-            return RowScore.of(opened, parameters, row).get(0);
-        } catch (TrainingException failed) {
-            int classes = examples.data().preprocessing().labels().size();
-            return classes > 0
-                    ? new RowScore(0, row.label(0), new float[classes])
-                    : new RowScore(Double.POSITIVE_INFINITY, row.target(0), new float[1]);
+            RowScore score = RowScore.of(opened, parameters, row).get(0);
+            return score.outputs().length == wrong.outputs().length ? score : wrong;
+        } catch (RuntimeException failed) {
+            Cancellation.check();
+            return wrong;
         }
     }
 }

@@ -52,7 +52,9 @@ public final class FederatedLearner implements AutoCloseable {
         this.persons = rows.reading().persons();
         this.warnings = warnings;
         this.fingerprint = rows.fingerprint();
-        this.ledger = PrivacyLedger.of(ledger, study, data, fingerprint);
+        // Unrelated files without a usable row have equal fingerprints.
+        Hash content = rows.count() == 0 ? Hash.digest(data.toAbsolutePath().toString()) : fingerprint;
+        this.ledger = PrivacyLedger.of(ledger, study, data, content);
     }
 
     /**
@@ -88,6 +90,9 @@ public final class FederatedLearner implements AutoCloseable {
         var importer = new DataImporter(options, recorded);
         try {
             StudyRows rows = new StudyRowsOpener(study, data, importer, threads, recorded).open(options);
+            if (rows.count() == 0) {
+                recorded.accept(WARNING + "no row is usable, so you add only noise; stopping would tell the others");
+            }
             return new FederatedLearner(study, importer, rows, warnings, data, ledger);
         } catch (RuntimeException e) {
             importer.close();

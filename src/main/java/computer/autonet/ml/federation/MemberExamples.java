@@ -10,12 +10,12 @@ import computer.autonet.ml.data.dataset.MemberTable;
 import computer.autonet.ml.data.dataset.ParsedColumn;
 import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.dataset.Preprocessing.TargetEncoding;
+import computer.autonet.port.federation.StudySettings;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -28,11 +28,11 @@ record MemberExamples(
         DataAnalysis data, ParsedColumn labels, Hash fingerprint, MemberReading reading, Consumer<String> progress) {
     /** Refuses more than {@code limit} examples. */
     static MemberExamples check(
-            DataAnalysis data, Path path, Optional<String> person, int limit, Consumer<String> progress) {
-        MemberReading reading = MemberReading.of(data, person, progress);
+            DataAnalysis data, Path path, StudySettings study, int limit, Consumer<String> progress) {
+        MemberReading reading = MemberReading.of(data, study.options().person(), progress);
         var labels = new ParsedColumn(data.preprocessing().target().column());
         MessageDigest digest = Hash.sha256();
-        ExampleBatches.forEach(data, progress, batch -> {
+        read(data, StudyPolicy.of(study).readsRowByRow(), progress, batch -> {
             if (labels.size() + batch.count() > limit) {
                 throw DataLimits.exceeded(path, limit, "examples, the limit for a member", "use a sample of them");
             }
@@ -68,7 +68,7 @@ record MemberExamples(
     /** Throws afterwards if the data is no longer what was checked. */
     void forEach(Consumer<EncodedExamples> batches) {
         MessageDigest digest = Hash.sha256();
-        ExampleBatches.forEach(data, progress, batch -> {
+        read(data, count() == 0, progress, batch -> {
             digest.update(batch.toBytes());
             batches.accept(batch);
         });
@@ -77,6 +77,17 @@ record MemberExamples(
                     DataException.Reason.DATA_MISMATCH,
                     "the data changed while the study was running",
                     "restore it, and run the same command again");
+        }
+    }
+
+    private static void read(
+            DataAnalysis data, boolean mayBeEmpty, Consumer<String> progress, Consumer<EncodedExamples> batches) {
+        try {
+            ExampleBatches.forEach(data, progress, batches);
+        } catch (DataException e) {
+            if (!mayBeEmpty || e.reason() != DataException.Reason.DATASET_TOO_SMALL) {
+                throw e;
+            }
         }
     }
 }

@@ -37,8 +37,8 @@ public final class PrivacySpending {
                     "your ceiling is epsilon " + ceiling.get() + ", and with this study "
                             + PrivacyLedger.describe(after, StudySettings.DEFAULT_DELTA),
                     Double.isFinite(PrivacyLedger.epsilon(before, delta))
-                            ? "agree on a study with an epsilon that fits, or change --max-epsilon"
-                            : "use other data, or leave out --max-epsilon");
+                            ? "agree on a study with an epsilon that fits, or raise the ceiling in --max-epsilon or your file .max-epsilon"
+                            : "use other data, or go without --max-epsilon and your file .max-epsilon");
         }
     }
 

@@ -78,7 +78,7 @@ record StudyDisclosure(StudySettings study, StudyRows rows) {
                         + " of the members collude or leave out their noise; a person with "
                         + (persons ? "rows at several members" : "several rows") + " is protected less",
                 StudyPolicy.of(study).readsRowByRow()
-                        ? "it does not cover timing, and takes as given a well-formed file with its header, separator and quoting"
+                        ? "it does not cover timing or column names, and takes as given a readable file within the size limits"
                         : "it does not cover timing, column names, or a decimal mark, date order, form of durations or row of totals that is inferred from the rows");
     }
 }

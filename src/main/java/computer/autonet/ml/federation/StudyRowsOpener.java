@@ -117,7 +117,7 @@ record StudyRowsOpener(StudySettings study, Path data, DataImporter importer, in
         var examples = MemberExamples.check(
                 StudyPolicy.of(study).readsRowByRow() ? MemberReading.withKnownClasses(analysis, lines) : analysis,
                 data,
-                study.options().person(),
+                study,
                 limit,
                 lines);
         lines.accept("data       " + analysis.summary().overview());

@@ -59,6 +59,8 @@ final class FederatedTraining {
         FederationMember.preload();
         Path folder = setup.workFolder(key.identity());
         try (OwnedFile lock = OwnedFile.take(folder, LOCK).orElseThrow(() -> inUse(folder))) {
+            // A draft can hold a copy of the secret, which would outlive its erasure.
+            new WorkFolder(folder).removeDrafts();
             StudyHistory history = setup.history(List.of(key.identity()));
             Study study = setup.study(history);
             try (FederatedLearner learner = setup.learner(history)) {

@@ -7,6 +7,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.port.training.WorkStore;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -104,5 +105,15 @@ class WorkFolderTest {
         assertThat(empty.toFile().list()).containsOnly("projects", "blob-shared.work", "update.1.tmp");
         store.erase(project("b"));
         assertThat(empty.toFile().list()).containsOnly("projects", "update.1.tmp");
+    }
+
+    @Test
+    void removingDraftsKeepsFinishedWork(@TempDir Path root) throws IOException {
+        var store = new WorkFolder(root);
+        store.save("secret", new byte[] {1});
+        Path draft = Files.createFile(root.resolve("secret.1.work-draft"));
+        store.removeDrafts();
+        assertThat(draft).doesNotExist();
+        assertThat(store.load("secret")).isPresent();
     }
 }

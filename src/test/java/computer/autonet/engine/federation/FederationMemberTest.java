@@ -401,6 +401,18 @@ class FederationMemberTest {
     }
 
     @Test
+    void fed18AnInterruptedErasureIsCompletedAtTheNextStart() throws InterruptedException {
+        settleAfter(1);
+        Runner member = members.get(0);
+        member.store.save("ended", member.records().nonce().toArray());
+        assertThat(member.store.records).containsKey("secret-sealed");
+        member.restart();
+        member.stopAfter = 1;
+        member.run();
+        assertThat(member.store.records).doesNotContainKey("secret-sealed");
+    }
+
+    @Test
     void fed19AFolderOfTheFirstReleaseContinuesInTheMiddleOfASum() throws InterruptedException {
         members.forEach(member -> member.restartWith(Optional.of(StudyProtocol.V1)));
         settleAfter(1);
@@ -497,6 +509,8 @@ class FederationMemberTest {
         settle();
         assertAllStopWith(
                 "DAMAGED_SHARE", "share from member " + node.identity(2).brief());
+        assertThat(members)
+                .allSatisfy(member -> assertThat(member.store.records).doesNotContainKey("secret-sealed"));
     }
 
     @Test

@@ -73,7 +73,7 @@ class FederatedBankingTest {
                         .forEach(intent -> lines.addAll(Objects.requireNonNull(byIntent.get(intent))));
                 Path file = Files.write(folder.resolve(member + ".csv"), lines);
                 var examples = MemberExamples.check(
-                        importer.analyze(file, start.files()), file, Optional.empty(), lines.size(), line -> {});
+                        importer.analyze(file, start.files()), file, study, lines.size(), line -> {});
                 members.add(new EmbeddedRows(study, start, examples, model));
             }
             double together =

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
@@ -122,7 +123,7 @@ class FederatedPretrainedTest {
     }
 
     @Test
-    void fedl16ImagesKeepTheStudysSampleRangeAndCanBeEvaluatedDespiteAnUnknownClass() throws Exception {
+    void fedl16ImagesKeepTheStudysSampleRangeAndCanBeEvaluatedDespiteUnusableOnes() throws Exception {
         StudySettings study = Studies.of(
                         "model=" + TinyBackbone.write(folder.resolve("backbone")), "classes=red,blue", "rounds=5")
                 .withOptions(StudyOptions.NONE.withSampleRange(new StudyOptions.Range(0, 4095)));
@@ -135,8 +136,10 @@ class FederatedPretrainedTest {
 
         StudySettings evaluation = Studies.of("model=" + out, "epsilon=50")
                 .withOptions(StudyOptions.NONE.withEvaluate(ModelFolder.configHash(out)));
+        Path faulty = images("b", 5, "red", "green");
+        Files.write(faulty.resolve("red/cut.bmp"), Arrays.copyOf(Files.readAllBytes(faulty.resolve("red/0.bmp")), 80));
         StudyResult result = new InMemorySums(2, 2)
-                .train(evaluation, List.of(images("b", 5, "red", "green"), both), folder)
+                .train(evaluation, List.of(faulty, both), folder)
                 .get(0);
         assertThat(result.local().rows()).isEqualTo(5);
         assertThat(result.json()).containsKey("baseline");

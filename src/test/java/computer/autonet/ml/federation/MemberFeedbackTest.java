@@ -228,8 +228,6 @@ class MemberFeedbackTest {
         open(study("epsilon=3"), table("a.csv", "x;day;y", 28, i -> i + ",5;" + (i + 1) + "/03/2021;1"), lines)
                 .close();
         assertThat(String.join("\n", lines)).contains("give --decimal", "give --date-order");
-        Path json = Files.writeString(folder.resolve("a.jsonl"), "{\"x\": 1, \"y\": 0}\n");
-        assertThatThrownBy(() -> open(study("epsilon=3"), json, lines)).hasMessageContaining("under columns");
     }
 
     @Test

@@ -114,6 +114,19 @@ class NeighbouringDataTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"table, true", "table, false", "text, true", "evaluation, true"})
+    void fedl12AMemberWithoutAUsableRowSendsEverySum(String kind, boolean classes) throws Exception {
+        StudySettings study = study(kind, classes);
+        try (FederatedLearner full = open(study, "full.csv", table(classes));
+                FederatedLearner empty = open(study, "empty.csv", "id,a,b,c,y\n")) {
+            List<long[]> usual = sent(full, 0, 0);
+            assertThat(empty.rows()).isZero();
+            assertThat(sent(empty, 0, 0))
+                    .zipSatisfy(usual, (own, other) -> assertThat(own).hasSameSizeAs(other));
+        }
+    }
+
     private StudySettings study(String kind, boolean classes) throws Exception {
         List<String> settings = new ArrayList<>(
                 List.of("label=y", classes ? "classes=0,1" : "classes=", "epsilon=" + EPSILON, "rounds=" + ROUNDS));

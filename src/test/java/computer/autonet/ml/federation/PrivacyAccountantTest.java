@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PrivacyAccountantTest {
     @Test
@@ -37,12 +39,20 @@ class PrivacyAccountantTest {
         }
     }
 
-    @Test
-    void fedl07TheHonestMembersNoiseSpendsExactlyTheStudysEpsilon() {
+    /** The stages that cover a training, a held-out and an evaluated row. {@link NeighbouringDataTest} checks that no row is in more. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "HISTOGRAMS MOMENTS TRAINING METRICS",
+                "TRAINING DIAGNOSTICS METRICS",
+                "EVALUATION_DIAGNOSTICS EVALUATION_METRICS"
+            })
+    void fedl07TheHonestMembersNoiseSpendsExactlyTheStudysEpsilon(String stages) {
         var budget = new PrivacyBudget(3, 1e-6);
         var quorum = new SecureSums.Quorum(5, 4, 1);
         double rho = 0;
-        for (PrivacyBudget.Stage stage : PrivacyBudget.Stage.values()) {
+        for (String name : stages.split(" ", -1)) {
+            var stage = PrivacyBudget.Stage.valueOf(name);
             double deviation = budget.memberDeviation(new PrivacyBudget.Release(stage, 7, 6), quorum);
             rho += 7 * PrivacyAccountant.cost(Math.sqrt(3) * deviation / 6);
         }

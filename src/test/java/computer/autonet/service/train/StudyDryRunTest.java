@@ -10,6 +10,7 @@ import computer.autonet.api.TrainOptions;
 import computer.autonet.base.Hash;
 import computer.autonet.service.local.LocalFederation;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -88,5 +89,19 @@ class StudyDryRunTest {
         assertThatThrownBy(() -> dryRun(options.maxEpsilon(Double.NaN))).hasMessageContaining("out of range");
         assertThatThrownBy(() -> dryRun(options.studyProtocol(3))).hasMessageContaining("out of range");
         assertThatThrownBy(() -> dryRun(options)).hasMessageContaining("--from");
+    }
+
+    @Test
+    void fed20ASavedCeilingHoldsForEveryStudyAndAnOptionOnlyLowersIt() throws IOException {
+        TrainOptions options = member("epsilon=3");
+        Path ceiling = Files.createDirectories(folder.resolve("profiles")).resolve(".max-epsilon");
+        Files.writeString(ceiling, "2.5\r\n", StandardCharsets.UTF_16);
+        assertThatThrownBy(() -> dryRun(options)).hasMessageContaining("ceiling is epsilon 2.5");
+        assertThatThrownBy(() -> dryRun(options.maxEpsilon(9))).hasMessageContaining("ceiling is epsilon 2.5");
+        Files.writeString(ceiling, "3\n");
+        assertThat(dryRun(options).json()).contains("maxEpsilon");
+        assertThatThrownBy(() -> dryRun(options.maxEpsilon(1))).hasMessageContaining("ceiling is epsilon 1");
+        Files.writeString(ceiling, "five");
+        assertThatThrownBy(() -> dryRun(options)).hasMessageContaining("does not hold a ceiling");
     }
 }

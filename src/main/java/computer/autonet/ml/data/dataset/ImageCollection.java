@@ -122,6 +122,14 @@ sealed interface ImageCollection {
 
         @Override
         public ExampleSource scaledTo(Preprocessing.ImageInput input, Consumer<String> notes) {
+            return scaledTo(input, notes, damage -> {
+                throw damage;
+            });
+        }
+
+        /** Leaves out each image that cannot be decoded, unless {@code damaged} throws. */
+        ExampleSource scaledTo(
+                Preprocessing.ImageInput input, Consumer<String> notes, Consumer<DataException> damaged) {
             return new ExampleSource.Counted(folder.images().size(), sink -> {
                 var losses = new NoteTally();
                 folder.skipped()
@@ -130,12 +138,18 @@ sealed interface ImageCollection {
                                 ScratchFolder.nameOf(file)));
                 for (Path image : folder.images()) {
                     String name = ScratchFolder.nameOf(image);
-                    byte[] pixels = ImageDecoder.decode(
-                            image,
-                            input.size(),
-                            Optional.ofNullable(input.range()),
-                            Optional.ofNullable(input.resampling()),
-                            loss -> losses.add(loss, name));
+                    byte[] pixels;
+                    try {
+                        pixels = ImageDecoder.decode(
+                                image,
+                                input.size(),
+                                Optional.ofNullable(input.range()),
+                                Optional.ofNullable(input.resampling()),
+                                loss -> losses.add(loss, name));
+                    } catch (DataException damage) {
+                        damaged.accept(damage);
+                        continue;
+                    }
                     sink.accept(new RawExample(name, () -> name, folder.classOf(image), pixels));
                 }
                 losses.forEach(note -> notes.accept("note: " + note));

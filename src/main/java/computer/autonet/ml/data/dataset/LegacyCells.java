@@ -82,6 +82,9 @@ final class LegacyCells implements CellReaders {
     }
 
     private DecimalMark mark(int index) {
+        if (table.isRowByRow()) {
+            return options.decimal().orElse(DecimalMark.POINT);
+        }
         MarkVotes votes = Objects.requireNonNull(columns.get(index));
         Optional<DecimalMark> mark = options.decimal()
                 .or(votes::winner)

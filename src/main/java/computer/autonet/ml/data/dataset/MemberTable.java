@@ -88,20 +88,32 @@ public record MemberTable(
                         data.name() + " is not a table, but the study has a label column",
                         "give a table; a study of images has classes and no label");
             }
-            List<String> expected = Stream.of(List.of(target.column()), columns, options.categorical())
+            List<String> expected = Stream.of(
+                            List.of(target.column()),
+                            columns,
+                            options.categorical(),
+                            person.stream().toList())
                     .flatMap(List::stream)
                     .toList();
             TableFile table = TableFile.open(options.file(data.file(), data.name(), notes), expected);
             expected.forEach(table::require);
             warnOfUnknown(table, options.ignored(), progress);
-            if (table.isRowByRow() && columns.isEmpty() && table.format().contains("JSON")) {
-                throw new DataException(
-                        DataException.Reason.OPTIONS_INVALID,
-                        "with epsilon, the columns must not depend on the rows, and " + table.name() + " has no header",
-                        "list them under columns in the study file, or save the table as CSV");
+            if (table.isRowByRow() && columns.isEmpty() && !table.hasHeader()) {
+                warnOfUnusual(table, progress);
             }
             List<Integer> inputs = inputs(table, person.map(options::ignoring).orElse(options), columns, target);
             return read(table, inputs, target, person, options, notes);
+        }
+    }
+
+    private static void warnOfUnusual(TableFile table, Consumer<String> progress) {
+        Set<String> usual = Set.copyOf(table.usualColumns());
+        List<String> others =
+                table.columns().stream().filter(name -> !usual.contains(name)).toList();
+        if (!others.isEmpty()) {
+            progress.accept("warning: " + table.name()
+                    + " has no header, so its inputs are the keys that most rows have, and not " + Cells.list(others)
+                    + "; epsilon does not cover this choice, so list the inputs under columns in the study file");
         }
     }
 
@@ -123,7 +135,8 @@ public record MemberTable(
                 .map(Cells::columnKey)
                 .collect(Collectors.toSet());
         Stream<String> candidates = named.isEmpty()
-                ? table.columns().stream().filter(name -> !RunningNumbers.isReservedName(name))
+                ? (table.isRowByRow() ? table.usualColumns() : table.columns())
+                        .stream().filter(name -> !RunningNumbers.isReservedName(name))
                 : named.stream();
         List<Integer> inputs = candidates
                 .map(Cells::columnKey)
@@ -194,7 +207,7 @@ public record MemberTable(
             }
         });
         labelNotes.report(progress);
-        if (rows.used() == 0) {
+        if (rows.used() == 0 && !table.isRowByRow()) {
             throw DataException.malformed(
                     table.name() + " has no value in the column " + Cells.quote(target.column()), "label its rows");
         }

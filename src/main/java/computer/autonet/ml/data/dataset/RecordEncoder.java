@@ -40,7 +40,7 @@ record RecordEncoder(Preprocessing preprocessing) {
         return count.get();
     }
 
-    private float target(RawExample example, Map<String, Integer> classes) {
+    float target(RawExample example, Map<String, Integer> classes) {
         if (preprocessing.input() instanceof Preprocessing.CorpusInput) {
             return Float.parseFloat(example.label);
         }

@@ -390,8 +390,13 @@ final class SourceOpener {
             }
             ImageCollection images =
                     purpose == Purpose.TRAINING ? trainingImages(data.file()) : testImages(data.file());
-            return new DataAnalysis(
-                    path, images.scaledTo(image, progress), files, new DataSummary(images.summary(), List.of()));
+            ExampleSource source = options.fileOptions().rowByRow() && images instanceof ImageCollection.Photos photos
+                    ? photos.scaledTo(
+                            image,
+                            progress,
+                            damage -> progress.accept("warning: " + damage.problem() + "; it is left out"))
+                    : images.scaledTo(image, progress);
+            return new DataAnalysis(path, source, files, new DataSummary(images.summary(), List.of()));
         }
         if (data.hasImages()) {
             throw mismatch(data.name() + " is not a table", "a table with the columns " + Cells.list(input.columns()));

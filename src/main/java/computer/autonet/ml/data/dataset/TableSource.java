@@ -11,6 +11,8 @@ import computer.autonet.ml.data.dataset.Preprocessing.TextInput;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.table.TableRow;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ExampleSchema;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
@@ -83,7 +85,8 @@ final class TableSource implements ExampleSource {
                         model.input().tablePart().stream().flatMap(features -> features.columns().stream()))
                 .toList();
         String labelName = options.label().orElse(model.target().column());
-        DataFile encoded = options.withDefaultEncoding(Optional.ofNullable(model.encoding()))
+        DataFile encoded = options.withDefaultEncoding(Optional.ofNullable(model.encoding())
+                        .filter(name -> !file.options().rowByRow()))
                 .atMost(model.revision())
                 .file(file.path(), file.name(), progress);
         TableFile table = TableFile.open(
@@ -133,22 +136,34 @@ final class TableSource implements ExampleSource {
         return numeric;
     }
 
+    /** Tries each row as far as a finished example, because a crafted tokenizer or scale can fail on just one. */
     private void leaveOutUnusable() {
-        Optional<FeatureEncoder> features = featureEncoder();
         var notes = new ColumnNotes(table, label.orElse(0));
         Function<TableRow, String> labels = labels(notes);
-        Set<String> classes = Set.copyOf(preprocessing.labels());
-        UnusableRows.leaveOut(
-                table,
-                row -> {
-                    String value = labels.apply(row);
-                    if (!value.isEmpty() && !classes.isEmpty() && !classes.contains(value)) {
-                        throw notes.refusal(
-                                row, "is not a class of the study", "use one of " + Cells.list(preprocessing.labels()));
-                    }
-                    return features.map(encoder -> encoder.encode(row));
-                },
-                progress);
+        Map<String, Integer> classes = Preprocessing.indexOf(preprocessing.labels());
+        var records = new RecordEncoder(preprocessing);
+        ExampleSchema schema = preprocessing.schema();
+        withEncoder(
+                note -> {},
+                input -> UnusableRows.leaveOutFailing(
+                        table,
+                        row -> {
+                            String value = labels.apply(row);
+                            if (value.isEmpty()) {
+                                return row;
+                            }
+                            if (!classes.isEmpty() && !classes.containsKey(value)) {
+                                throw notes.refusal(
+                                        row,
+                                        "is not a class of the study",
+                                        "use one of " + Cells.list(preprocessing.labels()));
+                            }
+                            var example = new RawExample("", () -> table.locate(row.line()), value, input.apply(row));
+                            var set = EncodedExamples.builder(schema);
+                            RawExample.append(example.toRecord(records.target(example, classes)), schema.input(), set);
+                            return set.build();
+                        },
+                        progress));
     }
 
     /** Reads every cell, so that errors and notes come before anything is computed or paid for. */
@@ -208,23 +223,25 @@ final class TableSource implements ExampleSource {
 
     @Override
     public void forEach(Consumer<RawExample> sink) {
+        withEncoder(progress, input -> encodeRows(input, sink));
+    }
+
+    /** Runs a pass with the function that encodes a row's input. */
+    private void withEncoder(Consumer<String> notes, Consumer<Function<TableRow, byte[]>> pass) {
         Optional<FeatureEncoder> features = featureEncoder();
         Optional<TextInput> text = preprocessing.input().textPart();
         if (text.isEmpty()) {
-            encodeRows(features.orElseThrow()::encode, sink);
+            pass.accept(features.orElseThrow()::encode);
             return;
         }
         Optional<Integer> column = textColumn(preprocessing, options).flatMap(table::find);
         try (var texts = new TextEncoder(files, text.get())) {
-            encodeRows(
-                    row -> {
-                        byte[] ids = texts.encode(
-                                column.map(index -> cells.text(row, index)).orElse(""), row.line());
-                        return features.map(encoder -> concat(encoder.encode(row), ids))
-                                .orElse(ids);
-                    },
-                    sink);
-            texts.cutNote(table.name()).ifPresent(progress);
+            pass.accept(row -> {
+                byte[] ids =
+                        texts.encode(column.map(index -> cells.text(row, index)).orElse(""), row.line());
+                return features.map(encoder -> concat(encoder.encode(row), ids)).orElse(ids);
+            });
+            texts.cutNote(table.name()).ifPresent(notes);
         }
     }
 

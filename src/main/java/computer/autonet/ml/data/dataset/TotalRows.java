@@ -147,7 +147,8 @@ final class TotalRows {
     /** Whether a row adds up depends on the others, so only its first cell decides. */
     private boolean leaveOutByWord(Consumer<String> progress) {
         var totals = new BitSet();
-        if (kept.stream().noneMatch(name -> table.find(name).equals(Optional.of(0)))) {
+        if (table.hasHeader()
+                && kept.stream().noneMatch(name -> table.find(name).equals(Optional.of(0)))) {
             var position = new AtomicInteger();
             table.forEach(row -> totals.set(
                     position.getAndIncrement(),

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Gives each nested field of a record a column, such as {@code address.city} or {@code scores.0}. */
 final class FieldColumns {
@@ -19,6 +20,9 @@ final class FieldColumns {
     private final Map<String, Integer> indexByKey = new HashMap<>();
     private final Map<String, Integer> indexByPath = new HashMap<>();
     private final Set<String> emptyFields = new TreeSet<>();
+
+    private final Map<Integer, Long> occurrences = new HashMap<>();
+    private long records;
 
     FieldColumns(String file) {
         this.file = file;
@@ -71,6 +75,30 @@ final class FieldColumns {
                 .toList();
         if (!unread.isEmpty()) {
             notes.accept(file + ": fields that hold only empty lists or objects are left out: " + Cells.list(unread));
+        }
+    }
+
+    /** Counts the fields of a record, including those that are null. */
+    void count(RowBuilder record) {
+        records++;
+        record.columns().forEach(column -> occurrences.merge(column, 1L, Long::sum));
+    }
+
+    /** The fields that most of the counted records have. */
+    List<String> usual() {
+        return IntStream.range(0, names.size())
+                .filter(column -> 2 * occurrences.getOrDefault(column, 0L) > records)
+                .mapToObj(names::get)
+                .toList();
+    }
+
+    /** Adds the fields that no record has, because a refusal would show that none has them (FEDL-12). */
+    void expect(Set<String> keys, Consumer<String> warnings) {
+        for (String key : new TreeSet<>(keys)) {
+            if (!indexByKey.containsKey(key)) {
+                warnings.accept(file + " has no key " + Cells.quote(key) + ", so it is missing in every row");
+                var unused = index(key);
+            }
         }
     }
 }

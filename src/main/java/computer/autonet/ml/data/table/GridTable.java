@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** A table whose column names are one of its rows. Rows above this header, and repetitions of it, are skipped. */
-abstract sealed class GridTable extends TableFile permits CsvTable, SheetTable {
+abstract sealed class GridTable extends TableFile permits CsvTable, RowByRowCsv, SheetTable {
     final TableRow header;
     private final List<String> columns;
     private final Map<String, Integer> indexByKey = new HashMap<>();
@@ -49,6 +49,11 @@ abstract sealed class GridTable extends TableFile permits CsvTable, SheetTable {
                 .filter(row -> row.filled() + (row.cell(0).isEmpty() ? 1 : 0) >= full)
                 .findFirst()
                 .or(() -> candidates.stream().max(Comparator.comparingInt(TableRow::filled)));
+    }
+
+    /** The first row with two cells. If names chose it, a study could name a person's cell and get that row as the column names. */
+    static Optional<TableRow> fixedHeader(List<TableRow> rows) {
+        return rows.stream().filter(row -> row.filled() > 1).findFirst();
     }
 
     @Override

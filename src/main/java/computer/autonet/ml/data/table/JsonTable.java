@@ -7,6 +7,8 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
+import computer.autonet.ml.data.NoteTally;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -30,18 +32,51 @@ final class JsonTable extends TableFile {
     private final FieldColumns columns;
     private final Optional<String> rowsKey;
 
+    /** Whether each line is parsed alone, so that an invalid one can be left out (FEDL-12). */
+    private final boolean lineByLine;
+
+    private boolean discovered;
+
     /** Reads the whole file, because any row can add a column. */
     JsonTable(DataFile file, Set<String> expected) throws IOException {
         super(file);
         columns = new FieldColumns(file.name());
+        lineByLine = isRowByRow() && hasObjectPerLine(sample(file));
         try (TableText text = TableText.open(file);
                 JsonParser json = JSON.createParser(text)) {
-            rowsKey = JsonEnvelope.rowsKey(file, text, json, expected);
+            rowsKey = lineByLine ? Optional.empty() : JsonEnvelope.rowsKey(file, text, json, expected);
         } catch (JsonProcessingException e) {
             throw syntaxError(name(), e, REMEDY);
         }
         forEach(row -> {});
+        discovered = true;
         columns.reportUnread(file::note);
+        if (isRowByRow()) {
+            columns.expect(expected, file::warn);
+        }
+    }
+
+    /** Either of the first two lines may be the invalid one. */
+    private static boolean hasObjectPerLine(String sample) {
+        List<String> lines = sample.lines()
+                .map(String::strip)
+                .filter(line -> !line.isEmpty())
+                .limit(2)
+                .toList();
+        return lines.size() == 2
+                && lines.get(0).startsWith("{")
+                && !lines.get(0).endsWith("[")
+                && lines.stream().anyMatch(line -> line.startsWith("{") && line.endsWith("}"));
+    }
+
+    @Override
+    public List<String> usualColumns() {
+        return columns.usual();
+    }
+
+    @Override
+    public boolean hasHeader() {
+        return false;
     }
 
     @Override
@@ -61,6 +96,53 @@ final class JsonTable extends TableFile {
 
     @Override
     void read(Consumer<TableRow> rows) throws IOException {
+        if (lineByLine) {
+            readLines(rows);
+        } else {
+            readDocument(rows);
+        }
+    }
+
+    private void readLines(Consumer<TableRow> rows) throws IOException {
+        var findings = new NoteTally();
+        try (TableText text = TableText.open(file);
+                var lines = new BufferedReader(text)) {
+            long number = 1;
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                Optional<TableRow> row = parseLine(line, number);
+                row.ifPresent(rows);
+                if (row.isEmpty() && !line.isBlank()) {
+                    skip(SkippedRows.Cause.UNUSABLE, number);
+                    findings.add("lines that are not one JSON object are left out", "line " + number);
+                }
+                text.startRow(++number);
+            }
+        }
+        findings.forEach(finding -> file.warn(name() + ": " + finding));
+    }
+
+    private Optional<TableRow> parseLine(String line, long number) throws IOException {
+        try (JsonParser json = JSON.createParser(line)) {
+            if (json.nextToken() != JsonToken.START_OBJECT) {
+                return Optional.empty();
+            }
+            TableRow row = row(json, number);
+            return json.nextToken() == null ? Optional.of(row) : Optional.empty();
+        } catch (JsonProcessingException invalid) {
+            return Optional.empty();
+        }
+    }
+
+    private TableRow row(JsonParser json, long line) throws IOException {
+        RowBuilder cells = new RowBuilder();
+        flatten(json, "", cells);
+        if (!discovered && isRowByRow()) {
+            columns.count(cells);
+        }
+        return cells.build(line, columns.names().size());
+    }
+
+    private void readDocument(Consumer<TableRow> rows) throws IOException {
         try (TableText text = TableText.open(file);
                 JsonParser json = JSON.createParser(text)) {
             JsonToken token = json.nextToken();
@@ -78,9 +160,10 @@ final class JsonTable extends TableFile {
                 long line = json.currentTokenLocation().getLineNr();
                 text.startRow(line);
                 if (token == JsonToken.START_OBJECT) {
-                    var cells = new RowBuilder();
-                    flatten(json, "", cells);
-                    rows.accept(cells.build(line, columns.names().size()));
+                    rows.accept(row(json, line));
+                } else if (token != JsonToken.END_ARRAY && isRowByRow()) {
+                    skip(SkippedRows.Cause.UNUSABLE, line);
+                    json.skipChildren();
                 } else if (token != JsonToken.END_ARRAY) {
                     throw invalid(json, Cells.quote(json.getText()) + " does not start an object");
                 }
@@ -111,6 +194,10 @@ final class JsonTable extends TableFile {
             return;
         }
         int column = columns.index(path);
+        if (cells.has(column) && isRowByRow()) {
+            file.warn(name() + ": the key " + Cells.quote(path) + " occurs twice in a row; its first value is used");
+            return;
+        }
         if (cells.has(column)) {
             throw invalid(json, "the key " + Cells.quote(path) + " occurs twice");
         }

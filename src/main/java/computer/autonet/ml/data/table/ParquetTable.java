@@ -7,6 +7,7 @@ import computer.autonet.ml.data.table.parquet.ParquetFile;
 import computer.autonet.ml.data.table.parquet.TypedText;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
@@ -24,6 +25,24 @@ final class ParquetTable extends TableFile {
             names.forEach(columns::index);
             discovered = true;
         });
+    }
+
+    /** With lists or maps, a field exists only if some row has it. */
+    ParquetTable expecting(Set<String> keys) {
+        if (isRowByRow() && !hasHeader()) {
+            discover().expect(keys, file::warn);
+        }
+        return this;
+    }
+
+    @Override
+    public boolean hasHeader() {
+        return parquet.flatColumns().isPresent();
+    }
+
+    @Override
+    public List<String> usualColumns() {
+        return hasHeader() ? columns() : discover().usual();
     }
 
     /** The columns of lists and maps take a pass over the data, which readers of whole records do not need. */
@@ -75,13 +94,16 @@ final class ParquetTable extends TableFile {
     private TableRow toRow(JsonNode record, long line) {
         var cells = new RowBuilder();
         flatten(record, "", cells);
+        if (!discovered && isRowByRow()) {
+            columns.count(cells);
+        }
         return cells.build(line, columns.names().size());
     }
 
     private void flatten(JsonNode value, String path, RowBuilder cells) {
         if (!value.isContainerNode()) {
             int column = columns.index(path);
-            if (cells.has(column)) {
+            if (cells.has(column) && (hasHeader() || !isRowByRow())) {
                 throw DataException.malformed(
                         name() + " has two columns called " + Cells.quote(path), "rename one of them");
             }

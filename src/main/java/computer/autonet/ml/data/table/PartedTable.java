@@ -4,6 +4,7 @@ import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.SizeBudget;
 import java.io.IOException;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -18,6 +19,8 @@ final class PartedTable extends TableFile {
     private final Set<String> expected;
     private final FieldColumns columns;
     private final String format;
+    private final Set<String> usual = new LinkedHashSet<>();
+    private final boolean hasHeader;
 
     /** Each part's name, by the number of lines before it. */
     private final NavigableMap<Long, String> starts = new TreeMap<>();
@@ -31,10 +34,13 @@ final class PartedTable extends TableFile {
         }
         columns = new FieldColumns(name());
         TableFile first = open(parts.get(0), expected);
+        hasHeader = first.hasHeader();
         format = first.format() + ", in " + parts.size() + (parts.size() == 1 ? " part file" : " part files");
         for (DataFile part : parts) {
             TableFile table = open(part, expected);
             compareColumns(first, table);
+            usual.addAll(table.usualColumns());
+            usual.addAll(PartFiles.partition(folder, part).keySet());
             table.columns().forEach(columns::index);
             PartFiles.partition(folder, part).keySet().forEach(columns::index);
         }
@@ -63,6 +69,16 @@ final class PartedTable extends TableFile {
     @Override
     Map<String, Integer> indexByKey() {
         return columns.indexByKey();
+    }
+
+    @Override
+    public List<String> usualColumns() {
+        return List.copyOf(usual);
+    }
+
+    @Override
+    public boolean hasHeader() {
+        return hasHeader;
     }
 
     @Override

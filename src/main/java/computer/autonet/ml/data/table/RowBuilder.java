@@ -3,6 +3,7 @@ package computer.autonet.ml.data.table;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Collects the typed cells of one row in any order. Cells that are not set are null. */
 public final class RowBuilder {
@@ -13,6 +14,10 @@ public final class RowBuilder {
 
     boolean has(int column) {
         return assigned.get(column);
+    }
+
+    IntStream columns() {
+        return assigned.stream();
     }
 
     public void set(int column, CellType type, String text) {

@@ -41,6 +41,7 @@ record SheetSample(Workbook.Sheet sheet, List<TableRow> rows, List<MergedRange> 
             SheetSample best = workbook.sheets().stream()
                     .filter(Workbook.Sheet::visible)
                     .map(sheet -> of(workbook, sheet))
+                    .map(sample -> file.options().rowByRow() ? sample.headerOnly() : sample)
                     .reduce((first, next) -> next.score(expected) > first.score(expected) ? next : first)
                     .orElseThrow(() -> TableFile.empty(file.name()));
             List<String> others = workbook.sheets().stream()
@@ -66,6 +67,10 @@ record SheetSample(Workbook.Sheet sheet, List<TableRow> rows, List<MergedRange> 
             return rows.size() < CsvDialect.SAMPLE_ROWS && chars.get() < DataLimits.MAX_ROW_CHARS;
         });
         return new SheetSample(sheet, rows, List.of());
+    }
+
+    private SheetSample headerOnly() {
+        return new SheetSample(sheet, GridTable.fixedHeader(rows).stream().toList(), merged);
     }
 
     /** Expected names count most. Then a table beats a cover sheet, and that beats an empty one. */

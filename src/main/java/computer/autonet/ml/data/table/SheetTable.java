@@ -12,7 +12,10 @@ final class SheetTable extends GridTable {
     private final SheetSample sample;
 
     SheetTable(DataFile file, SheetSample sample, Set<String> expected) {
-        super(file, sample.header(expected).orElseThrow(() -> empty(file.name())));
+        super(
+                file,
+                (file.options().rowByRow() ? fixedHeader(sample.rows()) : sample.header(expected))
+                        .orElseThrow(() -> empty(file.name())));
         this.sample = sample;
     }
 

@@ -63,13 +63,16 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
                     .sheet()
                     .ifPresent(sheet -> file.note(name + " is not a workbook, so --sheet does not apply"));
             if (file.is(FileFormat.PARQUET)) {
-                return new ParquetTable(file);
+                return new ParquetTable(file).expecting(keys);
             }
             String sample = sample(file);
             if (sample.isBlank()) {
                 throw empty(name);
             }
-            return hasJsonObjects(sample) ? new JsonTable(file, keys) : CsvTable.open(file, sample, keys);
+            if (hasJsonObjects(sample)) {
+                return new JsonTable(file, keys);
+            }
+            return file.options().rowByRow() ? RowByRowCsv.open(file, sample, keys) : CsvTable.open(file, sample, keys);
         } catch (IOException e) {
             throw DataException.unreadable(name, e);
         }
@@ -107,12 +110,22 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
     /** The column names as the file spells them; empty for a column without a name. */
     public abstract List<String> columns();
 
+    /** The columns that a header names, or that most records have. Only for a table that {@link #isRowByRow}. */
+    public List<String> usualColumns() {
+        return columns();
+    }
+
+    /** Whether the order of the columns is independent of the rows. */
+    public boolean hasHeader() {
+        return true;
+    }
+
     /** The detected format, for people. */
     public abstract String format();
 
     abstract void read(Consumer<TableRow> rows) throws IOException;
 
-    /** Streams the data rows, of which there is at least one. Each has a cell for every column. */
+    /** Streams the data rows, of which there is at least one unless {@link #isRowByRow}. Each has a cell for every column. */
     public final void forEach(Consumer<TableRow> rows) {
         forEach(rows, row -> {});
     }
@@ -160,7 +173,7 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
             throw DataException.unreadable(name, e);
         }
         knownRows = found.get();
-        if (found.get() == 0) {
+        if (found.get() == 0 && !isRowByRow()) {
             throw empty(name);
         }
     }
@@ -223,6 +236,9 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
                         Reason.COLUMN_UNKNOWN,
                         name + " has no column " + Cells.quote(column),
                         "its header has " + Cells.list(columns())
+                                + (isRowByRow() && this instanceof GridTable
+                                        ? " (with epsilon, it is the first row with two cells; remove any such row above the real one)"
+                                        : "")
                                 + (headerHasNumbers()
                                         ? " (if that is data, add a line of column names above it)"
                                         : "")));

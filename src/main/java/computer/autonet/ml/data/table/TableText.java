@@ -17,6 +17,7 @@ final class TableText extends Reader {
     /** An unpaired surrogate, which no valid input decodes to, marks undecodable bytes so that their line is known. */
     private static final char UNDECODABLE = (char) 0xDC00;
 
+    private final DataFile file;
     private final String name;
     private final Charset charset;
     private final Reader decoded;
@@ -28,8 +29,10 @@ final class TableText extends Reader {
     private long rowStart;
     private long rowLine = 1;
     private char previous;
+    private boolean warned;
 
     private TableText(DataFile file) throws IOException {
+        this.file = file;
         this.name = file.name();
         this.charset = file.charset();
         this.decoded = new InputStreamReader(
@@ -100,10 +103,7 @@ final class TableText extends Reader {
                 continue;
             }
             if (c == 0 || (c == UNDECODABLE && !Character.isHighSurrogate(previous))) {
-                throw DataException.malformed(
-                        name + ", line " + line + ": "
-                                + (c == 0 ? "the text contains a NUL byte" : "the encoding is not valid " + charset),
-                        "name its encoding with --encoding, or save the file as UTF-8 text (in Excel: CSV UTF-8)");
+                c = replacement(c);
             }
             boolean byteOrderMark = c == '\uFEFF' && (previous == 0 || previous == '\n');
             if (c == '\r' || (c == '\n' && previous != '\r')) {
@@ -115,6 +115,21 @@ final class TableText extends Reader {
             previous = c;
         }
         return end - offset;
+    }
+
+    /** Throws, unless no row may stop the reader. */
+    private char replacement(char invalid) {
+        String problem = name + ", line " + line + ": "
+                + (invalid == 0 ? "the text contains a NUL byte" : "the encoding is not valid " + charset);
+        String remedy = "name its encoding with --encoding, or save the file as UTF-8 text (in Excel: CSV UTF-8)";
+        if (!file.options().rowByRow()) {
+            throw DataException.malformed(problem, remedy);
+        }
+        if (!warned) {
+            warned = true;
+            file.warn(problem + "; such characters are replaced; " + remedy);
+        }
+        return '\uFFFD';
     }
 
     @Override
