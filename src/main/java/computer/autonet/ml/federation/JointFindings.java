@@ -50,6 +50,21 @@ record JointFindings(
         return figures;
     }
 
+    /** Names the missing figures, because the lowest measured recall may leave out the class that matters. */
+    List<String> unknown(List<String> classes) {
+        List<String> measured = recalls.stream().map(StudyPage.Recall::label).toList();
+        List<String> rare =
+                classes.stream().filter(label -> !measured.contains(label)).toList();
+        List<String> unknown = new ArrayList<>();
+        if (classes.size() == 2 && auc.isEmpty()) {
+            unknown.add("AUC");
+        }
+        if (!rare.isEmpty()) {
+            unknown.add("the recall of " + Cells.list(rare));
+        }
+        return unknown;
+    }
+
     Optional<String> warning(boolean noisy) {
         return loss <= baselineLoss
                 ? Optional.empty()

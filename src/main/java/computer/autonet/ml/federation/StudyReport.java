@@ -70,7 +70,7 @@ record StudyReport(
                                 Optional.empty()),
                         Stream.concat(warnings().stream(), ownWarnings.stream()).toList(),
                         figures(),
-                        Preprocessing.from(fitted.model().preprocessing()).labels(),
+                        classes(),
                         findings.map(JointFindings::recalls).orElse(List.of()),
                         findings.map(JointFindings::calibration).orElse(List.of()),
                         List.of(
@@ -78,6 +78,7 @@ record StudyReport(
                                         "This member",
                                         "This page depends on your own rows, and epsilon does not cover it. Share only the report in the output folder.",
                                         ownLines),
+                                new StudyPage.Listing("Unknown figures", "", unknownFigures()),
                                 new StudyPage.Listing(
                                         "Attendance",
                                         isEvaluation() ? "" : "The study began with " + rows() + ".",
@@ -97,6 +98,17 @@ record StudyReport(
 
     private List<StudyPage.Figure> figures() {
         return findings.map(JointFindings::figures).orElse(List.of());
+    }
+
+    private List<String> classes() {
+        return Preprocessing.from(fitted.model().preprocessing()).labels();
+    }
+
+    private List<String> unknownFigures() {
+        return findings.stream()
+                .flatMap(known -> known.unknown(classes()).stream())
+                .map(name -> name + ": too few scored " + unit() + (isNoisy() ? " for this epsilon" : ""))
+                .toList();
     }
 
     private Stream<String> figureLines() {
@@ -155,6 +167,7 @@ record StudyReport(
         }
         lines.add("result     " + result());
         figureLines().forEach(lines::add);
+        unknownFigures().forEach(text -> lines.add("unknown    " + text));
         PrivacyBudget.of(study).ifPresent(budget -> lines.add("spent      " + budget.describe()));
         warningLines().forEach(lines::add);
         return lines;

@@ -246,4 +246,14 @@ class MemberFeedbackTest {
                 .isEqualTo(StudyResult.score(model, plain))
                 .isGreaterThan(0.8);
     }
+
+    @Test
+    void figuresThatTheNoiseHidesAreNamed() throws Exception {
+        Path file = table("a.csv", "x,y", 2_000, i -> i % 50 + "," + (i % 100 == 0 ? 1 : 0));
+        StudyResult result = new InMemorySums(2, 1)
+                .train(study("epsilon=3;rounds=1"), List.of(file, file), folder)
+                .get(0);
+        assertThat(result.lines()).contains("unknown    the recall of '1': too few scored rows for this epsilon");
+        assertThat(result.saveOwnReport(folder.resolve("own"))).content().contains("AUC: too few");
+    }
 }
