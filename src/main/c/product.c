@@ -119,7 +119,7 @@ void multiply_add(int rows, int depth, int columns, matrix a, panels b, float *c
         height = left <= TILE_ROWS ? left : min(TILE_ROWS, (left + 1) / 2);
         matrix part = {a.values + i * a.row_stride, a.row_stride, a.column_stride};
         /* The distant columns of a transposed matrix would evict one another. */
-        if (a.row_stride == 1 && height == TILE_ROWS && columns > 2 * PANEL_COLUMNS) {
+        if (a.row_stride == 1 && height == TILE_ROWS && columns > 2 * PANEL_COLUMNS && depth <= MAX_DEPTH) {
             for (int p = 0; p < depth; p++) {
                 __builtin_memcpy(gathered + p * TILE_ROWS, part.values + p * a.column_stride, sizeof(float[TILE_ROWS]));
             }

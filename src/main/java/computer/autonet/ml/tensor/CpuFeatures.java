@@ -47,9 +47,10 @@ public final class CpuFeatures {
         return Runtime.version().feature() >= 25 || number("GCLockerRetryAllocationCount") >= 10_000;
     }
 
-    private static int number(String name) {
+    /** An unsigned option may exceed an int. */
+    private static double number(String name) {
         String value = option(name);
-        return value.isEmpty() ? 0 : Integer.parseInt(value);
+        return value.isEmpty() ? 0 : Double.parseDouble(value);
     }
 
     static boolean hasC2() {

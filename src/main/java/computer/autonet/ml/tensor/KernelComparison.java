@@ -144,6 +144,9 @@ final class KernelComparison {
                 results.add("GELU's slope", y).values(),
                 from,
                 to);
+        // Inference passes one array for the values and the slopes.
+        float[] shared = results.add("GELU without its slope", y).values();
+        kernels.gelu(input, shared, shared, from, to);
         kernels.swiGlu(input, factors, results.add("SwiGLU", y).values(), from, to);
         kernels.swiGluGradient(
                 factors,

@@ -1,5 +1,7 @@
 package computer.autonet.ml.tensor;
 
+import java.util.Objects;
+
 /** {@code y += x weightᵀ} on the native kernels, straight from the weight's blocks. */
 record NativeFewRowsProduct(MatrixView x, FrozenMatrix weight, MatrixView y) {
     /** With more rows it pays to widen each weight only once. */
@@ -43,7 +45,9 @@ record NativeFewRowsProduct(MatrixView x, FrozenMatrix weight, MatrixView y) {
         int[][] words = new int[Math.min(NativeCalls.MAX_BLOCKS, to - from)][];
         int count = 0;
         for (; count < words.length && weight.block(from + count).format() == format; count++) {
-            words[count] = weight.block(from + count).words();
+            FrozenBlock block = weight.block(from + count);
+            Objects.checkFromIndexSize(0, x.columns(), block.words().length / block.wordsPerColumn());
+            words[count] = block.words();
         }
         NativeCalls.multiplyBlocks(
                 x.rows(),

@@ -110,7 +110,7 @@ class KernelChoiceTest {
                         JAVA,
                         "-XX:+IgnoreUnrecognizedVMOptions",
                         "-XX:+UnlockDiagnosticVMOptions",
-                        "-XX:GCLockerRetryAllocationCount=10000"))
+                        "-XX:GCLockerRetryAllocationCount=4294967295"))
                 .startsWith("native");
     }
 }
