@@ -646,6 +646,8 @@
             <ONEDNN_MAX_CPU_ISA>SSE41</ONEDNN_MAX_CPU_ISA>
             <!-- No test, and no program that it starts, may read the developer's profiles. -->
             <AUTONET_PROFILES>${project.build.directory}/test-profiles</AUTONET_PROFILES>
+            <!-- A command's stderr must not depend on the machine's speed. -->
+            <AUTONET_PROGRESS>quiet</AUTONET_PROGRESS>
           </environmentVariables>
           <excludedEnvironmentVariables>AUTONET_PROFILE</excludedEnvironmentVariables>
         </configuration>

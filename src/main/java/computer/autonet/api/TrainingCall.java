@@ -62,7 +62,8 @@ final class TrainingCall implements TrainingListener {
             if (event instanceof Progress.Warning warning) {
                 warnings.add(warning);
             }
-            try {
+            // A model that the listener runs must not report to this call, whose lock the listener holds.
+            try (var own = ProgressScope.open(activity -> {})) {
                 listener.accept(event);
             } catch (RuntimeException | Error e) {
                 listenerFailure = e;

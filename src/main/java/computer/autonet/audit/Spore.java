@@ -13,6 +13,7 @@ import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.file.WholeFile;
+import computer.autonet.support.ProgressMeter;
 import computer.autonet.v1.ExportManifest;
 import computer.autonet.v1.SporeNote;
 import java.io.BufferedOutputStream;
@@ -101,11 +102,29 @@ public final class Spore {
                 var zip = new ZipOutputStream(new BufferedOutputStream(out, BUFFER))) {
             zip.putNextEntry(new ZipEntry(NOTE));
             zip.write(JsonFormat.printer().print(note).getBytes(StandardCharsets.UTF_8));
-            for (Path each : files.filter(Files::isRegularFile).sorted().toList()) {
-                String name = export.relativize(each).toString().replace('\\', '/');
-                if (FILE.matcher(name).matches() && (whole || !name.contains("/"))) {
-                    zip.putNextEntry(new ZipEntry(name));
-                    Files.copy(each, zip);
+            List<String> names = files.filter(Files::isRegularFile)
+                    .sorted()
+                    .map(each -> export.relativize(each).toString().replace('\\', '/'))
+                    .filter(name -> FILE.matcher(name).matches() && (whole || !name.contains("/")))
+                    .toList();
+            addFiles(export, names, zip);
+        }
+    }
+
+    private static void addFiles(Path export, List<String> names, ZipOutputStream zip) throws IOException {
+        long size = 0;
+        for (String name : names) {
+            size += Files.size(export.resolve(name));
+        }
+        var buffer = new byte[BUFFER];
+        try (var meter = ProgressMeter.start("packing the spore", size, ProgressMeter.BYTES)) {
+            for (String name : names) {
+                zip.putNextEntry(new ZipEntry(name));
+                try (InputStream in = Files.newInputStream(export.resolve(name))) {
+                    for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+                        zip.write(buffer, 0, read);
+                        meter.advance(read);
+                    }
                 }
             }
         }
@@ -168,8 +187,10 @@ public final class Spore {
                 throw new ExportException(
                         file + " has " + size + " bytes, and the disk of " + root + " has room for " + room);
             }
-            for (ZipEntry entry : entries) {
-                unpack(file, zip, entry, root.resolve(entry.getName()));
+            try (var meter = ProgressMeter.start("unpacking the spore", size, ProgressMeter.BYTES)) {
+                for (ZipEntry entry : entries) {
+                    unpack(file, zip, entry, root.resolve(entry.getName()), meter);
+                }
             }
             return read(file, folder, note);
         } catch (IOException e) {
@@ -238,7 +259,8 @@ public final class Spore {
     }
 
     /** No file becomes larger than the zip says, for which there is room. */
-    private static void unpack(Path file, ZipFile zip, ZipEntry entry, Path to) throws IOException {
+    private static void unpack(Path file, ZipFile zip, ZipEntry entry, Path to, ProgressMeter meter)
+            throws IOException {
         Files.createDirectories(to.resolveSibling(""));
         var buffer = new byte[BUFFER];
         long left = entry.getSize();
@@ -250,6 +272,7 @@ public final class Spore {
                     throw notOne(file, entry.getName() + " is larger than its declared size");
                 }
                 out.write(buffer, 0, read);
+                meter.advance(read);
             }
         }
     }
@@ -285,10 +308,15 @@ public final class Spore {
      * @throws ExportException if the source lacks some of it, or has another history
      */
     public void fetch(LogSource source) {
-        for (ExportManifest.ExportedProcess log : manifest.getProcessesList()) {
-            fetch(source, ProcessId.parse(log.getProcess()), log);
+        long entries = manifest.getProcessesList().stream()
+                .mapToLong(ExportManifest.ExportedProcess::getEntries)
+                .sum();
+        try (var meter = ProgressMeter.start("fetching the logs", entries, "entries")) {
+            for (ExportManifest.ExportedProcess log : manifest.getProcessesList()) {
+                fetch(source, ProcessId.parse(log.getProcess()), log, meter);
+            }
         }
-        for (String name : manifest.getBlobsList()) {
+        ProgressMeter.forEach("fetching", manifest.getBlobsList(), "blobs", name -> {
             BlobId id = BlobId.ofHex(name);
             if (!folder.hasBlob(id)) {
                 folder.writeBlob(
@@ -297,11 +325,12 @@ public final class Spore {
                                 .filter(content -> BlobId.of(content).equals(id))
                                 .orElseThrow(() -> new ExportException("it does not have blob " + id)));
             }
-        }
+        });
     }
 
-    private void fetch(LogSource source, ProcessId process, ExportManifest.ExportedProcess log) {
+    private void fetch(LogSource source, ProcessId process, ExportManifest.ExportedProcess log, ProgressMeter meter) {
         long have = folder.entries(process);
+        meter.skip(have);
         while (have < log.getEntries()) {
             List<Bytes> some = source.entries(process, have);
             if (some.isEmpty()) {
@@ -310,6 +339,7 @@ public final class Spore {
             List<Bytes> part = some.subList(0, (int) Math.min(some.size(), log.getEntries() - have));
             folder.append(process, part);
             have += part.size();
+            meter.advance(part.size());
             if (have == log.getEntries() && !isWhatWasNamed(process, log.getHead())) {
                 folder.forget(process);
                 throw new ExportException("it has another history of " + process);

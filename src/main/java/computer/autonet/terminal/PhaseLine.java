@@ -3,6 +3,7 @@ package computer.autonet.terminal;
 import computer.autonet.base.TerminalText;
 import computer.autonet.support.Activity;
 import java.io.PrintWriter;
+import java.io.Writer;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -15,6 +16,9 @@ public final class PhaseLine implements Consumer<Activity> {
     /** Erases the cursor's row. */
     public static final String CLEAR_ROW = "\r\u001b[2K";
 
+    /** False if the user wants no periodic lines, or only JSON, on stderr. */
+    public static final boolean LOGS = logs(System.getenv().getOrDefault("AUTONET_PROGRESS", ""));
+
     private static final boolean ON_TERMINAL = Boolean.getBoolean("autonet.terminal.stderr");
     private static final long LOG_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
 
@@ -24,7 +28,11 @@ public final class PhaseLine implements Consumer<Activity> {
     private long loggedNanos;
 
     public PhaseLine(PrintWriter err) {
-        this(err, ON_TERMINAL, System::nanoTime);
+        this(err, System::nanoTime);
+    }
+
+    PhaseLine(PrintWriter err, LongSupplier clockNanos) {
+        this(ON_TERMINAL || LOGS ? err : new PrintWriter(Writer.nullWriter()), ON_TERMINAL, clockNanos);
     }
 
     PhaseLine(PrintWriter err, boolean live, LongSupplier clockNanos) {
@@ -32,6 +40,10 @@ public final class PhaseLine implements Consumer<Activity> {
         this.live = live;
         this.clockNanos = clockNanos;
         this.loggedNanos = clockNanos.getAsLong();
+    }
+
+    private static boolean logs(String setting) {
+        return !setting.equals("quiet") && !setting.equals("json");
     }
 
     /** Precedes any other line on stderr, because a phase may occupy its row. */

@@ -4,16 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.audit.ExportFolder;
 import computer.autonet.audit.Verifier;
+import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.support.ProgressMeter;
 import computer.autonet.support.ProgressScope;
+import computer.autonet.testkit.Pictures;
+import computer.autonet.testkit.SlowPhases;
 import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,10 +36,7 @@ class LongPhasesTest {
     Path folder;
 
     private ProgressScope slowMachine() {
-        var nanos = new AtomicLong();
-        return ProgressScope.open(
-                activity -> take(ProgressEvents.of(activity)),
-                () -> nanos.addAndGet(Duration.ofSeconds(10).toNanos()));
+        return ProgressScope.open(activity -> take(ProgressEvents.of(activity)), SlowPhases.clock());
     }
 
     private void take(Progress event) {
@@ -81,6 +86,46 @@ class LongPhasesTest {
                         "checking")
                 .anyMatch(phase -> phase.endsWith(": training"))
                 .anyMatch(phase -> phase.endsWith(": evaluating"));
+    }
+
+    @Test
+    void cli23WorkbooksArchivesAndImagesHaveATimeLeft() throws IOException {
+        Path workbook = Path.of("src/test/resources/formats/shared.xlsx");
+        Path archive = folder.resolve("photos.zip");
+        try (var zip = new ZipOutputStream(Files.newOutputStream(archive))) {
+            for (int i = 0; i < 40; i++) {
+                zip.putNextEntry(new ZipEntry("class" + i % 2 + "/" + i + ".png"));
+                zip.write(Pictures.plain("png", 6 * i));
+            }
+        }
+        try (var phases = new SlowPhases();
+                var importer = new DataImporter(ReadOptions.DEFAULTS, note -> {})) {
+            importer.table(workbook, List.of());
+            importer.inspect(archive, Optional.empty(), 1);
+            assertThat(phases.completed()).contains("reading " + workbook, "unpacking " + archive, "decoding");
+        }
+    }
+
+    @Test
+    void cli23APromptsStatusIsErasedBeforeTheFirstToken() throws IOException {
+        List<String> shown = new ArrayList<>();
+        try (var model = Model.loadLanguageModel(
+                        TinyLlama.write(folder.resolve("base")).toString(), event -> {});
+                var scope = ProgressScope.open(activity -> shown.add(activity.text()), SlowPhases.clock())) {
+            model.generate("Hello", PredictOptions.defaults().maxTokens(1), piece -> shown.add("token"));
+        }
+        assertThat(shown)
+                .endsWith("", "token")
+                .anyMatch(text -> text.matches("reading the prompt: (\\d) of \\1 tokens.*"));
+    }
+
+    @Test
+    void aListenersOwnWorkDoesNotReportToTheTrainingThatWaitsForIt() {
+        try (var phases = new SlowPhases()) {
+            new TrainingCall(event -> ProgressMeter.forEach("predicting", List.of(1), "inputs", input -> {}))
+                    .info("a round");
+            assertThat(phases.completed()).isEmpty();
+        }
     }
 
     @Test

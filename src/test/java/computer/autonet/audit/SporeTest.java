@@ -8,6 +8,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.ProcessId;
 import computer.autonet.port.file.IoFailure;
+import computer.autonet.testkit.SlowPhases;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -95,6 +96,23 @@ class SporeTest extends Exported {
         assertThat(again.isWhole()).isTrue();
         assertThat(new Verifier(new ExportFolder(grown)).verify().problem()).isEmpty();
         assertThat(again.backup().id()).isEqualTo(Backup.open(folder).id());
+    }
+
+    @Test
+    void cli23EachPhaseOfASporeHasATimeLeft() {
+        try (var phases = new SlowPhases()) {
+            Spore spore = Spore.open(spore(false), temp.resolve("grown"));
+            spore.fetch(scene.network);
+            spore.backup().forEachBlob(blob -> {});
+            assertThat(phases.completed())
+                    .contains(
+                            "packing the spore",
+                            "unpacking the spore",
+                            "fetching the logs",
+                            "fetching",
+                            "replaying",
+                            "restoring");
+        }
     }
 
     @Test

@@ -3,9 +3,14 @@ package computer.autonet.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.support.Activity;
+import computer.autonet.testkit.Subprocess;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PhaseLineTest {
     private final StringWriter err = new StringWriter();
@@ -19,6 +24,32 @@ class PhaseLineTest {
         }
         line.accept(Activity.NONE);
         assertThat(err.toString().lines()).containsExactly("... at 10", "... at 20");
+    }
+
+    /** Prints a status as a command would after a long phase. */
+    static final class LongCommand {
+        private LongCommand() {}
+
+        public static void main(String[] arguments) {
+            var text = new StringWriter();
+            var nanos = new AtomicLong();
+            new PhaseLine(new PrintWriter(text), () -> nanos.addAndGet(10_000_000_000L)).accept(Activity.of("reading"));
+            System.out.print(text);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', ... reading", "quiet, ''", "json, ''"})
+    void cli23AScriptCanTurnTheLinesOff(String setting, String expected) throws Exception {
+        assertThat(Subprocess.output(List.of(
+                                "env",
+                                "AUTONET_PROGRESS=" + setting,
+                                System.getProperty("java.home") + "/bin/java",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                LongCommand.class.getName()))
+                        .strip())
+                .isEqualTo(expected);
     }
 
     @Test

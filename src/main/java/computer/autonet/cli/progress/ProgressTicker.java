@@ -1,7 +1,10 @@
 package computer.autonet.cli.progress;
 
 import computer.autonet.support.DaemonThreads;
+import computer.autonet.terminal.PhaseLine;
+import java.io.OutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -13,7 +16,9 @@ public final class ProgressTicker implements AutoCloseable {
 
     /** Without a terminal, the reports go to {@code log}. */
     public ProgressTicker(Screen screen, PrintStream log) {
-        var unused = timer.scheduleWithFixedDelay(() -> screen.tick(log), 1, 1, TimeUnit.SECONDS);
+        PrintStream target =
+                PhaseLine.LOGS ? log : new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+        var unused = timer.scheduleWithFixedDelay(() -> screen.tick(target), 1, 1, TimeUnit.SECONDS);
     }
 
     @Override

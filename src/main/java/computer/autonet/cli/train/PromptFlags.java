@@ -5,6 +5,7 @@ import computer.autonet.api.Model;
 import computer.autonet.api.PredictOptions;
 import computer.autonet.base.Hash;
 import computer.autonet.base.TerminalText;
+import computer.autonet.support.ProgressMeter;
 import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
@@ -93,7 +94,13 @@ final class PromptFlags {
     void generate(Model model, PredictOptions options, OutputOptions output) {
         String text = Objects.requireNonNull(prompt);
         if (output.json()) {
-            Generation result = model.generate(text, options);
+            Generation result;
+            try (var meter = ProgressMeter.start("generating", ProgressMeter.UNKNOWN, "tokens")) {
+                result = model.generate(text, options, piece -> {
+                    meter.advance(1);
+                    return true;
+                });
+            }
             output.print(new Report()
                     .with("model", Hash.ofHex(model.hash()))
                     .with("text", result.text())

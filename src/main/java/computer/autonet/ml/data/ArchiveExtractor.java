@@ -70,15 +70,14 @@ public final class ArchiveExtractor {
 
     private Path extractZip(DataFile file, ZipArchive zip) throws IOException {
         Path root = newFolder(file);
-        try (var meter = ProgressMeter.start("unpacking " + file.name(), zip.entryCount(), "entries")) {
+        try (var meter = ProgressMeter.start("unpacking " + file.name(), zip.unpackedBytes(), ProgressMeter.BYTES)) {
             for (var entries = zip.entries(); entries.hasNext(); ) {
                 ZipEntry entry = entries.next();
                 if (!entry.isDirectory() && !entry.getName().endsWith("\\")) {
-                    try (InputStream in = zip.open(entry)) {
+                    try (InputStream in = zip.open(entry, meter::advance)) {
                         write(in, target(file, root, entry.getName()));
                     }
                 }
-                meter.advance(1);
             }
         }
         return root;

@@ -12,6 +12,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.Iterator;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
@@ -105,8 +106,8 @@ public final class ZipArchive implements Closeable {
         return zip.entries().asIterator();
     }
 
-    int entryCount() {
-        return zip.size();
+    long unpackedBytes() {
+        return zip.stream().mapToLong(ZipEntry::getSize).sum();
     }
 
     private Optional<ZipEntry> find(String entry) {
@@ -129,6 +130,11 @@ public final class ZipArchive implements Closeable {
     }
 
     public InputStream open(ZipEntry entry) throws IOException {
+        return open(entry, count -> {});
+    }
+
+    /** @param unpacked is told how many bytes each read gives */
+    public InputStream open(ZipEntry entry, LongConsumer unpacked) throws IOException {
         var checksum = new CRC32();
         return new ProxyInputStream(new CheckedInputStream(zip.getInputStream(entry), checksum)) {
             private long size;
@@ -137,6 +143,7 @@ public final class ZipArchive implements Closeable {
             protected void afterRead(int count) {
                 Cancellation.check();
                 size += Math.max(0, count);
+                unpacked.accept(Math.max(0, count));
                 if (size > entry.getSize() || count < 0 && checksum.getValue() != entry.getCrc()) {
                     handleIOException(new ZipException("wrong size or checksum"));
                 }

@@ -4,6 +4,7 @@ import computer.autonet.ml.model.llama.LlamaDecoder;
 import computer.autonet.ml.tensor.KeyValueCache;
 import computer.autonet.port.language.GeneratedToken;
 import computer.autonet.port.training.BlobRef;
+import computer.autonet.support.ProgressMeter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,7 @@ final class BatchRunner implements AutoCloseable {
         if (cancelled.getAsBoolean()) {
             return false;
         }
+        int promptTokens = task.tokens().length;
         lock.lock();
         try {
             arrivals.add(task);
@@ -55,6 +57,9 @@ final class BatchRunner implements AutoCloseable {
             lock.unlock();
         }
         try {
+            if (!readPrompt(task, promptTokens, cancelled)) {
+                return false;
+            }
             while (!task.hasEnded() || task.hasResult()) {
                 if (cancelled.getAsBoolean()) {
                     return false;
@@ -70,6 +75,25 @@ final class BatchRunner implements AutoCloseable {
         } finally {
             task.end();
         }
+    }
+
+    /** Runs until the task's first result or its end, and returns false if it was cancelled before. */
+    private boolean readPrompt(DecodingTask task, int tokens, BooleanSupplier cancelled) {
+        try (var meter = ProgressMeter.start("reading the prompt", tokens, "tokens")) {
+            int counted = 0;
+            while (!task.hasEnded() && !task.hasResult()) {
+                if (cancelled.getAsBoolean()) {
+                    return false;
+                }
+                if (takeTurn(task)) {
+                    step();
+                }
+                int read = Math.min(tokens, task.readTokens());
+                meter.advance(read - counted);
+                counted = read;
+            }
+        }
+        return true;
     }
 
     /** Returns true if this thread must compute the next step. Otherwise the task may have advanced. */

@@ -201,6 +201,7 @@ final class BatchScheduler {
             batch.forEach(each -> each.task.fail(e));
             return;
         }
+        batch.forEach(each -> each.task.setReadTokens(each.sequence.length()));
         // Choosing a token takes several passes over its logits.
         long cost = 4L * batch.size() * decoder.shape().vocabulary();
         loop.runEach(batch.size(), cost, i -> deliver(logits.get(i), batch.get(i).task));

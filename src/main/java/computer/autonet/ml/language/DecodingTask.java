@@ -15,6 +15,7 @@ abstract sealed class DecodingTask permits CompletionTask, ScoringTask {
     private final Optional<String> cacheOwner;
     private final Queue<GeneratedToken> results = new ConcurrentLinkedQueue<>();
     private int[] tokens;
+    private volatile int readTokens;
     private volatile boolean ended;
     private volatile @Nullable Throwable failure;
 
@@ -41,6 +42,15 @@ abstract sealed class DecodingTask permits CompletionTask, ScoringTask {
     final void append(int token) {
         tokens = Arrays.copyOf(tokens, tokens.length + 1);
         tokens[tokens.length - 1] = token;
+    }
+
+    /** How many tokens the model has read, for progress reports. */
+    final int readTokens() {
+        return readTokens;
+    }
+
+    final void setReadTokens(int count) {
+        readTokens = count;
     }
 
     final void emit(GeneratedToken result) {

@@ -25,6 +25,7 @@ import computer.autonet.service.node.Node;
 import computer.autonet.service.settings.Settings;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Printed;
+import computer.autonet.testkit.SlowPhases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,10 +102,12 @@ class MigrateCommandTest {
         JsonNode recorded = json(Files.readString(old.resolve("recorded.json")));
         Path out = folder.resolve("new");
         JsonNode result;
-        try (LegacySource source = LegacySource.open(old.resolve("data"), Optional.empty())) {
+        try (LegacySource source = LegacySource.open(old.resolve("data"), Optional.empty());
+                var phases = new SlowPhases()) {
             result = json(new Migration(source, out, progress -> {})
                     .run(RECORDED_MILLIS)
                     .json());
+            assertThat(phases.completed()).contains("copying");
         }
         assertThat(result.get("oldNetwork")).isEqualTo(recorded.at("/node/network"));
         JsonNode exported = run("migrate " + old.resolve("export") + " --out " + folder.resolve("exported"));

@@ -9,6 +9,7 @@ import computer.autonet.ml.data.SizeBudget;
 import computer.autonet.ml.data.ZipArchive;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.TableRow;
+import computer.autonet.support.ProgressMeter;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -155,7 +156,13 @@ public final class Workbook implements Closeable {
             throw DataLimits.exceeded(
                     Cells.quote(name) + " in " + file.name(), limit, "bytes", "save the table as CSV");
         }
-        return new XmlPart(file.name(), unpacked.meter(zip.open(entry)));
+        var meter = ProgressMeter.start("reading " + file.name(), entry.getSize(), ProgressMeter.BYTES);
+        try {
+            return new XmlPart(file.name(), unpacked.meter(zip.open(entry, meter::advance)), meter);
+        } catch (IOException | RuntimeException e) {
+            meter.close();
+            throw e;
+        }
     }
 
     public List<Sheet> sheets() {

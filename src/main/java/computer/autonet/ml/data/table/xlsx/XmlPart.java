@@ -4,6 +4,7 @@ import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.SizeBudget;
 import computer.autonet.ml.data.table.Cells;
+import computer.autonet.support.ProgressMeter;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -30,13 +31,16 @@ final class XmlPart implements Closeable {
     private static final Pattern ESCAPE = Pattern.compile("_x(\\p{XDigit}{4})_");
 
     private final String file;
+    private final ProgressMeter meter;
     private final Reader in;
     private final XMLStreamReader xml;
     private final SizeBudget token;
     private final Set<String> names = new HashSet<>();
     private int depth;
 
-    XmlPart(String file, InputStream content) throws IOException {
+    /** Closing the part also closes the meter. */
+    XmlPart(String file, InputStream content, ProgressMeter meter) throws IOException {
+        this.meter = meter;
         this.file = file;
         token = SizeBudget.of(file, MAX_TOKEN_BYTES, "bytes in one XML tag", REMEDY);
         in = decode(new BufferedInputStream(token.meter(content)));
@@ -191,6 +195,8 @@ final class XmlPart implements Closeable {
 
     @Override
     public void close() throws IOException {
-        in.close();
+        try (meter) {
+            in.close();
+        }
     }
 }
