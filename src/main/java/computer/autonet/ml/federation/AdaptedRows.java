@@ -45,7 +45,7 @@ final class AdaptedRows implements ExampleRows {
     public long longestSum() {
         return Math.max(
                 JointHistograms.length(1),
-                1L + BestRound.VALUES + start.manifest().parameterCount());
+                1L + BestRoundSums.VALUES + start.manifest().parameterCount());
     }
 
     @Override

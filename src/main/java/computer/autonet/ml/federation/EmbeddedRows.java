@@ -70,7 +70,7 @@ final class EmbeddedRows implements ExampleRows {
 
     @Override
     public long longestSum() {
-        return Math.max(JointHistograms.length(2), head.layout().size() + (long) BestRound.VALUES);
+        return Math.max(JointHistograms.length(2), head.layout().size() + (long) BestRoundSums.VALUES);
     }
 
     @Override

@@ -41,7 +41,7 @@ record MlpTraining(StudySettings study, MemberTable table, TargetEncoding target
                 : List.of(AveragingRounds.PREVIEW);
     }
 
-    TrainedModel train(BudgetedSums sums, JointSchema schema, int[] rows, int[] heldOut) throws InterruptedException {
+    JointModel train(BudgetedSums sums, JointSchema schema, int[] rows, int[] heldOut) throws InterruptedException {
         Preprocessing preprocessing = schema.preprocessing();
         Map<String, byte[]> files = Map.of(Preprocessing.FILE, preprocessing.toBytes());
         var family = new MlpFamily();
@@ -87,7 +87,7 @@ record MlpTraining(StudySettings study, MemberTable table, TargetEncoding target
             AveragingRounds rounds = policy.keepsBestRound() && hasDefaultSchedule() ? even.withShortStart() : even;
             kept = rounds.train(policy, sums, model, model.initial(StudyRows.SEED), own, validation);
         }
-        return new TrainedModel(
+        return new JointModel(
                 new SavedModel(manifest, Map.of(), files, Parameters.of(kept.parameters())), kept.history());
     }
 

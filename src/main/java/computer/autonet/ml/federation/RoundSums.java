@@ -16,7 +16,7 @@ interface RoundSums {
     /** @param norm bounds what one person adds to a round; infinite if nothing does */
     static RoundSums of(StudyPolicy policy, BudgetedSums sums, int rounds, double norm, HeldOut heldOut) {
         return policy.keepsBestRound() && rounds > 1
-                ? new BestRound(sums, rounds, norm, heldOut)
+                ? new BestRoundSums(sums, rounds, norm, heldOut)
                 : new LastRound(sums, new Release(Stage.TRAINING, rounds, norm));
     }
 

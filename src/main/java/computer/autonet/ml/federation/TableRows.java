@@ -74,7 +74,7 @@ record TableRows(StudySettings study, MemberTable table, TargetEncoding target, 
     @Override
     public Fitted fit(BudgetedSums sums, int[] rows, int[] heldOut) throws InterruptedException {
         var schema = new JointSchema(sums, study, table, target, rows, lines);
-        TrainedModel trained = train(sums, schema, rows, heldOut);
+        JointModel trained = train(sums, schema, rows, heldOut);
         SavedModel model = trained.model();
         return new Fitted(
                 model,
@@ -102,7 +102,7 @@ record TableRows(StudySettings study, MemberTable table, TargetEncoding target, 
         return study.trainsTrees() ? TreeTraining.SUMS : mlp().sums();
     }
 
-    private TrainedModel train(BudgetedSums sums, JointSchema schema, int[] rows, int[] heldOut)
+    private JointModel train(BudgetedSums sums, JointSchema schema, int[] rows, int[] heldOut)
             throws InterruptedException {
         return study.trainsTrees()
                 ? trees().train(sums, schema, rows, heldOut)

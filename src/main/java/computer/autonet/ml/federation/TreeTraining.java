@@ -67,7 +67,7 @@ record TreeTraining(StudySettings study, MemberTable table) {
         MemoryAllowance.require("training trees", JointBooster.memory(outputs(), table.rows()));
     }
 
-    TrainedModel train(BudgetedSums sums, JointSchema schema, int[] rows, int[] heldOut) throws InterruptedException {
+    JointModel train(BudgetedSums sums, JointSchema schema, int[] rows, int[] heldOut) throws InterruptedException {
         Preprocessing preprocessing = schema.preprocessing();
         Map<String, byte[]> files = Map.of(Preprocessing.FILE, preprocessing.toBytes());
         var bins = new JointBins(
@@ -84,7 +84,7 @@ record TreeTraining(StudySettings study, MemberTable table) {
         TrainingHistory history = new TreeRounds(booster, encode(schema, heldOut)).run(sums, rounds());
         var model = new SavedModel(
                 booster.manifest(), Map.of(), files, Parameters.of(booster.parameters(history.keptRound())));
-        return new TrainedModel(TreesFamily.withCapacity(model, TreesFamily.usedSteps(model)), history);
+        return new JointModel(TreesFamily.withCapacity(model, TreesFamily.usedSteps(model)), history);
     }
 
     /** A regression's label is clamped as it was for its variance. That bounds the gradients, whatever outliers a member has. */

@@ -94,7 +94,7 @@ class DiagnosticsTest {
                         .limit(rows)
                         .toArray());
         var rounds =
-                new BestRound(sums(Optional.of(new PrivacyBudget(3, 1e-6)).filter(budget -> noisy)), 4, 1, heldOut);
+                new BestRoundSums(sums(Optional.of(new PrivacyBudget(3, 1e-6)).filter(budget -> noisy)), 4, 1, heldOut);
         for (int round = 1; round <= 4; round++) {
             assertThat(rounds.sum(round, new float[] {round - 1}, 1, () -> new long[1]))
                     .hasSize(1);

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Keeps the round with the least joint held-out loss (FEDL-14). Each sum carries the change in loss since the best round, so that both
  * are measured on the same members. A person is either trained on or held out, so this does not raise the sum's sensitivity.
  */
-final class BestRound implements RoundSums {
+final class BestRoundSums implements RoundSums {
     /** The change in loss, the loss and the row count. With a budget, only the first is filled in. */
     static final int VALUES = 3;
 
@@ -52,7 +52,7 @@ final class BestRound implements RoundSums {
     private final List<RoundLoss> curve = new ArrayList<>();
     private @Nullable Candidate best;
 
-    BestRound(BudgetedSums sums, int rounds, double norm, HeldOut heldOut) {
+    BestRoundSums(BudgetedSums sums, int rounds, double norm, HeldOut heldOut) {
         this.sums = sums;
         this.rounds = rounds;
         this.release = new Release(Stage.TRAINING, rounds + 1, norm);
