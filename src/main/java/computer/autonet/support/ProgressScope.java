@@ -44,7 +44,7 @@ public final class ProgressScope implements AutoCloseable {
         return within(CURRENT.get(), work);
     }
 
-    /** An executor whose tasks report to this thread's scope, whoever submits them. */
+    /** An executor whose tasks report to this thread's scope, even if another thread submits them. */
     public static Executor carryTo(Executor executor) {
         ProgressScope scope = CURRENT.get();
         return task -> executor.execute(() -> {

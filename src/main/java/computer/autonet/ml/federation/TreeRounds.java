@@ -42,7 +42,7 @@ final class TreeRounds {
                 if (total[0] > 0) {
                     curve.add(new RoundLoss(round, FixedPoint.toReal(total[1]) / total[0]));
                 }
-                // Both losses come from the same members, whoever is absent.
+                // Both losses come from the same members, even if some members are absent.
                 if (total[1] <= total[2]) {
                     best = round;
                     ownBest = losses[1];
