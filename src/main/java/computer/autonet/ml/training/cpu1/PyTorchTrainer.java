@@ -143,7 +143,8 @@ public final class PyTorchTrainer implements Trainer {
         try {
             THREAD.execute(() -> {
                 try {
-                    T value = work.apply(engine());
+                    TorchEngine engine = engine();
+                    T value = TorchLibrary.exclusively(1, () -> work.apply(engine));
                     result.completeAsync(() -> value);
                 } catch (TrainingException e) {
                     failAsync(result, e);

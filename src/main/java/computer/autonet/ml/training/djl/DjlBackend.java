@@ -14,26 +14,30 @@ import java.util.function.Function;
 
 /** Runs passes on PyTorch, on DJL's default device. A constant that is used twice stays there until it is garbage collected. */
 public final class DjlBackend implements Backend {
-    /** DJL allows one gradient collector in a JVM. */
+    /** Keeps the cleaner from closing an array during a pass. */
     private static final Object LOCK = new Object();
 
     private static final Cleaner CLEANER = Cleaner.create();
 
     private final NDManager manager;
+    private final int threads;
 
     /** Empty for a constant that was used once, such as a batch of inputs. */
     private final Map<FloatMatrix, Optional<NDArray>> constants = new WeakHashMap<>();
 
     public DjlBackend(int threads) {
+        this.threads = threads;
         manager = TorchLibrary.load(TorchLibrary.defaultCache(), threads).newBaseManager();
     }
 
     @Override
     public <R> R run(Function<Ops<?>, R> pass) {
         synchronized (LOCK) {
-            try (var ops = new DjlOps(this::resident)) {
-                return pass.apply(ops);
-            }
+            return TorchLibrary.exclusively(threads, () -> {
+                try (var ops = new DjlOps(this::resident)) {
+                    return pass.apply(ops);
+                }
+            });
         }
     }
 

@@ -1,6 +1,7 @@
 package computer.autonet.ml.training.djl;
 
 import ai.djl.engine.Engine;
+import ai.djl.pytorch.jni.JniUtils;
 import computer.autonet.port.file.NativeLoadFailure;
 import computer.autonet.port.training.TrainingException;
 import java.io.IOException;
@@ -9,10 +10,33 @@ import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
 
 /** Unpacks and loads PyTorch's bundled native libraries. */
 public final class TorchLibrary {
+    /** DJL allows one gradient collector in a JVM. */
+    private static final Lock LOCK = new ReentrantLock(true);
+
     private TorchLibrary() {}
+
+    /**
+     * Gives {@code work} exclusive use of the loaded engine. The thread count is set for each use, because it is shared by
+     * the whole process and changes the order of sums.
+     */
+    public static <R> R exclusively(int threads, Supplier<R> work) {
+        LOCK.lock();
+        try {
+            // Setting it empties PyTorch's cache of kernels.
+            if (JniUtils.getNumThreads() != threads) {
+                JniUtils.setNumThreads(threads);
+            }
+            return work.get();
+        } finally {
+            LOCK.unlock();
+        }
+    }
 
     /** The default folder for native libraries, below the user's cache folder. */
     public static Path defaultCache() {
@@ -28,7 +52,7 @@ public final class TorchLibrary {
      * Loads the libraries, unpacking them below {@code cache} the first time. A file lock keeps two processes from both
      * unpacking half a gigabyte.
      *
-     * @param threads fixed by the first call in a process; class cpu-1 needs 1
+     * @param threads the initial thread count, if this is the first call in the process
      */
     public static Engine load(Path cache, int threads) {
 
