@@ -12,6 +12,7 @@
     </filter>
     <filter class="computer.autonet.app.log.StalledJournalFilter"/>
     <encoder>
+      <charset>UTF-8</charset>
       <pattern>%d{HH:mm:ss} %-5level %msg%n%ex</pattern>
     </encoder>
   </appender>
@@ -23,6 +24,7 @@
     <filter class="computer.autonet.app.log.StalledJournalFilter"/>
     <filter class="computer.autonet.app.log.JoinAdviceFilter"/>
     <encoder>
+      <charset>UTF-8</charset>
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{24} %msg%n%ex</pattern>
     </encoder>
   </appender>
@@ -32,6 +34,7 @@
       <level>${AUTONET_LOG:-OFF}</level>
     </filter>
     <encoder>
+      <charset>UTF-8</charset>
       <pattern>%d{HH:mm:ss.SSS} %-5level %logger{24} %msg%n%ex</pattern>
     </encoder>
   </appender>

@@ -80,15 +80,18 @@ public final class Main implements Runnable {
         spec.commandLine().usage(spec.commandLine().getOut());
     }
 
-    public static void main(String[] arguments) {
+    public static void main(String[] given) {
+        Charset output = LauncherContract.setUpOutput();
+        String[] arguments = LauncherContract.decode(given);
         int status = OUR_FAULT;
         try {
+            LauncherContract.endWithLauncher();
             NameCache.shorten();
             status = arguments.length > 1 && arguments[0].equals(PipeServer.FLAG)
                     ? PipeServer.serve(arguments[1], Main::report)
                     : run(arguments);
         } catch (Error e) {
-            status = report(e, new PrintWriter(System.err, true, Charset.defaultCharset()));
+            status = report(e, new PrintWriter(System.err, true, output));
         } finally {
             // Whatever happened: the threads of a node would keep the program alive without it.
             System.exit(status);

@@ -12,6 +12,8 @@ import computer.autonet.codec.CorruptEntryException;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.port.file.IoFailure;
+import computer.autonet.port.file.PathNames;
+import computer.autonet.port.file.Renames;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.v1.ExportManifest;
@@ -88,7 +90,7 @@ public final class Spore {
             try (FileChannel out = FileChannel.open(
                     part, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), WholeFile.ownerOnly(part))) {
                 pack(export, note.toBuilder().setFormat(FORMAT).build(), whole, new SyncedOutput(out, beforeWrite));
-                Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
+                Renames.move(part, file, StandardCopyOption.REPLACE_EXISTING);
             } finally {
                 Files.deleteIfExists(part);
             }
@@ -103,8 +105,8 @@ public final class Spore {
             zip.putNextEntry(new ZipEntry(NOTE));
             zip.write(JsonFormat.printer().print(note).getBytes(StandardCharsets.UTF_8));
             List<String> names = files.filter(Files::isRegularFile)
-                    .sorted()
-                    .map(each -> export.relativize(each).toString().replace('\\', '/'))
+                    .sorted(PathNames::compare)
+                    .map(each -> PathNames.portable(export.relativize(each)))
                     .filter(name -> FILE.matcher(name).matches() && (whole || !name.contains("/")))
                     .toList();
             addFiles(export, names, zip);

@@ -5,6 +5,7 @@ import com.google.protobuf.CodedOutputStream;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.codec.Ids;
+import computer.autonet.port.file.Renames;
 import computer.autonet.v1.ProjectSummary;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -79,7 +80,7 @@ final class ProjectIndexFile {
                 Path next = file.resolveSibling(file.getFileName() + ".new");
                 records = 0;
                 write(next, new Update(update.cursor(), update.law(), index.all()));
-                Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+                Renames.move(next, file, StandardCopyOption.ATOMIC_MOVE);
                 appendable = true;
             }
         } catch (IOException e) {

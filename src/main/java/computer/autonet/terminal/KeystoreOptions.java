@@ -1,6 +1,7 @@
 package computer.autonet.terminal;
 
 import computer.autonet.base.Hash;
+import computer.autonet.port.file.PathNames;
 import computer.autonet.port.keys.KeyFiles;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.program.ProgramState;
@@ -79,7 +80,7 @@ public final class KeystoreOptions {
 
     /** Java calls a home that it does not know {@code ?}: keys would go into a folder of that name, wherever one stands. */
     private void requireHome() {
-        if (keystore.startsWith("?")) {
+        if (PathNames.isInUnknownHome(keystore)) {
             throw CliException.users(
                     "HOME_MISSING",
                     "HOME is not set, so the default keystore cannot be located",

@@ -3,6 +3,7 @@ package computer.autonet.terminal;
 import computer.autonet.port.file.FileAccess;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.file.PrivateFolder;
+import computer.autonet.port.file.Renames;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
@@ -12,8 +13,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFileAttributeView;
-import java.nio.file.attribute.PosixFilePermissions;
 
 /** Writes a command's output file so that a failure leaves the old file untouched (CLI-08). */
 public final class OutputFile {
@@ -66,10 +65,7 @@ public final class OutputFile {
 
     /** Gives a draft mode 600, which it keeps unless it replaces a file. */
     public static void makePrivate(Path draft) throws IOException {
-        var view = Files.getFileAttributeView(draft, PosixFileAttributeView.class);
-        if (view != null) {
-            view.setPermissions(PosixFilePermissions.fromString("rw-------"));
-        }
+        FileAccess.makePrivate(draft, false);
     }
 
     private static Path behindLinks(Path named) throws IOException {
@@ -88,7 +84,7 @@ public final class OutputFile {
         }
         FileAccess.copy(target, draft);
         try {
-            Files.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
+            Renames.move(draft, target, StandardCopyOption.ATOMIC_MOVE);
         } catch (FileSystemException e) {
             if (!IoFailure.isMountPoint(e)) {
                 throw e;

@@ -8,14 +8,15 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Hash;
+import computer.autonet.port.file.FileAccess;
 import computer.autonet.port.file.OwnedFile;
+import computer.autonet.port.file.PathNames;
 import computer.autonet.port.file.WholeFile;
 import java.io.IOException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -132,8 +133,7 @@ public record ProfileStore(Path root) {
 
     /** Excludes other writers until it is closed. Hold it while calling any method below. */
     public OwnedFile lock() throws IOException {
-        // Java calls an unknown home "?".
-        if (root.startsWith("?")) {
+        if (PathNames.isInUnknownHome(root)) {
             throw CliException.users(
                     "HOME_MISSING", "HOME is not set, so no profile can be saved", "set HOME or AUTONET_PROFILES");
         }
@@ -160,12 +160,7 @@ public record ProfileStore(Path root) {
         if (Files.isDirectory(folder)) {
             return;
         }
-        if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.createDirectories(
-                    folder, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        } else {
-            Files.createDirectories(folder);
-        }
+        Files.createDirectories(folder, FileAccess.privateFolder(folder));
     }
 
     /** Files in the profile's own folder are named relative to it, so that the folder can be moved. */

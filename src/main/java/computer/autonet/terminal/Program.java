@@ -1,5 +1,6 @@
 package computer.autonet.terminal;
 
+import computer.autonet.support.OperatingSystem;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.util.regex.Pattern;
 /** The name by which the user started the program, so that suggested commands can be pasted as they are. */
 public final class Program {
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_./:,@%+=-]+");
+    private static final Pattern PLAIN_ON_WINDOWS = Pattern.compile("[A-Za-z0-9_./:+=\\\\-]+");
 
     private Program() {}
 
@@ -33,6 +35,16 @@ public final class Program {
 
     /** A name or path as a shell takes it for one word. */
     public static String word(String text) {
+        return word(text, OperatingSystem.CURRENT);
+    }
+
+    static String word(String text, OperatingSystem system) {
+        if (system == OperatingSystem.WINDOWS) {
+            // cmd.exe keeps single quotes. Backslashes are escapes only before a double quote.
+            return PLAIN_ON_WINDOWS.matcher(text).matches()
+                    ? text
+                    : '"' + text.replaceAll("(\\\\+)(?=\"|\\z)", "$1$1").replace("\"", "\"\"") + '"';
+        }
         return PLAIN.matcher(text).matches() ? text : "'" + text.replace("'", "'\\''") + "'";
     }
 }

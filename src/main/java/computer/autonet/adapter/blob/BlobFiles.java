@@ -2,13 +2,14 @@ package computer.autonet.adapter.blob;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
-import static java.nio.file.StandardOpenOption.READ;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
+import computer.autonet.port.file.Renames;
+import computer.autonet.port.file.WholeFile;
+import computer.autonet.support.OperatingSystem;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ final class BlobFiles {
         Files.createDirectories(files.incoming);
         Files.createDirectories(files.damaged);
         // A folder that a process made and did not live to sync counts as synced from now on.
-        sync(root);
+        WholeFile.sync(root);
         try (Stream<Path> left = Files.list(files.incoming)) {
             for (Path file : left.toList()) {
                 Files.delete(file);
@@ -75,14 +76,20 @@ final class BlobFiles {
         synchronized (naming) {
             if (folder != null && !Files.isDirectory(folder)) {
                 Files.createDirectories(folder);
-                sync(root);
+                WholeFile.sync(root);
             }
             long growth = size(written) - size(file);
-            Files.move(written, file, ATOMIC_MOVE, REPLACE_EXISTING);
+            if (OperatingSystem.isWindows() && Files.exists(file) && isWhole(id)) {
+                // Windows cannot replace a blob that is being read.
+                Files.setLastModifiedTime(file, Files.getLastModifiedTime(written));
+                Files.delete(written);
+            } else {
+                Renames.move(written, file, ATOMIC_MOVE, REPLACE_EXISTING);
+            }
             count(id, growth);
         }
         if (folder != null) {
-            sync(folder);
+            WholeFile.sync(folder);
         }
     }
 
@@ -95,7 +102,7 @@ final class BlobFiles {
             synchronized (naming) {
                 if (!isWhole(id)) {
                     recount(id);
-                    Files.move(path(id), damaged.resolve(id.toString()), ATOMIC_MOVE, REPLACE_EXISTING);
+                    Renames.move(path(id), damaged.resolve(id.toString()), ATOMIC_MOVE, REPLACE_EXISTING);
                 }
             }
         } catch (NoSuchFileException e) {
@@ -121,7 +128,7 @@ final class BlobFiles {
         }
         Path folder = file.getParent();
         if (deleted && folder != null) {
-            sync(folder);
+            WholeFile.sync(folder);
         }
     }
 
@@ -188,11 +195,5 @@ final class BlobFiles {
 
     long freeBytes() throws IOException {
         return Files.getFileStore(root).getUsableSpace();
-    }
-
-    private static void sync(Path directory) throws IOException {
-        try (FileChannel channel = FileChannel.open(directory, READ)) {
-            channel.force(true);
-        }
     }
 }

@@ -1,6 +1,7 @@
 package computer.autonet.adapter.blob;
 
 import computer.autonet.base.Hash;
+import computer.autonet.port.file.Renames;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.port.storage.ShardFiles;
 import java.io.IOException;
@@ -66,7 +67,7 @@ public final class ShardFolder implements ShardFiles {
             out.close();
             synchronized (ShardFolder.this) {
                 long next = total < 0 || Files.exists(file(root)) ? -1 : total + Files.size(draft);
-                Files.move(draft, file(root), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+                Renames.move(draft, file(root), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
                 total = next;
             }
             WholeFile.sync(folder);

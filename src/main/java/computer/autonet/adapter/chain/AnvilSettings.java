@@ -2,6 +2,7 @@ package computer.autonet.adapter.chain;
 
 import computer.autonet.port.ChainException;
 import computer.autonet.port.ChainException.Reason;
+import computer.autonet.support.OperatingSystem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,6 +46,7 @@ public record AnvilSettings(
      * @throws ChainException with {@link Reason#ANVIL_MISSING}
      */
     public static Path installedProgram() {
+        OperatingSystem.CURRENT.requireLinux("the bundled local chain");
         Path program = Path.of(System.getProperty("autonet.home", ""), PLACE).toAbsolutePath();
         if (!Files.isExecutable(program)) {
             throw new ChainException(

@@ -1,9 +1,9 @@
 package computer.autonet.adapter.chain;
 
+import static computer.autonet.support.JsonMappers.JSON;
+import static computer.autonet.support.JsonMappers.PRETTY_JSON;
+
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import computer.autonet.port.ChainException;
 import computer.autonet.port.ChainException.Reason;
 import computer.autonet.port.file.WholeFile;
@@ -35,9 +35,6 @@ public record ContractAddresses(
         String shards,
         @Nullable String rounds,
         long firstBlock) {
-    private static final ObjectMapper JSON =
-            JsonMapper.builder().enable(SerializationFeature.INDENT_OUTPUT).build();
-
     /** Reads what {@link #write} wrote. */
     public static ContractAddresses read(Path file) {
         try {
@@ -60,7 +57,7 @@ public record ContractAddresses(
 
     public String toJson() {
         try {
-            return JSON.writeValueAsString(this);
+            return PRETTY_JSON.writeValueAsString(this);
         } catch (IOException e) {
             throw new IllegalStateException("addresses always have a form in JSON", e);
         }

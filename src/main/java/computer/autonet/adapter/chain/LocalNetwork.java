@@ -4,13 +4,13 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.port.ChainException;
 import computer.autonet.port.ChainException.Reason;
+import computer.autonet.port.file.WholeFile;
 import computer.autonet.port.keys.KeysException;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -133,8 +133,7 @@ public final class LocalNetwork implements AutoCloseable {
             random.nextBytes(chosen);
             String text = HexFormat.of().formatHex(chosen);
             Files.deleteIfExists(password);
-            Files.createFile(
-                    password, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.createFile(password, WholeFile.ownerOnly(password));
             Files.writeString(password, text);
             return WalletFile.create(wallet, text, random);
         } catch (IOException e) {

@@ -2,6 +2,7 @@ package computer.autonet.adapter.chain;
 
 import computer.autonet.port.ChainException;
 import computer.autonet.port.ChainException.Reason;
+import computer.autonet.port.file.Renames;
 import computer.autonet.port.file.WholeFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -86,7 +87,7 @@ final class TransactionStore {
     void confirm(long nonce) {
         try {
             Files.setLastModifiedTime(waiting(nonce), FileTime.from(Instant.now()));
-            Files.move(waiting(nonce), confirmed(nonce), StandardCopyOption.ATOMIC_MOVE);
+            Renames.move(waiting(nonce), confirmed(nonce), StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException e) {
             throw unusable(e);
         }
@@ -95,7 +96,7 @@ final class TransactionStore {
     /** Takes the note back: the chain lost it. */
     void reopen(long nonce) {
         try {
-            Files.move(confirmed(nonce), waiting(nonce), StandardCopyOption.ATOMIC_MOVE);
+            Renames.move(confirmed(nonce), waiting(nonce), StandardCopyOption.ATOMIC_MOVE);
         } catch (NoSuchFileException e) {
             // It waits already.
             if (!Files.exists(waiting(nonce))) {

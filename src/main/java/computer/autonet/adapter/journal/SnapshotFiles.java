@@ -3,6 +3,7 @@ package computer.autonet.adapter.journal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import computer.autonet.base.Hash;
+import computer.autonet.port.file.Renames;
 import computer.autonet.port.file.WholeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -82,7 +83,7 @@ final class SnapshotFiles {
                 System.arraycopy(content, HEADER, bytes, 0, bytes.length);
                 return Optional.of(new Found(names.get(i), bytes));
             }
-            Files.move(
+            Renames.move(
                     file,
                     file.resolveSibling(file.getFileName() + ".damaged"),
                     StandardCopyOption.ATOMIC_MOVE,

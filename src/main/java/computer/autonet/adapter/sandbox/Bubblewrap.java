@@ -3,6 +3,7 @@ package computer.autonet.adapter.sandbox;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.workload.Sandbox;
 import computer.autonet.port.workload.WorkloadException;
+import computer.autonet.support.OperatingSystem;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -44,6 +45,7 @@ public final class Bubblewrap implements Sandbox {
 
     /** As {@link #withPrlimit} on the PATH, and with cgroups if systemd really applies a memory limit. */
     public static Bubblewrap detect() throws InterruptedException {
+        OperatingSystem.CURRENT.requireLinux("the sandbox for cloud workloads");
         Bubblewrap plain = withPrlimit(System.getenv().getOrDefault("PATH", ""));
         if (!Files.exists(Path.of("/run/systemd/system"))
                 || !Files.exists(Path.of("/sys/fs/cgroup/cgroup.controllers"))) {

@@ -1,6 +1,7 @@
 package computer.autonet.adapter.work;
 
 import computer.autonet.base.ProcessId;
+import computer.autonet.port.file.Renames;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.port.training.WorkStore;
 import computer.autonet.support.UserError;
@@ -117,11 +118,9 @@ public final class WorkFolder implements WorkStore {
                 }
                 out.force(true);
             }
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            Renames.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
             // The new name must survive a crash too.
-            try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
-                names.force(true);
-            }
+            WholeFile.sync(folder);
             evict(key);
         } catch (IOException e) {
             throw new UncheckedIOException("the work file " + file + " cannot be written: is the disk full?", e);

@@ -1,6 +1,8 @@
 package computer.autonet.adapter.workload;
 
 import computer.autonet.base.BlobId;
+import computer.autonet.port.file.FileAccess;
+import computer.autonet.port.file.Renames;
 import computer.autonet.port.workload.WorkloadException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -10,7 +12,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -74,8 +75,7 @@ public final class SegmentCache {
             try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
                 reader.copy("the archive", manifest.archive(), offset, archived.size(), out);
             }
-            Files.setPosixFilePermissions(
-                    file, PosixFilePermissions.fromString(archived.executable() ? "rwx------" : "rw-------"));
+            FileAccess.makePrivate(file, archived.executable());
             offset += archived.size();
         }
     }
@@ -122,7 +122,7 @@ public final class SegmentCache {
         }
         Path draft = Files.createTempFile(Files.createDirectories(folder), "", ".part");
         try {
-            Files.move(Files.write(draft, bytes), file, StandardCopyOption.ATOMIC_MOVE);
+            Renames.move(Files.write(draft, bytes), file, StandardCopyOption.ATOMIC_MOVE);
         } finally {
             Files.deleteIfExists(draft);
         }

@@ -2,12 +2,13 @@ package computer.autonet.adapter.workload;
 
 import computer.autonet.base.Hash;
 import computer.autonet.base.Tables;
+import computer.autonet.port.file.FileAccess;
+import computer.autonet.port.file.PathNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,7 +46,7 @@ public final class WorkloadPacker {
     private void scan(Path folder) throws IOException {
         try (var entries = Files.newDirectoryStream(folder)) {
             for (Path entry : entries) {
-                String path = Normalizer.normalize(root.relativize(entry).toString(), Normalizer.Form.NFC);
+                String path = Normalizer.normalize(PathNames.portable(root.relativize(entry)), Normalizer.Form.NFC);
                 if (IGNORED.contains(entry.getFileName().toString()) || path.equals(WorkloadSettings.FILE)) {
                     continue;
                 }
@@ -94,9 +95,7 @@ public final class WorkloadPacker {
         List<WorkloadManifest.ArchivedFile> archived = new ArrayList<>();
         for (var file : files.entrySet()) {
             archived.add(new WorkloadManifest.ArchivedFile(
-                    file.getKey(),
-                    Files.size(file.getValue()),
-                    Files.getPosixFilePermissions(file.getValue()).contains(PosixFilePermission.OWNER_EXECUTE)));
+                    file.getKey(), Files.size(file.getValue()), FileAccess.isExecutable(file.getValue())));
         }
         SortedMap<String, WorkloadManifest.Content> lazy = new TreeMap<>();
         for (var file : lazyFiles.entrySet()) {

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import computer.autonet.cli.progress.Screen;
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.port.file.Folders;
+import computer.autonet.port.file.Renames;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.role.Role;
 import java.io.IOException;
@@ -214,7 +215,7 @@ final class AdversaryMatrix {
         new Demo(each, silent, trainer).run(results::add);
         Path unfinished = Path.of(kept + ".part");
         JSON.writeValue(unfinished.toFile(), results.get(0));
-        Files.move(unfinished, kept);
+        Renames.move(unfinished, kept);
         Folders.delete(run);
         return results.get(0);
     }

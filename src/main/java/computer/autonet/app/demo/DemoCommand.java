@@ -1,6 +1,5 @@
 package computer.autonet.app.demo;
 
-import static computer.autonet.support.JsonMappers.JSON;
 import static computer.autonet.support.JsonMappers.PRETTY_JSON;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -165,7 +164,7 @@ public final class DemoCommand implements Callable<Integer> {
     private int cloud(Screen screen) throws IOException, InterruptedException {
         CloudDemo.Result result = new CloudDemo(folder("cloud"), screen).run(Bubblewrap.detect());
         if (output.json()) {
-            System.out.println(JSON.valueToTree(result).toPrettyString());
+            System.out.println(PRETTY_JSON.writeValueAsString(result));
         }
         return result.holds() ? 0 : 1;
     }

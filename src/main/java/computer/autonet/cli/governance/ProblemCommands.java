@@ -6,6 +6,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.RefusalWording;
+import computer.autonet.port.file.PathNames;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.problem.Numbers;
@@ -396,9 +397,9 @@ public final class ProblemCommands implements Runnable {
     }
 
     private static Numbers numbersOrFile(String argument) {
-        Path file = Path.of(argument);
+        Optional<Path> file = PathNames.existing(argument).filter(Files::isRegularFile);
         try {
-            return numbers(Files.isRegularFile(file) ? TextFile.read(file, PlanFile.MAX_BYTES, "an answer") : argument);
+            return numbers(file.isPresent() ? TextFile.read(file.get(), PlanFile.MAX_BYTES, "an answer") : argument);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

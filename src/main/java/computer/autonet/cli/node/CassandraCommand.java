@@ -1,6 +1,7 @@
 package computer.autonet.cli.node;
 
 import computer.autonet.adapter.cassandra.CassandraServer;
+import computer.autonet.support.OperatingSystem;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.OutputOptions;
@@ -62,6 +63,9 @@ public final class CassandraCommand implements Callable<Integer> {
         if (port < 0 || port > MOST_PORT) {
             throw new UserError(
                     "FLAG_INVALID", "--port " + port, "give a port from 1 to " + MOST_PORT + ", or 0 for any free one");
+        }
+        if (OperatingSystem.isWindows()) {
+            OperatingSystem.CURRENT.requireLinux("Cassandra");
         }
         fetch();
         try (CassandraServer server = CassandraServer.start(library, dataDir, port)) {

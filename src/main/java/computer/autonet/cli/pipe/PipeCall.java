@@ -4,6 +4,7 @@ import computer.autonet.api.Progress;
 import computer.autonet.base.TerminalText;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.file.PrivateFolder;
+import computer.autonet.port.file.Renames;
 import computer.autonet.service.predict.MemoryFiles;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.terminal.CliException;
@@ -81,7 +82,7 @@ final class PipeCall {
             }
             Path file = path(IN_MEMORY + name);
             if (Files.exists(inMemory)) {
-                Files.move(inMemory, file);
+                Renames.move(inMemory, file);
                 bytes -= Files.size(file);
             }
             Files.write(file, data, StandardOpenOption.CREATE, StandardOpenOption.APPEND);

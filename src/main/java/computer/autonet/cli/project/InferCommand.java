@@ -139,7 +139,7 @@ public final class InferCommand implements Callable<Integer> {
                     "--out, --keep, --text, --decimal and --date-order do not apply to a built-in network",
                     "leave them out; --json gives a result for programs");
         }
-        return Samples.read(options.file(Path.of(input)), equipment.images(), model, output::progress);
+        return Samples.read(input, options::file, equipment.images(), model, output::progress);
     }
 
     private Report withPredictions(Report report, Samples samples, List<Prediction> predictions) {

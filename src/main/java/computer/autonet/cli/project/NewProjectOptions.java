@@ -3,6 +3,7 @@ package computer.autonet.cli.project;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
+import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ImageSets;
 import computer.autonet.port.training.ModelDesigner;
@@ -22,7 +23,6 @@ import computer.autonet.terminal.PercentConverter;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.TimeConverters;
 import computer.autonet.terminal.Topic;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -207,7 +207,7 @@ final class NewProjectOptions {
                 && training.loraRank == 0
                 && !"jepa".equals(training.model)
                 && (SHAPE.matcher(dataset).matches()
-                        || !Files.exists(Path.of(dataset))
+                        || PathNames.existing(dataset).isEmpty()
                         || context.images().test(dataset).isPresent());
         if (builtIn) {
             ModelSpec spec = spec(context.images());

@@ -4,6 +4,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.client.Readers;
 import computer.autonet.client.SealedContent;
+import computer.autonet.port.file.Renames;
 import computer.autonet.port.storage.Compression;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.terminal.CliException;
@@ -74,7 +75,7 @@ public final class EncryptedFiles {
             }
             PackedFile.unpack(plain, compression);
             OutputFile.makePrivate(plain);
-            Files.move(plain, file, StandardCopyOption.REPLACE_EXISTING);
+            Renames.move(plain, file, StandardCopyOption.REPLACE_EXISTING);
         } catch (SealedContent.DamagedException e) {
             throw CliException.users(
                     "FILE_DAMAGED", "the blob cannot be decrypted: " + e.getMessage(), "ask its owner to put it again");

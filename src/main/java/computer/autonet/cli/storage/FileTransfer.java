@@ -8,6 +8,7 @@ import computer.autonet.client.Folded;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.UnreachableException;
 import computer.autonet.codec.Ids;
+import computer.autonet.port.file.Renames;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.protocol.learning.Parameters;
@@ -176,7 +177,7 @@ public final class FileTransfer {
                     "download it again; the data was discarded");
         }
         long size = Files.size(part);
-        Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
+        Renames.move(part, file, StandardCopyOption.REPLACE_EXISTING);
         return size;
     }
 
@@ -351,7 +352,7 @@ public final class FileTransfer {
             Files.delete(part);
             return get(id, file);
         }
-        Files.move(part, file, StandardCopyOption.REPLACE_EXISTING);
+        Renames.move(part, file, StandardCopyOption.REPLACE_EXISTING);
         return outline.getSize();
     }
 

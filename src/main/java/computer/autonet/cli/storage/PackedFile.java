@@ -1,6 +1,7 @@
 package computer.autonet.cli.storage;
 
 import computer.autonet.port.BlobException;
+import computer.autonet.port.file.Renames;
 import computer.autonet.port.file.UnusableFileException;
 import computer.autonet.port.storage.Compression;
 import computer.autonet.protocol.storage.Packing;
@@ -73,7 +74,7 @@ final class PackedFile {
         Path plain = file.resolveSibling(file.getFileName() + ".plain");
         try {
             if (unpack(file, plain, compression)) {
-                Files.move(plain, file, StandardCopyOption.REPLACE_EXISTING);
+                Renames.move(plain, file, StandardCopyOption.REPLACE_EXISTING);
             }
         } catch (EOFException e) {
             throw damaged("it ends too early");

@@ -15,6 +15,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.engine.survival.SporeRetention.Condition;
 import computer.autonet.port.file.Folders;
 import computer.autonet.port.file.IoFailure;
+import computer.autonet.port.file.Renames;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.v1.SporeNote;
 import computer.autonet.v1.SpreadBlob;
@@ -216,7 +217,7 @@ public final class SporeFolder {
     }
 
     private void publish(Packed packed, Path file) throws IOException {
-        Files.move(packed.file(), file);
+        Renames.move(packed.file(), file);
         WholeFile.sync(folder);
         chain.add(file);
     }

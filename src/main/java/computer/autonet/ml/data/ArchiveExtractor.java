@@ -2,6 +2,8 @@ package computer.autonet.ml.data;
 
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.port.file.FileFormat;
+import computer.autonet.port.file.PathNames;
+import computer.autonet.support.OperatingSystem;
 import computer.autonet.support.ProgressMeter;
 import java.io.EOFException;
 import java.io.IOException;
@@ -125,6 +127,11 @@ public final class ArchiveExtractor {
     }
 
     private Path target(DataFile archive, Path root, String name) {
+        if (OperatingSystem.isWindows() && !PathNames.isValidOnWindows(name.replace('\\', '/'))) {
+            throw DataException.malformed(
+                    archive.name() + ": Windows does not allow the name of the entry " + Cells.quote(name),
+                    "rename it, and pack the files again");
+        }
         Path relative;
         try {
             relative = Path.of(name.replace('\\', '/')).normalize();
@@ -150,7 +157,10 @@ public final class ArchiveExtractor {
             }
         }
         if (Files.exists(target)) {
-            throw badEntry(archive, name, "occurs twice");
+            throw badEntry(
+                    archive,
+                    name,
+                    "occurs twice" + (OperatingSystem.CURRENT == OperatingSystem.LINUX ? "" : " if case is ignored"));
         }
         return target;
     }

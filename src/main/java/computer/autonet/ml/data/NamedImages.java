@@ -1,8 +1,8 @@
 package computer.autonet.ml.data;
 
+import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ImageSets;
-import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -28,7 +28,8 @@ public final class NamedImages implements ImageSets {
     }
 
     private static Optional<DataSet> named(String name) {
-        boolean known = DataSets.INSIDE.contains(name) || DataSets.isIdx(Path.of(name));
+        boolean known = DataSets.INSIDE.contains(name)
+                || PathNames.existing(name).filter(DataSets::isIdx).isPresent();
         return known ? Optional.of(DataSets.named(name)) : Optional.empty();
     }
 }

@@ -1,5 +1,6 @@
 package computer.autonet.ml.data;
 
+import computer.autonet.port.file.PathNames;
 import computer.autonet.port.file.PrivateFolder;
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,7 +59,7 @@ public final class ScratchFolder implements AutoCloseable {
     public static String nameOf(Path path) {
         for (int i = 1; i < path.getNameCount(); i++) {
             if (path.getName(i - 1).toString().equals(UNPACKED)) {
-                return path.subpath(i, path.getNameCount()).toString();
+                return PathNames.portable(path.subpath(i, path.getNameCount()));
             }
         }
         return path.toString();

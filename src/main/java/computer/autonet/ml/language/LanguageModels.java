@@ -10,6 +10,7 @@ import computer.autonet.ml.model.llama.LlamaDecoder;
 import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.ml.model.llama.grpo.GrpoFamily;
 import computer.autonet.ml.training.ComputeEngine;
+import computer.autonet.port.file.PathNames;
 import computer.autonet.port.language.GenerationException;
 import computer.autonet.port.language.TextGenerator;
 import computer.autonet.port.training.BlobRef;
@@ -18,7 +19,6 @@ import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.Parameters;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Map;
@@ -37,10 +37,10 @@ public final class LanguageModels {
 
     /** Reads a folder that {@code train} wrote, or a Hugging Face model by folder or name, which gets an adapter of zeros. */
     public static SavedModel load(String nameOrFolder, Consumer<String> progress) {
-        if (ModelFolder.holdsModel(Path.of(nameOrFolder))) {
+        if (PathNames.existing(nameOrFolder).filter(ModelFolder::holdsModel).isPresent()) {
             return ModelFolder.read(Path.of(nameOrFolder));
         }
-        if (!nameOrFolder.contains("/") && !Files.isDirectory(Path.of(nameOrFolder))) {
+        if (!nameOrFolder.contains("/") && !PathNames.isFolder(nameOrFolder)) {
             throw new DataException(
                     DataException.Reason.MODEL_NOT_FOUND,
                     "there is no folder " + nameOrFolder,

@@ -13,6 +13,7 @@ import computer.autonet.ml.data.hub.PretrainedModel;
 import computer.autonet.ml.model.jepa.JepaFamily;
 import computer.autonet.ml.model.onnx.OnnxFamily;
 import computer.autonet.ml.model.vision.VisionFamily;
+import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.EncodedExamples;
@@ -22,7 +23,6 @@ import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.support.UserError;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -111,7 +111,7 @@ public final class InitialModel {
             return namedFamily.get() instanceof VisionFamily;
         }
         return choice.model()
-                        .filter(name -> name.contains("/") || Files.isDirectory(Path.of(name)))
+                        .filter(name -> name.contains("/") || PathNames.isFolder(name))
                         .isPresent()
                 && importer.hasImages(data);
     }

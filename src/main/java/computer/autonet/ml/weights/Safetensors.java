@@ -120,7 +120,8 @@ public final class Safetensors {
     }
 
     private static Safetensors parse(long size, Ranges file) {
-        ByteBuffer bytes = file.get(0, (int) Math.min(size, SafetensorsHeader.LENGTH_BYTES + MAX_HEADER_BYTES));
+        // Not mapped: Windows could not rename or delete a download whose header was checked.
+        ByteBuffer bytes = file.read(0, (int) Math.min(size, SafetensorsHeader.LENGTH_BYTES + MAX_HEADER_BYTES));
         int length = SafetensorsHeader.jsonLength(bytes, MAX_HEADER_BYTES)
                 .orElseThrow(() ->
                         malformed("does not start with a safetensors header of at most 4 MiB (is it a Git LFS pointer,"

@@ -1,10 +1,11 @@
 package computer.autonet.port.file;
 
+import computer.autonet.support.OperatingSystem;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.stream.Stream;
@@ -18,10 +19,11 @@ public final class Folders {
         if (Files.isDirectory(folder)) {
             return;
         }
-        Files.createDirectories(folder);
-        if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
+        Path parent = folder.toAbsolutePath().resolveSibling("");
+        if (!Files.isDirectory(parent)) {
+            Files.createDirectories(parent);
         }
+        Files.createDirectories(folder, FileAccess.privateFolder(folder));
     }
 
     /** Syncs a folder with all its files, and then renames it, so that the new name never shows less after a crash. */
@@ -31,8 +33,19 @@ public final class Folders {
                 WholeFile.sync(each.next());
             }
         }
-        Files.move(draft, target);
+        Renames.move(draft, target);
         WholeFile.sync(target.toAbsolutePath().resolveSibling(""));
+    }
+
+    /** Gives a file a second name. Where symbolic links need privileges or do not exist, that is a hard link or a copy. */
+    public static Path link(Path name, Path original) throws IOException {
+        try {
+            return OperatingSystem.isWindows()
+                    ? Files.createLink(name, original.toRealPath())
+                    : Files.createSymbolicLink(name, original.toAbsolutePath());
+        } catch (FileSystemException | UnsupportedOperationException e) {
+            return Files.copy(original, name);
+        }
     }
 
     /** With all that is in it. */
@@ -42,7 +55,7 @@ public final class Folders {
         }
         try (Stream<Path> files = Files.walk(folder)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
+                Renames.delete(file);
             }
         }
     }

@@ -1,5 +1,6 @@
 package computer.autonet.port.file;
 
+import computer.autonet.support.OperatingSystem;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -34,6 +35,12 @@ public record IoFailure(String cause, String remedy) {
     /** Java exposes no errno: an error is known by its class or by the C library's text. */
     private enum Known {
         DISK_FULL(null, "no space left", "the disk is full", "free some space, or use another disk"),
+        DISK_FULL_ON_WINDOWS(null, "not enough space on the disk", DISK_FULL.reason, DISK_FULL.remedy),
+        IN_USE(
+                null,
+                "used by another process",
+                "another program has it open",
+                "close it there, and repeat the command"),
         QUOTA(null, "quota exceeded", "your disk quota is used up", "free some space, or use another disk"),
         READ_ONLY(
                 null,
@@ -64,7 +71,8 @@ public record IoFailure(String cause, String remedy) {
                 AccessDeniedException.class,
                 "permission denied",
                 "access is denied",
-                "check the owner and the permissions of the file and its folder"),
+                (OperatingSystem.isWindows() ? "close any program that has it open, and " : "")
+                        + "check the owner and the permissions of the file and its folder"),
         MISSING(NoSuchFileException.class, "no such file", "there is no such file or folder", "correct the path"),
         NOT_FOLDER(
                 NotDirectoryException.class,

@@ -1,5 +1,6 @@
 package computer.autonet.port.file;
 
+import computer.autonet.support.OperatingSystem;
 import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,6 +24,10 @@ public record NativeLoadFailure(String cause, String remedy) {
 
     /** @param folderRemedy the advice if the folder into which the library is unpacked is at fault */
     public static NativeLoadFailure of(Throwable failure, String folderRemedy) {
+        return of(failure, folderRemedy, OperatingSystem.CURRENT);
+    }
+
+    static NativeLoadFailure of(Throwable failure, String folderRemedy, OperatingSystem system) {
         Throwable source = failure;
         while (!(source instanceof UnsatisfiedLinkError || source instanceof IOException)) {
             Throwable inner = source.getCause();
@@ -38,7 +43,14 @@ public record NativeLoadFailure(String cause, String remedy) {
         String cause = message == null
                 ? IoFailure.reason(source)
                 : IoFailure.withoutJavaNames(message.lines().findFirst().orElse(""));
-        return new NativeLoadFailure(cause, remedy(cause, folderRemedy));
+        return new NativeLoadFailure(
+                cause,
+                switch (system) {
+                    case WINDOWS ->
+                        "use Windows 10 or later on x86-64 with the Visual C++ Redistributable, and check that no security policy blocks the library";
+                    case MACOS -> "use a Mac with Apple Silicon and a Java for it, or Linux";
+                    case LINUX, OTHER -> remedy(cause, folderRemedy);
+                });
     }
 
     private static String remedy(String cause, String folderRemedy) {

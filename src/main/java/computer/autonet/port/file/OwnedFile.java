@@ -23,6 +23,9 @@ public final class OwnedFile implements AutoCloseable {
     /** What this process owns. As many as there are journals, outboxes and chains in it. */
     private static final Set<Path> OWNED = new HashSet<>();
 
+    /** Past the content, because on Windows nobody else can read a locked range. A lock on the whole file covers it too. */
+    private static final long LOCKED_BYTE = 1 << 20;
+
     private final Path file;
     private final FileChannel channel;
 
@@ -42,7 +45,7 @@ public final class OwnedFile implements AutoCloseable {
                     file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
             boolean taken = false;
             try {
-                FileLock lock = channel.tryLock();
+                FileLock lock = channel.tryLock(LOCKED_BYTE, 1, false);
                 if (lock == null) {
                     return Optional.empty();
                 }

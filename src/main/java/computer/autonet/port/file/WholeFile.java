@@ -1,5 +1,6 @@
 package computer.autonet.port.file;
 
+import computer.autonet.support.OperatingSystem;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -10,7 +11,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Set;
 import java.util.UUID;
@@ -72,8 +72,8 @@ public final class WholeFile {
         try {
             try (FileChannel out = FileChannel.open(
                     draft, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), attributes)) {
-                if (attributes.length == 0 && hasModes(absolute) && Files.exists(absolute)) {
-                    Files.setPosixFilePermissions(draft, Files.getPosixFilePermissions(absolute));
+                if (attributes.length == 0 && Files.exists(absolute)) {
+                    FileAccess.copyPermissions(absolute, draft);
                 }
                 for (ByteBuffer part : content) {
                     while (part.hasRemaining()) {
@@ -82,7 +82,7 @@ public final class WholeFile {
                 }
                 out.force(true);
             }
-            Files.move(draft, absolute, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Renames.move(draft, absolute, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } finally {
             Files.deleteIfExists(draft);
         }
@@ -101,23 +101,20 @@ public final class WholeFile {
         return at;
     }
 
-    /** When this returns, the names in a folder are on disk. */
-    public static void sync(Path folder) throws IOException {
-        try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
-            names.force(true);
+    /** Forces a file, or the names in a folder, to disk. On Windows Java cannot open a folder, so that is left to NTFS's log. */
+    public static void sync(Path path) throws IOException {
+        boolean windows = OperatingSystem.isWindows();
+        if (windows && Files.isDirectory(path)) {
+            return;
+        }
+        try (FileChannel channel =
+                FileChannel.open(path, windows ? StandardOpenOption.WRITE : StandardOpenOption.READ)) {
+            channel.force(true);
         }
     }
 
     /** For files that only their owner reads, where the file system knows owners. */
-    public static FileAttribute<?>[] ownerOnly(Path file) {
-        return hasModes(file)
-                ? new FileAttribute<?>[] {
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-                }
-                : new FileAttribute<?>[0];
-    }
-
-    private static boolean hasModes(Path file) {
-        return file.getFileSystem().supportedFileAttributeViews().contains("posix");
+    public static FileAttribute<?>[] ownerOnly(Path file) throws IOException {
+        return FileAccess.privateFile(file);
     }
 }

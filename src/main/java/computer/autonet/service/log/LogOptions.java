@@ -10,6 +10,7 @@ import ch.qos.logback.core.encoder.Encoder;
 import com.typesafe.config.Config;
 import computer.autonet.process.host.MessageLog;
 import computer.autonet.support.UserError;
+import java.nio.charset.StandardCharsets;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -46,6 +47,7 @@ public record LogOptions(String node, boolean json, boolean messages) {
     private static PatternLayoutEncoder text() {
         var encoder = new PatternLayoutEncoder();
         encoder.setPattern(TEXT);
+        encoder.setCharset(StandardCharsets.UTF_8);
         return encoder;
     }
 

@@ -15,6 +15,7 @@ import computer.autonet.codec.GenesisCodec;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.support.JsonMappers;
 import computer.autonet.terminal.TextFile;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -62,7 +63,7 @@ record LegacyGenesis(String json, Genesis terms, Hash networkId) {
     static LegacyGenesis of(Genesis terms) throws IOException {
         ObjectNode file = (ObjectNode) JSON.readTree(GenesisCodec.toJson(terms));
         file.put("rulesVersion", VERSION).put("constitutionVersion", VERSION).remove("law");
-        return parse(file.toPrettyString() + "\n");
+        return parse(JsonMappers.pretty(file) + "\n");
     }
 
     private static Hash networkId(Genesis terms) {

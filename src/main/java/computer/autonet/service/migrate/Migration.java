@@ -5,6 +5,7 @@ import computer.autonet.adapter.blob.DiskBlobs;
 import computer.autonet.adapter.keystore.TlsAuthority;
 import computer.autonet.codec.GenesisCodec;
 import computer.autonet.port.file.Folders;
+import computer.autonet.port.file.Renames;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.support.ProgressMeter;
@@ -41,7 +42,7 @@ public final class Migration {
         try {
             Report report = write(staging, manifest, nowMillis);
             sync(staging);
-            Files.move(staging, out);
+            Renames.move(staging, out);
             WholeFile.sync(parent);
             return report;
         } catch (IOException | RuntimeException e) {

@@ -8,6 +8,7 @@ import computer.autonet.peer.blob.BlobInventory;
 import computer.autonet.peer.blob.UploadLedger;
 import computer.autonet.port.Blobs;
 import computer.autonet.port.file.Folders;
+import computer.autonet.port.file.Renames;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.port.storage.PrunableBlobs;
 import computer.autonet.support.DaemonThreads;
@@ -66,7 +67,7 @@ final class BlobCatalog implements AutoCloseable {
         if (Files.exists(index)) {
             LOG.warn(
                     "retention was turned off or the journal restored, so this node's present blobs are kept permanently");
-            Files.move(index, discarded, StandardCopyOption.ATOMIC_MOVE);
+            Renames.move(index, discarded, StandardCopyOption.ATOMIC_MOVE);
             WholeFile.sync(index.resolveSibling(""));
             Folders.delete(discarded);
         }

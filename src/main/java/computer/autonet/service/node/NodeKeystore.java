@@ -2,6 +2,7 @@ package computer.autonet.service.node;
 
 import computer.autonet.adapter.keystore.Pkcs12Keys;
 import computer.autonet.port.file.IoFailure;
+import computer.autonet.port.file.WholeFile;
 import computer.autonet.port.keys.KeysException;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -11,7 +12,6 @@ import computer.autonet.terminal.TextFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
@@ -82,7 +82,7 @@ public final class NodeKeystore {
         new SecureRandom().nextBytes(secret);
         String password = HexFormat.of().formatHex(secret);
         Files.createDirectories(file.toAbsolutePath().getParent());
-        Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        Files.createFile(file, WholeFile.ownerOnly(file));
         Files.writeString(file, password + "\n");
     }
 

@@ -1,5 +1,6 @@
 package computer.autonet.service.serve;
 
+import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.DataFileException;
 import computer.autonet.port.training.GreyImages;
 import computer.autonet.port.training.ImageSets;
@@ -7,12 +8,12 @@ import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.terminal.CliException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -38,22 +39,27 @@ public record Samples(List<float[]> values, List<Integer> labels) {
     public static void requireExists(String input, ImageSets images) {
         Matcher indexed = BUILT_IN.matcher(input);
         if (!input.equals("-")
-                && !Files.exists(Path.of(input))
+                && PathNames.existing(input).isEmpty()
                 && images.test(indexed.matches() ? indexed.group(1) : input).isEmpty()) {
             throw CliException.users("INPUT_MISSING", "there is no file or folder " + input, "check the path");
         }
     }
 
     public static Samples read(String input, ImageSets images, ModelSpec model) {
-        return read(ModelFiles.InputFile.of(Path.of(input)), images, model, note -> {});
+        return read(input, ModelFiles.InputFile::of, images, model, note -> {});
     }
 
-    public static Samples read(ModelFiles.InputFile file, ImageSets images, ModelSpec model, Consumer<String> notes) {
-        String input = file.path().toString();
+    /** @param file called only for a path, which {@code digits:0} cannot be on Windows */
+    public static Samples read(
+            String input,
+            Function<Path, ModelFiles.InputFile> file,
+            ImageSets images,
+            ModelSpec model,
+            Consumer<String> notes) {
         Matcher indexed = BUILT_IN.matcher(input);
         Optional<GreyImages> set = indexed.matches() ? images.test(indexed.group(1)) : Optional.empty();
-        Samples samples =
-                set.map(found -> builtIn(input, found, indexed.group(2))).orElseGet(() -> fromFile(file, model, notes));
+        Samples samples = set.map(found -> builtIn(input, found, indexed.group(2)))
+                .orElseGet(() -> fromFile(file.apply(Path.of(input)), model, notes));
         if (samples.values.isEmpty()) {
             throw CliException.users("INPUT_INVALID", input + " has no rows of numbers", REMEDY);
         }

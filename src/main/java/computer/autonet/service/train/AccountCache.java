@@ -5,6 +5,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.port.file.Folders;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.support.JsonMappers;
+import computer.autonet.support.OperatingSystem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -40,7 +41,8 @@ record AccountCache(Path folder) {
 
     static AccountCache ofUser() {
         Path cache = variable("XDG_CACHE_HOME")
-                .or(() -> variable("HOME").map(home -> home.resolve(".cache")))
+                .or(() -> variable(OperatingSystem.isWindows() ? "USERPROFILE" : "HOME")
+                        .map(home -> home.resolve(".cache")))
                 .map(root -> root.resolve("autonet"))
                 .orElse(Path.of(".autonet"));
         return new AccountCache(cache.resolve("accounts"));

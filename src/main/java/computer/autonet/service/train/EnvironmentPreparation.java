@@ -16,11 +16,11 @@ import computer.autonet.ml.selection.LocalModelName;
 import computer.autonet.port.environment.Environment;
 import computer.autonet.port.environment.EnvironmentException;
 import computer.autonet.port.environment.EnvironmentRuntime;
+import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.ModelDesigner;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Report;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -65,7 +65,7 @@ final class EnvironmentPreparation {
                         "FLAG_INVALID", "--from already fixes the model", "leave out --model and the LoRA options");
             }
         } else if (choice.model()
-                .filter(name -> name.contains("/") || Files.isDirectory(Path.of(name)))
+                .filter(name -> name.contains("/") || PathNames.isFolder(name))
                 .isEmpty()) {
             throw new UserError(
                     "MODEL_UNSUPPORTED",

@@ -4,6 +4,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Identity;
 import computer.autonet.client.RefusedException;
 import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
@@ -99,7 +100,7 @@ final class LegacyRuns {
     /** Empty unless {@code folder} is a readable folder: no other can hold a run to resume. */
     private static List<Path> entries(Path folder) {
         try (Stream<Path> entries = Files.list(folder)) {
-            return entries.sorted().toList();
+            return entries.sorted(PathNames::compare).toList();
         } catch (IOException unreadable) {
             return List.of();
         }

@@ -6,6 +6,7 @@ import computer.autonet.audit.LogSource;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.ProcessId;
 import computer.autonet.port.file.Folders;
+import computer.autonet.port.file.Renames;
 import computer.autonet.port.file.WholeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,14 +22,14 @@ record ProjectExport(LogSource source, Path folder) {
         if (Files.exists(folder)) {
             // After an interruption, the blobs that were set aside are the complete ones.
             if (!Files.exists(earlier()) && Files.isDirectory(folder.resolve("blobs"))) {
-                Files.move(folder.resolve("blobs"), earlier(), StandardCopyOption.ATOMIC_MOVE);
+                Renames.move(folder.resolve("blobs"), earlier(), StandardCopyOption.ATOMIC_MOVE);
             }
             Folders.delete(folder);
         }
         var unused = new Exporter(source, note -> {}, this::copy).writeProjects(folder, projects);
         if (Files.exists(earlier())) {
             // A half-deleted folder must not keep that name.
-            Folders.delete(Files.move(earlier(), folder.resolve("discarded"), StandardCopyOption.ATOMIC_MOVE));
+            Folders.delete(Renames.move(earlier(), folder.resolve("discarded"), StandardCopyOption.ATOMIC_MOVE));
         }
     }
 

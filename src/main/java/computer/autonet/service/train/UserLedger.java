@@ -2,6 +2,7 @@ package computer.autonet.service.train;
 
 import computer.autonet.ml.federation.LedgerOptions;
 import computer.autonet.port.file.BoundedInput;
+import computer.autonet.port.file.PathNames;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.ProfileStore;
@@ -90,7 +91,9 @@ record UserLedger(ProfileStore profiles, Consumer<String> warnings) {
         while (existing != null && !Files.exists(existing)) {
             existing = existing.getParent();
         }
-        // Java calls an unknown home "?".
-        return !folder.startsWith("?") && existing != null && Files.isDirectory(existing) && Files.isWritable(existing);
+        return !PathNames.isInUnknownHome(folder)
+                && existing != null
+                && Files.isDirectory(existing)
+                && Files.isWritable(existing);
     }
 }

@@ -10,10 +10,10 @@ import computer.autonet.ml.data.DataSets;
 import computer.autonet.ml.data.Partition;
 import computer.autonet.ml.data.Split;
 import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.Examples;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.support.UserError;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -39,7 +39,7 @@ public record ParticipantConfig(Role role, String identity, Stake stake, Optiona
         }
 
         boolean isIdx() {
-            return !Files.exists(Path.of(set)) || DataImporter.isIdx(Path.of(set));
+            return PathNames.existing(set).isEmpty() || DataImporter.isIdx(Path.of(set));
         }
 
         /** Whether parts of the set are reserved for proposers and for testing. */

@@ -10,6 +10,7 @@ import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.image.ImageFolder;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.PartFiles;
+import computer.autonet.port.file.PathNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +50,7 @@ final class ArchiveContent {
         List<Path> tables = others.stream()
                 .filter(file -> files.size() == 1
                         || !DOCUMENTATION.matcher(file.getFileName().toString()).matches())
-                .sorted()
+                .sorted(PathNames::compare)
                 .toList();
         // One picture beside a table illustrates it.
         boolean images = files.size() - others.size() > Math.min(1, tables.size());
@@ -58,10 +59,10 @@ final class ArchiveContent {
         var unread = new NoteTally();
         files.stream()
                 .filter(file -> !file.startsWith(chosen))
-                .sorted()
+                .sorted(PathNames::compare)
                 .forEach(file -> unread.add(
                         "other files in " + archive.name() + " are left out",
-                        Cells.quote(root.relativize(file).toString())));
+                        Cells.quote(PathNames.portable(root.relativize(file)))));
         unread.forEach(archive::note);
         return chosen;
     }
@@ -99,7 +100,8 @@ final class ArchiveContent {
             throw DataException.malformed(
                     archive.name() + " holds several data files: "
                             + Cells.list(tables.stream()
-                                    .map(file -> archive.path().relativize(file).toString())
+                                    .map(file ->
+                                            PathNames.portable(archive.path().relativize(file)))
                                     .toList()),
                     "unpack it and name one of them");
         }

@@ -1,5 +1,7 @@
 package computer.autonet.ml.data.folder;
 
+import computer.autonet.port.file.PathNames;
+import computer.autonet.port.file.Renames;
 import computer.autonet.port.file.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,7 +29,7 @@ record FolderUpdate(Path folder) {
     /** Makes the files of {@code draft}, a folder on the same file system, the current versions. */
     void commit(Path draft) throws IOException {
         finish();
-        Files.move(draft, pending(), StandardCopyOption.ATOMIC_MOVE);
+        Renames.move(draft, pending(), StandardCopyOption.ATOMIC_MOVE);
         WholeFile.sync(folder);
     }
 
@@ -41,14 +43,14 @@ record FolderUpdate(Path folder) {
     private static void merge(Path from, Path to) throws IOException {
         List<Path> entries;
         try (var listing = Files.list(from)) {
-            entries = listing.sorted().toList();
+            entries = listing.sorted(PathNames::compare).toList();
         }
         for (Path entry : entries) {
             Path target = to.resolve(from.relativize(entry));
             if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS) && Files.isDirectory(target)) {
                 merge(entry, target);
             } else {
-                Files.move(entry, target, StandardCopyOption.ATOMIC_MOVE);
+                Renames.move(entry, target, StandardCopyOption.ATOMIC_MOVE);
             }
         }
         WholeFile.sync(to);

@@ -9,6 +9,7 @@ import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainingException;
+import computer.autonet.support.JsonMappers;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.Map;
@@ -23,7 +24,7 @@ record ModelConfig(ModelManifest manifest, BlobId model, Preprocessing preproces
     }
 
     String toJson() {
-        return JSON.createObjectNode()
+        return JsonMappers.pretty(JSON.createObjectNode()
                         .put("format", FORMAT)
                         .put("model", model.hash().toHex())
                         .put("family", manifest.family())
@@ -32,8 +33,7 @@ record ModelConfig(ModelManifest manifest, BlobId model, Preprocessing preproces
                         .putPOJO("schema", manifest.schema())
                         .putPOJO("preprocessing", preprocessing.toJson())
                         .putPOJO("settings", manifest.settings())
-                        .put("manifest", Base64.getEncoder().encodeToString(manifest.toBytes()))
-                        .toPrettyString()
+                        .put("manifest", Base64.getEncoder().encodeToString(manifest.toBytes())))
                 + "\n";
     }
 

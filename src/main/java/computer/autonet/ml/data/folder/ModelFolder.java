@@ -14,6 +14,7 @@ import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.file.FileAccess;
 import computer.autonet.port.file.FileTooLargeException;
 import computer.autonet.port.file.IoFailure;
+import computer.autonet.port.file.Renames;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.LazyBlobs;
@@ -117,7 +118,7 @@ public final class ModelFolder {
             if (exists) {
                 replace(folder, draft, sources.keySet());
             } else {
-                Files.move(draft, folder, StandardCopyOption.ATOMIC_MOVE);
+                Renames.move(draft, folder, StandardCopyOption.ATOMIC_MOVE);
             }
             WholeFile.sync(parent);
         } catch (IOException e) {

@@ -7,6 +7,7 @@ import computer.autonet.ml.data.text.ChatTokenizer;
 import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.ml.model.llama.LoraAdapter;
 import computer.autonet.port.training.SavedModel;
+import computer.autonet.support.JsonMappers;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -26,15 +27,14 @@ final class PeftAdapter {
             return Map.of();
         }
         LoraAdapter lora = LoraAdapter.of(model.manifest());
-        String config = JSON.createObjectNode()
+        String config = JsonMappers.pretty(JSON.createObjectNode()
                 .put("peft_type", "LORA")
                 .put("task_type", "CAUSAL_LM")
                 .put("base_model_name_or_path", input.baseModel().isEmpty() ? null : input.baseModel())
                 .put("r", lora.rank())
                 .put("lora_alpha", LlamaFamily.LORA_SCALE * lora.rank())
                 .put("fan_in_fan_out", lora.fanInFanOut())
-                .putPOJO("target_modules", lora.targetModules())
-                .toPrettyString();
+                .putPOJO("target_modules", lora.targetModules()));
         return Map.of(
                 CONFIG,
                 (config + "\n").getBytes(StandardCharsets.UTF_8),

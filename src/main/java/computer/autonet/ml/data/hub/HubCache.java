@@ -5,6 +5,8 @@ import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.model.llama.DecoderCheckpoint;
 import computer.autonet.ml.model.vision.ImageProcessor;
+import computer.autonet.port.file.Folders;
+import computer.autonet.port.file.Renames;
 import computer.autonet.port.file.WholeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -92,7 +94,7 @@ record HubCache(Path folder, Optional<Path> snapshot) {
                     Path.of(state("links", file) + "." + ProcessHandle.current().pid());
             Cancellation.locked(THREADS, () -> {
                 Files.deleteIfExists(withParent(link));
-                return put(Files.createSymbolicLink(link, original.get().toAbsolutePath()), file);
+                return put(Folders.link(link, original.get()), file);
             });
         }
         return Optional.of(target).filter(Files::isRegularFile);
@@ -100,7 +102,7 @@ record HubCache(Path folder, Optional<Path> snapshot) {
 
     /** Moves a complete file into place. */
     Path put(Path complete, String file) throws IOException {
-        return Files.move(complete, withParent(folder.resolve(file)), StandardCopyOption.ATOMIC_MOVE);
+        return Renames.move(complete, withParent(folder.resolve(file)), StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Whether the Hub has answered 404 for the file, to Autonet or to Python. */

@@ -9,6 +9,7 @@ import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.model.vision.ImageProcessor;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.file.IoFailure;
+import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.support.SafetensorsHeader;
 import java.io.CharConversionException;
@@ -106,7 +107,7 @@ public final class ModelHub {
     public Optional<Path> optionalFile(String model, String file, long limit) {
         requireFileName(file);
         try {
-            Optional<Path> found = Files.isDirectory(Path.of(model))
+            Optional<Path> found = PathNames.isFolder(model)
                     ? Optional.of(Path.of(model, file)).filter(Files::exists)
                     : fetchOptional(new HubDownload.Request(model, file, limit));
             return found.isPresent() ? Optional.of(checked(found.get(), file, limit)) : found;
@@ -118,7 +119,7 @@ public final class ModelHub {
     Path file(String model, String file, long limit) {
         requireFileName(file);
         try {
-            Path found = Files.isDirectory(Path.of(model))
+            Path found = PathNames.isFolder(model)
                     ? Path.of(model, file)
                     : fetch(new HubDownload.Request(model, file, limit))
                             .orElseThrow(() -> notFound(

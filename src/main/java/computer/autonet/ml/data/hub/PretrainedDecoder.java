@@ -12,6 +12,7 @@ import computer.autonet.ml.model.llama.DecoderCheckpoint;
 import computer.autonet.ml.model.llama.DecoderMemory;
 import computer.autonet.ml.model.llama.DecoderShape;
 import computer.autonet.ml.model.llama.LlamaConfig;
+import computer.autonet.port.file.PathNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
@@ -63,8 +64,7 @@ public record PretrainedDecoder(Path folder, String hubName, DecoderShape shape,
         for (String optional : List.of(ChatTokenizer.CONFIG, GENERATION_CONFIG, TEMPLATE)) {
             hub.optionalFile(name, optional, MAX_SMALL_FILE_BYTES);
         }
-        return new PretrainedDecoder(
-                file.resolveSibling(""), Files.isDirectory(Path.of(name)) ? "" : name, config.shape());
+        return new PretrainedDecoder(file.resolveSibling(""), PathNames.isFolder(name) ? "" : name, config.shape());
     }
 
     /** Fetches the weights, unless this training would not fit the heap or the model lacks a target. */

@@ -7,6 +7,7 @@ import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.port.file.FileFormat;
+import computer.autonet.port.file.PathNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
@@ -49,8 +50,9 @@ public record ImageFolder(Path root, List<Path> images, List<Path> skipped) {
         if (!Files.isDirectory(root)) {
             return new ImageFolder(root, List.of(root), List.of());
         }
-        Map<Boolean, List<Path>> files =
-                visibleFiles(root).stream().sorted().collect(Collectors.partitioningBy(ImageFolder::isImage));
+        Map<Boolean, List<Path>> files = visibleFiles(root).stream()
+                .sorted(PathNames::compare)
+                .collect(Collectors.partitioningBy(ImageFolder::isImage));
         List<Path> images = files.getOrDefault(true, List.of());
         if (images.isEmpty()) {
             throw new DataException(

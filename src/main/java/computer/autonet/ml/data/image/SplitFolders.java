@@ -2,6 +2,7 @@ package computer.autonet.ml.data.image;
 
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.ScratchFolder;
+import computer.autonet.port.file.PathNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -101,7 +102,7 @@ public record SplitFolders(Path training, List<Path> heldOut, List<Path> others)
         try (Stream<Path> entries = Files.list(root)) {
             return entries.filter(Files::isDirectory)
                     .filter(entry -> !ImageFolder.isHidden(root.relativize(entry)))
-                    .sorted()
+                    .sorted(PathNames::compare)
                     .toList();
         } catch (IOException e) {
             throw DataException.unreadable(ScratchFolder.nameOf(root), e);

@@ -5,6 +5,7 @@ import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.SizeBudget;
 import computer.autonet.port.file.FileFormat;
+import computer.autonet.port.file.PathNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URLDecoder;
@@ -52,8 +53,7 @@ public final class PartFiles {
         return inFiles(
                 folder,
                 files -> files.map(file -> NUMBERING
-                                        .matcher(folder.relativize(file)
-                                                .toString()
+                                        .matcher(PathNames.portable(folder.relativize(file))
                                                 .replaceAll("=[^/\\\\]*", "="))
                                         .replaceAll(""))
                                 .distinct()
@@ -88,7 +88,7 @@ public final class PartFiles {
         List<String> names = inFiles(
                 root,
                 files -> files.limit(MAX_PARTS + 1L)
-                        .map(file -> root.relativize(file).toString())
+                        .map(file -> PathNames.portable(root.relativize(file)))
                         .sorted(Comparator.comparing(PartFiles::padded).thenComparing(Comparator.naturalOrder()))
                         .toList());
         if (names.size() > MAX_PARTS) {

@@ -7,6 +7,7 @@ import computer.autonet.port.environment.EnvironmentException;
 import computer.autonet.port.environment.EnvironmentProgram;
 import computer.autonet.port.environment.EnvironmentRuntime;
 import computer.autonet.port.file.BoundedInput;
+import computer.autonet.port.file.PathNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -77,7 +78,7 @@ public record EnvironmentFile(String name, EnvironmentProgram program) {
                 throw new UncheckedIOException(e);
             }
         }
-        if (!Files.exists(Path.of(nameOrPath))) {
+        if (PathNames.existing(nameOrPath).isEmpty()) {
             throw new DataException(
                     DataException.Reason.OPTIONS_INVALID,
                     "--reward " + nameOrPath + " is neither a built-in reward nor a file",
