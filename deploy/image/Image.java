@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * Writes folders as the layers of an image, in an OCI archive whose bytes follow from theirs:
- * {@code Image OUT.tar NAME:TAG ARCHITECTURE CACHE LAYER...}
+ * {@code Image OUT.tar NAME:TAG ARCHITECTURE CACHE VARIABLES LAYER...}, where VARIABLES is a file of NAME=VALUE lines.
  */
 final class Image {
     /** A user without rights, as Kubernetes' level "restricted" demands. */
@@ -34,20 +34,15 @@ final class Image {
                 .setCreationTime(Instant.EPOCH)
                 .setUser(USER)
                 .setWorkingDirectory(AbsoluteUnixPath.get("/autonet"))
-                .setEnvironment(Map.of(
-                        "AUTONET_DATA_DIR", "/data",
-                        "PATH", "/jre/bin",
-                        "LANG", "C.UTF-8",
-                        // The numbers of trained models repeat only so; see the launcher.
-                        "OMP_NUM_THREADS", "1",
-                        "MKL_NUM_THREADS", "1",
-                        "ATEN_CPU_CAPABILITY", "default",
-                        "MKL_CBWR", "COMPATIBLE",
-                        "ONEDNN_MAX_CPU_ISA", "SSE41"))
+                .setEnvironment(Map.of("AUTONET_DATA_DIR", "/data", "PATH", "/jre/bin", "LANG", "C.UTF-8"))
                 .setEntrypoint("java", "@/autonet/run")
                 .setProgramArguments("node")
                 .setExposedPorts(Port.tcp(9090), Port.tcp(9092), Port.tcp(9093), Port.tcp(25520));
-        for (String layer : List.of(arguments).subList(4, arguments.length)) {
+        for (String line : Files.readAllLines(Path.of(arguments[4]))) {
+            String[] variable = line.split("=", 2);
+            image.addEnvironmentVariable(variable[0], variable[1]);
+        }
+        for (String layer : List.of(arguments).subList(5, arguments.length)) {
             image.addFileEntriesLayer(layer(Path.of(layer)));
         }
         JibContainer written = image.containerize(Containerizer.to(

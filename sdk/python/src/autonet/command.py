@@ -1,5 +1,6 @@
 """Turns keywords into a command of the autonet program, and runs it."""
 
+import importlib.util
 import json
 import os
 import shutil
@@ -34,17 +35,25 @@ class Piped:
 
 
 def find_program(program: PathLike | None = None) -> str:
-    """The path of the launcher: the argument, else AUTONET_PROGRAM, else autonet on PATH."""
-    named = os.fspath(program or os.environ.get("AUTONET_PROGRAM") or "autonet")
+    """The path of the launcher: the argument, else AUTONET_PROGRAM, else that of the wheels, else autonet on PATH."""
+    named = os.fspath(program or os.environ.get("AUTONET_PROGRAM") or _installed_program() or "autonet")
     path = os.path.expanduser(named)
     if found := shutil.which(path) or (os.path.isdir(path) and shutil.which(os.path.join(path, "autonet"))):
         return os.path.abspath(found)
     raise AutonetError(
         "PROGRAM_MISSING",
-        f"the Autonet program '{named}' was not found; install Java 17 or newer, unpack the release archive "
-        "autonet-VERSION.tar.gz (deploy/release builds it in a checkout), and add its folder to PATH, "
-        "or set AUTONET_PROGRAM to its autonet script",
+        f"the Autonet program '{named}' was not found; install all wheels that deploy/release --wheels builds in a "
+        "checkout. Or install Java 17 or newer, unpack the release archive autonet-VERSION.tar.gz, and add its folder "
+        "to PATH, or set AUTONET_PROGRAM to its autonet script",
     )
+
+
+def _installed_program() -> str | None:
+    """The command that pip has installed, which is not on PATH unless the environment was activated."""
+    if importlib.util.find_spec("autonet_runtime") is None:
+        return None
+    script = getattr(importlib.import_module("autonet_runtime"), "script", None)
+    return script() if script else None
 
 
 def as_list(value: object) -> list[Any]:

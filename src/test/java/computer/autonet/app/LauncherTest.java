@@ -46,6 +46,8 @@ class LauncherTest {
     @BeforeEach
     void checkOut() throws IOException {
         Files.copy(Path.of("autonet"), checkout.resolve("autonet"), StandardCopyOption.COPY_ATTRIBUTES);
+        Files.createDirectory(checkout.resolve("deploy"));
+        Files.copy(Path.of("deploy/jvm-options"), checkout.resolve("deploy/jvm-options"));
         Files.createDirectories(checkout.resolve("src/main/proto"));
         Files.writeString(checkout.resolve("pom.xml"), "<project/>");
         script(
@@ -404,7 +406,7 @@ class LauncherTest {
         // The test itself may run under a locale in which it could not name the folder.
         assertThat(shell(
                         "name=$(printf 'donn\\303\\251es')",
-                        "mkdir \"$name\" && mv autonet pom.xml src bin jdk \"$name\" && cd \"$name\" && : >\"$name\"",
+                        "mkdir \"$name\" && mv autonet deploy pom.xml src bin jdk \"$name\" && cd \"$name\" && : >\"$name\"",
                         "export JAVA_HOME=\"$PWD/jdk\" PATH=\"$PWD/bin:$PATH\"",
                         "unset LC_ALL LC_CTYPE LANG",
                         "./autonet \"$name\"",

@@ -1,0 +1,47 @@
+"""The installed Java runtime and jars."""
+
+import fnmatch
+import json
+import os
+import sys
+from collections.abc import Sequence
+from pathlib import Path
+
+from . import HOME, LaunchError
+from .options import Options
+
+if sys.platform == "win32":
+    from .windows import java_path
+else:
+    java_path = os.fspath
+
+
+class Jvm:
+    """The JVM for one command. Raises LaunchError unless all wheels of one build are installed."""
+
+    def __init__(self, words: Sequence[str]) -> None:
+        self._build = json.loads((HOME / "build.json").read_bytes())
+        # The wheels do not require each other, because pip would look for a missing one on an index.
+        for name, version in self._build["wheels"].items():
+            if not (HOME.parent / f"{name}-{version}.dist-info").is_dir():
+                raise LaunchError(
+                    f"INSTALL_INCOMPLETE: the wheel {name}-{version} is not installed; "
+                    "install all wheels of one folder with pip install DIR/*.whl"
+                )
+        table = (HOME / "jvm-options").read_text(encoding="utf-8")
+        self.options = Options(table, words, self._build["java"], os.environ)
+
+    def command(self, more_jars: Sequence[Path] = ()) -> list[str]:
+        """Everything before the main class. More folders come last, so that the class archive still fits."""
+        home = java_path(HOME)
+        lib = os.path.join(home, "lib")
+        jars = os.listdir(lib)
+
+        def named(names: list[str]) -> list[str]:
+            return [os.path.join(lib, jar) for name in names for jar in fnmatch.filter(jars, name + "*.jar")]
+
+        command = [os.path.join(home, "jre", "bin", "java.exe" if os.name == "nt" else "java"), *self.options.flags]
+        if self._build["bootClassPath"]:
+            command.append("-Xbootclasspath/a:" + os.pathsep.join(named(self.options.boot)))
+        folders = [os.path.join(folder, "*") for folder in (lib, *map(java_path, more_jars))]
+        return [*command, "-cp", os.pathsep.join(named(self.options.first) + folders)]

@@ -1,0 +1,142 @@
+"""Runs the script autonet and the wheels' launcher in one folder, with a Java that prints how it was started."""
+
+import json
+import os
+import re
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+import unittest
+from pathlib import Path
+from unittest import mock
+
+CHECKOUT = Path(__file__).resolve().parents[3]
+TABLE = CHECKOUT / "deploy/jvm-options"
+sys.path.insert(0, str(CHECKOUT / "deploy/wheels"))
+
+from autonet_runtime import archive, options
+
+JAVA = """#!/bin/sh
+for word; do
+  case $word in
+    -XX:DumpLoadedClassList=classes.txt) echo rehearsed >classes.txt ;;
+    -XX:SharedArchiveFile=new.jsa) cp classes.txt new.jsa ;;
+  esac
+done
+printf '%s\\n' "$@"
+env | grep -E '^(OMP|MKL|ATEN|ONEDNN|MALLOC|LC_ALL)' | sort
+exit 7
+"""
+
+
+def commands():
+    """A command for each glob in the table, and those that combine conditions."""
+    conditions = re.findall(r"(?m)^(?:when|and|unless) (.*)", TABLE.read_text())
+    globs = {each for condition in conditions for each in condition.split(" | ") if each[0] not in "@*"}
+    plain = [re.sub(r"\[(.).*?]", r"\1", each).replace("*", "x").removesuffix(" $") for each in sorted(globs)]
+    combined = ["", "demo --serve", "key create a --type=RSA", "bench overhead votes", "train a --engine djl"]
+    return [each.split() for each in [*plain, *combined, "train a --label=b --text c", "trainer"]]
+
+
+class Launchers(unittest.TestCase):
+    maxDiff = None
+
+    def setUp(self):
+        self.root = Path(self.enterContext(tempfile.TemporaryDirectory(suffix=" é"))).resolve()
+        self.home = shutil.copytree(CHECKOUT / "deploy/wheels/autonet_runtime", self.root / "autonet_runtime")
+        for name in ("autonet", "bcprov-1", "bcutil-1", "bcpkix-1", "picocli-1", "protobuf-java-3", "protobuf-java-util"):
+            self.write(f"lib/{name}.jar", "")
+        self.write("jre/lib/modules", "")
+        self.write("jre/bin/java", JAVA)
+        self.write("jvm-options", TABLE.read_text())
+        self.write("deploy/jvm-options", TABLE.read_text())
+        self.shell = [shutil.copy(CHECKOUT / "autonet", self.home)]
+        self.python = [sys.executable, "-S", "-m", "autonet_runtime"]
+        self.use_java(17)
+
+    def write(self, name, text):
+        (self.home / name).parent.mkdir(parents=True, exist_ok=True)
+        (self.home / name).write_text(text)
+        (self.home / name).chmod(0o755)
+
+    def use_java(self, feature, **wheels):
+        self.write("jre/release", f'JAVA_VERSION="{feature}"\nIMPLEMENTOR="Debian"\n')
+        self.write("build.json", json.dumps({"java": feature, "bootClassPath": True, "wheels": wheels}))
+
+    def start(self, *command, status=7, **variables):
+        environment = {"PATH": os.defpath, "HOME": self.root, "PYTHONPATH": self.root, "JAVA_HOME": self.home / "jre"}
+        environment |= {"LC_ALL": "C", "AUTONET_CLASS_ARCHIVE": "off", **variables}
+        done = subprocess.run(command, env=environment, capture_output=True, text=True, check=False, timeout=60)
+        self.assertEqual(done.returncode, status, done.stderr)
+        return (done.stdout + done.stderr).splitlines()
+
+    def test_both_read_every_rule_alike(self):
+        for feature, variables in [(17, {}), (25, {"AUTONET_HEAP": "2g", "AUTONET_TIER": "4"})]:
+            self.use_java(feature)
+            for words in commands():
+                chosen = options.Options(TABLE.read_text().replace(" | @wheel", ""), words, feature, variables)
+                added = [f"{name}={value}" for name, value in chosen.environment.items() if name not in variables]
+                printed = self.start(*self.shell, "--jvm-options", *words, status=0, **variables)
+                self.assertEqual(printed, chosen.flags + added, words)
+
+    def test_both_start_java_alike(self):
+        def started(launcher, words):
+            lines = self.start(*launcher, *words, AUTONET_PLUGINS=self.root, MALLOC_ARENA_MAX="5", AUTONET_HEAP="8g")
+            main = lines.index("computer.autonet.app.Main")
+            self.assertEqual(lines[main + 1 :][: len(words)], words)
+            return sorted(line for line in lines if not line.startswith(("-Dautonet.command", "-Djava.awt")))
+
+        for words in (["train", "my *.csv", "--label=płeć", "", "$(x)"], ["serve"], ["--pipe=1", "--engine=djl"]):
+            self.assertEqual(started(self.shell, words), started(self.python, words))
+
+    def test_mcp_runs_like_the_pipe(self):
+        mcp, pipe = (self.start(*self.shell, "--jvm-options", word, status=0) for word in ("mcp", "--pipe=1"))
+        self.assertEqual(mcp, pipe)
+        self.assertIn("-XX:TieredStopAtLevel=4", mcp)
+
+    def test_the_dockerfile_has_the_variables_of_the_table(self):
+        variables = [line for line in self.start(*self.shell, "--jvm-options", ":image", status=0) if line[0] != "-"]
+        self.assertIn("ENV " + " ".join(variables), (CHECKOUT / "deploy/image/Dockerfile").read_text().splitlines())
+
+    def test_the_script_follows_a_chain_of_relative_links(self):
+        (self.root / "first").symlink_to("autonet_runtime/lib/second")
+        (self.home / "lib/second").symlink_to("../autonet")
+        self.assertIn(f"-Dautonet.home={self.home}", self.start(self.root / "first"))
+
+    def test_the_heap_obeys_a_parent_control_group(self):
+        files = {"/proc/meminfo": "MemTotal: 16777216 kB", "/proc/self/cgroup": "0::/a/b"}
+        files |= {"/sys/fs/cgroup/a/b/memory.max": "max", "/sys/fs/cgroup/a/memory.max": "8589934592\n"}
+        with mock.patch.object(options, "_read", lambda path: files.get(path, "")):
+            self.assertIn("-Xmx6144m", options.Options(TABLE.read_text(), ["train"], 17, {}).flags)
+            files.clear()
+            self.assertIn("-XX:MaxRAMPercentage=75", options.Options(TABLE.read_text(), ["train"], 17, {}).flags)
+
+    def test_a_missing_wheel_or_plugin_folder_is_named(self):
+        self.assertRegex(self.start(*self.python, status=2, AUTONET_PLUGINS="nowhere")[0], "^PLUGINS_UNUSABLE: .*nowhere")
+        self.use_java(17, autonet_java="1")
+        self.assertRegex(self.start(*self.python, status=2)[0], "^INSTALL_INCOMPLETE: the wheel autonet_java-1")
+
+    def test_the_archive_follows_the_first_command_and_ends_with_its_installation(self):
+        def archives(**variables):
+            lines = self.start(*self.python, status=0, AUTONET_CLASS_ARCHIVE="", **variables)
+            return [Path(line.split("=")[1]) for line in lines if "SharedArchiveFile" in line]
+
+        self.write("jre/bin/java", JAVA.replace("exit 7", ""))
+        cache = self.root / ".cache/autonet/classes"
+        self.assertEqual(archives(XDG_CACHE_HOME=self.home / "build.json"), [], "an unusable cache is no error")
+        self.assertEqual(archives(), [])
+        deadline = time.monotonic() + 300
+        while not list(cache.glob("*/classes.jsa")) and time.monotonic() < deadline:
+            time.sleep(0.05)
+        archive.delete_unused(cache)
+        self.assertEqual([file.read_text() for file in archives()], ["rehearsed\n"])
+
+        os.utime(self.home / "lib/autonet.jar", (1, 1))
+        archive.delete_unused(cache)
+        self.assertEqual(list(cache.iterdir()), [])
+
+
+if __name__ == "__main__":
+    unittest.main()
