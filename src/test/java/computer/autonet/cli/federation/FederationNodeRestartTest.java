@@ -38,7 +38,7 @@ class FederationNodeRestartTest {
     private static final int SUMS = 3;
 
     /** A member saves these records just before it joins, shares its keys, deals, and confirms. */
-    private static final List<String> PHASES = List.of("secret", "session", "deal-1", "dealers-1");
+    private static final List<String> PHASES = List.of("secret-sealed", "session", "deal-1-sealed", "dealers-1");
 
     @TempDir
     Path folder;
