@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!-- Generates the Java sources of messages, services and contracts. pom.xml runs it, and resolves the generators. -->
-<project xmlns:if="ant:if" xmlns:unless="ant:unless" default="generate">
+<project xmlns:unless="ant:unless" default="generate">
   <property name="sources" location="${project.build.directory}/generated-sources"/>
   <property name="work" location="${project.build.directory}/codegen"/>
 
@@ -62,12 +62,6 @@
       </restrict>
     </copy>
     <chmod file="${work}/protoc.exe" perm="u+x"/>
-    <copy todir="${work}/proto">
-      <fileset dir="src/main/proto"/>
-    </copy>
-    <!-- Where file names ignore case, as on macOS, the descriptor class Autoid would overwrite the message AutoId. -->
-    <available property="case.ignored" file="${work}/PROTO"/>
-    <echo if:set="case.ignored" file="${work}/proto/autonet/v1/autoid.proto" append="true">option java_outer_classname = "AutoIdProto";</echo>
     <pathconvert property="generator.jars">
       <restrict>
         <path path="${generators}"/>
@@ -79,7 +73,7 @@
     </uptodate>
     <parallel>
       <sequential>
-        <protoc scope="main" protos="${work}/proto"/>
+        <protoc scope="main" protos="src/main/proto"/>
         <protoc scope="test" protos="src/test/proto"/>
         <generator>
           <arg value="-cp"/>
@@ -104,5 +98,17 @@
         <touch file="${sources}/contracts/generated.stamp"/>
       </sequential>
     </parallel>
+    <!-- The versioned folder of the multi-release jar keeps Autoid.class apart from AutoId.class where file names ignore case. -->
+    <property name="versioned" location="${project.build.directory}/classes/META-INF/versions/17"/>
+    <uptodate property="alias.current" srcfile="src/main/codegen/Autoid.java" targetfile="${versioned}/computer/autonet/v1/Autoid.class"/>
+    <generator unless:set="alias.current">
+      <arg line="-m jdk.compiler/com.sun.tools.javac.Main --release 17 -proc:none -implicit:none -cp"/>
+      <arg path="${libraries}"/>
+      <arg value="-sourcepath"/>
+      <arg file="${sources}/messages"/>
+      <arg value="-d"/>
+      <arg file="${versioned}"/>
+      <arg file="src/main/codegen/Autoid.java"/>
+    </generator>
   </target>
 </project>

@@ -19,6 +19,7 @@ from .errors import AutonetError
 
 FLAG = "--pipe=1"
 IDLE_SECONDS = 300.0
+ORPHAN_SECONDS = 35.0
 MAX_MESSAGE_BYTES = 16 << 20
 KEPT_ERROR_LINES = 500
 
@@ -57,7 +58,8 @@ class Connection:
             env={**launch.environment, "LC_ALL": "C.UTF-8"},
             # Ctrl-C in a terminal must reach only Python.
             start_new_session=True,
-            creationflags=getattr(subprocess, "CREATE_NEW_PROCESS_GROUP", 0),
+            # On Windows a hidden console does that, and opens no window beside a notebook.
+            creationflags=getattr(subprocess, "CREATE_NO_WINDOW", 0),
         )
         self._logger = threading.Thread(target=self._read_log, args=[self.process.stderr], daemon=True)
         threading.Thread(target=self._write, args=[self.process.stdin], daemon=True).start()
@@ -83,6 +85,9 @@ class Connection:
         self.retire()
         self.process.kill()
         self.process.wait()
+        if os.name == "nt":
+            # That was the launcher. The JVM follows it, and holds its locks until its pipes close.
+            self._logger.join(ORPHAN_SECONDS)
 
     def _wake(self) -> None:
         """Restarts the idle time, and lets the writer check whether it is done."""
@@ -142,7 +147,7 @@ def _lines(pipe: IO[bytes]) -> Iterator[str]:
     with pipe:
         while chunk := pipe.read(1 << 16):
             *lines, rest = (rest[:MAX_MESSAGE_BYTES] + chunk).split(b"\n")
-            yield from (line.decode(errors="replace") for line in lines)
+            yield from (line.removesuffix(b"\r").decode(errors="replace") for line in lines)
 
 
 _lock = threading.Lock()

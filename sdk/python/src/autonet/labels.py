@@ -75,7 +75,7 @@ class Labels:
 
     def write(self, folder: Path, model: str, names: Sequence[str]) -> None:
         draft = folder / f".{FILE}.{os.getpid()}"
-        draft.write_text(json.dumps({"model": model, "names": list(names), "labels": asdict(self)}) + "\n")
+        draft.write_bytes(json.dumps({"model": model, "names": list(names), "labels": asdict(self)}).encode() + b"\n")
         draft.replace(folder / FILE)
 
     def series(self) -> pd.Series:

@@ -148,7 +148,7 @@ class TrainedModel:
         model = copy.copy(self)
         if self.folder is not None:
             files = (file for file in self.folder.rglob("*") if file.is_file())
-            model._files = {str(file.relative_to(self.folder)): file.read_bytes() for file in files}
+            model._files = {file.relative_to(self.folder).as_posix(): file.read_bytes() for file in files}
             model.folder = None
             self._require_unchanged()
         return model
@@ -179,7 +179,7 @@ class TrainedModel:
     def _argument(self) -> str | Piped:
         if self.folder is not None:
             return str(self.folder)
-        files = {f"model/{name.replace(os.sep, '/')}": [content] for name, content in self._files.items()}
+        files = {f"model/{name}": [content] for name, content in self._files.items()}
         configs = {name: files.pop(name) for name in list(files) if name.endswith("/config.json")}
         return Piped("model", configs, on_request=files)
 
