@@ -90,7 +90,12 @@ class ArchitectureTest {
     static final ArchRule base = only("base");
 
     @ArchTest
-    static final ArchRule support = only("support", "base", "com.fasterxml.jackson");
+    static final ArchRule support = only("support", "base", "com.fasterxml.jackson", "okhttp3", "javax.security.auth");
+
+    @ArchTest
+    static void net05OnlyListedClassesOpenConnections(JavaClasses classes) {
+        ConnectionRules.check(classes);
+    }
 
     @ArchTest
     static final ArchRule daemonThreadsComeFromOneFactory = noClasses()
@@ -476,6 +481,7 @@ class ArchitectureTest {
             "com.twelvemonkeys",
             "org.apache.commons",
             "org.apache.parquet",
+            "okhttp3",
             "org.tukaani.xz",
             "shaded.parquet");
 
@@ -564,7 +570,7 @@ class ArchitectureTest {
             only("adapter.workload", "port", "base", ROOT + "protocol.deployment", "com.fasterxml.jackson");
 
     @ArchTest
-    static final ArchRule llm = only("adapter.llm", "port", "base", "com.fasterxml.jackson");
+    static final ArchRule llm = only("adapter.llm", "port", "base", "okhttp3", "com.fasterxml.jackson");
 
     @ArchTest
     static final ArchRule kubernetes = only("adapter.kubernetes", "port", "base", "com.fasterxml.jackson");

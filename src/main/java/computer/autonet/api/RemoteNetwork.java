@@ -11,7 +11,7 @@ import java.util.List;
 
 /** How to reach a network's gateway. Implement it for mutual TLS, or to choose among several gateways. */
 public interface RemoteNetwork {
-    /** A gateway without TLS, at {@code HOST:PORT}. */
+    /** A gateway at {@code HOST:PORT} without TLS, or at {@code https://HOST} with TLS and the machine's CAs. */
     static RemoteNetwork at(String address) {
         return at(address, "");
     }

@@ -10,8 +10,10 @@ import java.util.regex.Pattern;
  *
  * @param host a name or an address, an IPv6 one without its brackets
  * @param port 0 to 65535
+ * @param https whether it is a gateway's address written as {@code https://HOST}, which asks for TLS without naming a CA
  */
-public record HostPort(String host, int port) {
+public record HostPort(String host, int port, boolean https) {
+    private static final String HTTPS = "https://";
     private static final int MOST = 65_535;
     private static final Pattern NAME = Pattern.compile("[a-z0-9_]([a-z0-9._-]*[a-z0-9_])?\\.?");
     private static final Pattern IPV6 = Pattern.compile("[0-9a-f:.]*:[0-9a-f:.]*(%[a-z0-9._-]+)?");
@@ -27,6 +29,31 @@ public record HostPort(String host, int port) {
         if (port < 0 || port > MOST) {
             throw new IllegalArgumentException("there is no port " + port + "; ports are 1 to " + MOST);
         }
+    }
+
+    public HostPort(String host, int port) {
+        this(host, port, false);
+    }
+
+    /**
+     * Reads {@code HOST:PORT} or {@code https://HOST[:PORT]}.
+     *
+     * @throws IllegalArgumentException with what is wrong and what to write instead
+     */
+    public static HostPort parseGateway(String text) {
+        String address = text.strip();
+        if (address.contains("@")) {
+            throw new IllegalArgumentException("a gateway's address takes no login; write HOST:PORT or https://HOST");
+        }
+        if (!address.regionMatches(true, 0, HTTPS, 0, HTTPS.length())) {
+            return parse(address);
+        }
+        String authority = address.substring(HTTPS.length()).replaceFirst("/$", "");
+        if (!authority.matches("[^/?#]+")) {
+            throw new IllegalArgumentException("a gateway's URL has a host and no path; write https://HOST[:PORT]");
+        }
+        HostPort plain = parse(authority.endsWith("]") || !authority.contains(":") ? authority + ":443" : authority);
+        return new HostPort(plain.host, plain.port, true);
     }
 
     /** @throws IllegalArgumentException with what is wrong and what to write instead */
@@ -71,9 +98,14 @@ public record HostPort(String host, int port) {
         return host.contains(":") ? "[" + host + "]" : host;
     }
 
-    /** As {@link #parse} reads it. */
+    /** {@code HOST:PORT}, as {@link #parse} reads it. */
+    public String authority() {
+        return bracketed() + ":" + port;
+    }
+
+    /** As {@link #parseGateway} reads it. */
     @Override
     public String toString() {
-        return bracketed() + ":" + port;
+        return https ? HTTPS + authority() : authority();
     }
 }

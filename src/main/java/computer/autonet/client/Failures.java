@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.ErrorInfo;
 import computer.autonet.base.Causes;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.support.net.ConnectionProblem;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -44,6 +45,12 @@ public final class Failures {
         if (!(cause instanceof StatusRuntimeException status)) {
             return Optional.empty();
         }
+        if (httpStatus(status) == 413) {
+            return Optional.of(new RefusedException(
+                    "UPLOAD_TOO_LARGE",
+                    "the upload exceeds the size limit of a proxy in front of the gateway (HTTP 413)",
+                    "ask the operator to set client_max_body_size 0 in nginx, whose default limit is 1 MiB"));
+        }
         Optional<ErrorInfo> info = details(status).flatMap(Failures::errorInfo);
         boolean known = info.isPresent() && isCode(info.get().getReason());
         if (!known && isTransport(status.getStatus().getCode())) {
@@ -57,6 +64,32 @@ public final class Failures {
                         i.getMetadataOrDefault("remedy", "see docs/spec for this code")))
                 .orElseGet(() ->
                         new RefusedException(status.getStatus().getCode().name(), description, "check the request")));
+    }
+
+    /** The status with which a reverse proxy answered instead of a gateway, or 0. gRPC reports it only as text. */
+    private static int httpStatus(Throwable failure) {
+        String text = description(failure);
+        return text.matches("(?s)HTTP status code \\d{3}\\b.*") ? Integer.parseInt(text.split("\\D+", 3)[1]) : 0;
+    }
+
+    private static String description(Throwable failure) {
+        return Causes.of(failure) instanceof StatusRuntimeException status
+                ? String.valueOf(status.getStatus().getDescription())
+                : "";
+    }
+
+    /** Whether a stream was reset on a working connection, as nginx does to one that is quiet for its read timeout. */
+    static boolean isReset(Throwable failure) {
+        return description(failure).contains("Rst Stream");
+    }
+
+    /** The cause and remedy if a proxy or a certificate kept a call from the gateway (NET-03). */
+    public static Optional<String> obstacle(Throwable failure) {
+        int status = httpStatus(failure);
+        return status >= 500
+                ? Optional.of("a proxy in front of the gateway answered HTTP " + status
+                        + "; retry, or ask the operator to check the node and nginx's grpc_pass")
+                : ConnectionProblem.behind(failure).map(ConnectionProblem::getMessage);
     }
 
     /** What a node that cannot answer now said of it: what is wrong, and what to do. Nothing if no node answered. */

@@ -1,10 +1,13 @@
 package computer.autonet.client;
 
+import computer.autonet.base.HostPort;
+import computer.autonet.support.net.HttpProxy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.time.Duration;
 import javax.net.SocketFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -15,11 +18,18 @@ import org.jspecify.annotations.Nullable;
 final class Redialling extends SocketFactory {
     private static final int TRIES = 10;
 
+    private static final Duration TUNNEL_TIMEOUT = Duration.ofSeconds(10);
+
+    /** The gateway behind the proxy that is dialled. */
+    record Tunnel(HttpProxy proxy, HostPort gateway) {}
+
     private final int firstMillis;
+    private final @Nullable Tunnel tunnel;
 
     /** @param firstMillis how long the first try waits; each further one waits so much longer */
-    Redialling(int firstMillis) {
+    Redialling(int firstMillis, @Nullable Tunnel tunnel) {
         this.firstMillis = firstMillis;
+        this.tunnel = tunnel;
     }
 
     private Socket connect(InetSocketAddress to, @Nullable InetSocketAddress from) throws IOException {
@@ -30,11 +40,16 @@ final class Redialling extends SocketFactory {
                     socket.bind(from);
                 }
                 socket.connect(to, tried * firstMillis);
+                if (tunnel != null) {
+                    tunnel.proxy().tunnel(socket, tunnel.gateway(), TUNNEL_TIMEOUT);
+                }
                 return socket;
             } catch (IOException e) {
                 socket.close();
                 if (tried == TRIES || !(e instanceof SocketTimeoutException)) {
-                    throw e;
+                    throw tunnel == null || socket.isConnected()
+                            ? e
+                            : tunnel.proxy().unreachable(e);
                 }
             }
         }

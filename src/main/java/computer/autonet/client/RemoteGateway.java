@@ -2,6 +2,9 @@ package computer.autonet.client;
 
 import com.google.protobuf.Message;
 import computer.autonet.base.HostPort;
+import computer.autonet.support.net.ConnectionProblem;
+import computer.autonet.support.net.HttpProxy;
+import computer.autonet.support.net.Outbound;
 import computer.autonet.v1.FindIdentityRequest;
 import computer.autonet.v1.FindIdentityResponse;
 import computer.autonet.v1.GetAccountRequest;
@@ -121,21 +124,29 @@ public final class RemoteGateway implements GatewayApi, AutoCloseable {
     }
 
     /**
+     * Connects through the proxy that the environment names, if any. An {@code https} address has TLS with the machine's CAs.
+     *
      * @param patience how long one answer may take. Logs and blobs, which come in pieces, may take longer
      */
     public static RemoteGateway at(HostPort address, Duration patience) {
-        return at(channel(address).usePlaintext(), patience);
+        return at(address, Optional.empty(), Outbound.SYSTEM, patience);
     }
 
     /** The same over TLS, with a certificate for this address that the context trusts. */
     public static RemoteGateway at(HostPort address, SSLContext tls, Duration patience) {
-        return at(channel(address).sslSocketFactory(tls.getSocketFactory()), patience);
+        return at(address, Optional.of(tls), Outbound.SYSTEM, patience);
     }
 
-    private static RemoteGateway at(OkHttpChannelBuilder channel, Duration patience) {
+    /** The same with other proxies and CAs than this process's environment names. */
+    public static RemoteGateway at(HostPort address, Optional<SSLContext> tls, Outbound outbound, Duration patience) {
+        OkHttpChannelBuilder channel = routed(address, outbound).proxyDetector(target -> null);
+        if (tls.isPresent() || address.https()) {
+            channel.sslSocketFactory(tls.orElseGet(outbound::tls).getSocketFactory());
+        } else {
+            channel.usePlaintext();
+        }
         // A watch says nothing while nothing happens: one whose network was cut would wait without end without these.
-        channel.socketFactory(new Redialling(CONNECT_MILLIS))
-                .keepAliveTime(SILENCE_SECONDS, TimeUnit.SECONDS)
+        channel.keepAliveTime(SILENCE_SECONDS, TimeUnit.SECONDS)
                 .keepAliveTimeout(SIGN_SECONDS, TimeUnit.SECONDS)
                 .flowControlWindow(WINDOW)
                 .maxInboundMessageSize(MAX_ANSWER);
@@ -143,9 +154,25 @@ public final class RemoteGateway implements GatewayApi, AutoCloseable {
         return new RemoteGateway(failover, patience);
     }
 
+    /** gRPC's own tunnel is not used, because it copies the proxy's error page, which may hold the login, into its status. */
+    private static OkHttpChannelBuilder routed(HostPort address, Outbound outbound) {
+        Optional<HttpProxy> proxy;
+        try {
+            proxy = outbound.proxyFor(address);
+        } catch (ConnectionProblem e) {
+            throw new UnreachableException(e.problem() + "; " + e.remedy(), e);
+        }
+        if (proxy.isEmpty()) {
+            return channel(address).socketFactory(new Redialling(CONNECT_MILLIS, null));
+        }
+        return channel(proxy.get().address())
+                .overrideAuthority(address.authority())
+                .socketFactory(new Redialling(CONNECT_MILLIS, new Redialling.Tunnel(proxy.get(), address)));
+    }
+
     /** gRPC looks a name up again whenever it connects, but takes none that no URI may hold, such as {@code my_node}. */
     private static OkHttpChannelBuilder channel(HostPort address) {
-        if (URI.create("//" + address).getHost() != null) {
+        if (URI.create("//" + address.authority()).getHost() != null) {
             return OkHttpChannelBuilder.forAddress(address.bracketed(), address.port());
         }
         try {

@@ -95,6 +95,7 @@ record Retries(int tries, long firstPauseMillis, long longestPauseMillis, long p
                     }
                     if (attempt >= tries) {
                         String outcome = Failures.said(failure)
+                                .or(() -> Failures.obstacle(failure))
                                 .map(word -> " failed in " + tries + " tries: " + word)
                                 .orElse(" got no answer in " + tries + " tries; is a node up and reachable?");
                         return CompletableFuture.<T>failedFuture(

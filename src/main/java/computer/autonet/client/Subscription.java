@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 public final class Subscription implements AutoCloseable {
     private static final Retries PAUSES = new Retries(Integer.MAX_VALUE, 100, 5_000, 0);
 
+    /** A stream that is reset sooner has not met a proxy's idle timeout, and is reopened with backoff. */
+    private static final long MIN_IDLE_NANOS = 500_000_000;
+
     private final GatewayApi gateway;
     private final Timer timer;
     private final ProcessId process;
@@ -89,6 +92,7 @@ public final class Subscription implements AutoCloseable {
     /** One stream of entries, from its first to its end; it ends once, whoever ends it. */
     private final class Connection implements Flow.Subscriber<WatchResponse> {
         private final AtomicBoolean over = new AtomicBoolean();
+        private final long openedNanos = System.nanoTime();
         private volatile Flow.@Nullable Subscription stream;
 
         @Override
@@ -134,7 +138,14 @@ public final class Subscription implements AutoCloseable {
         }
 
         void end(@Nullable Throwable failure) {
-            if (over.compareAndSet(false, true)) {
+            if (!over.compareAndSet(false, true)) {
+                return;
+            }
+            if (failure != null && Failures.isReset(failure) && System.nanoTime() - openedNanos > MIN_IDLE_NANOS) {
+                // NET-04: a quiet log is no outage.
+                failures.set(0);
+                connect();
+            } else {
                 reconnect(failure);
             }
         }

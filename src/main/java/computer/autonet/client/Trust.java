@@ -1,5 +1,6 @@
 package computer.autonet.client;
 
+import computer.autonet.support.net.CaBundle;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -17,7 +18,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
 
 /** Whose signatures under a gateway's certificate count, and by which certificate it knows its caller. */
 public final class Trust {
@@ -44,19 +45,9 @@ public final class Trust {
      */
     public static SSLContext in(Path authorities, Optional<Path> own) throws IOException {
         KeyManager[] shown = own.isPresent() ? keyManagers(own.get()) : new KeyManager[0];
-        try (InputStream file = Files.newInputStream(authorities)) {
-            KeyStore known = KeyStore.getInstance("PKCS12");
-            known.load(null, null);
-            for (Certificate authority : CertificateFactory.getInstance("X.509").generateCertificates(file)) {
-                known.setCertificateEntry("authority-" + known.size(), authority);
-            }
-            if (known.size() == 0) {
-                throw new IOException("no certificate is in " + authorities);
-            }
-            var managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            managers.init(known);
+        try {
             var context = SSLContext.getInstance("TLS");
-            context.init(shown, managers.getTrustManagers(), null);
+            context.init(shown, new TrustManager[] {CaBundle.trusting(CaBundle.read(authorities))}, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new IOException(authorities + " contains an invalid certificate: " + e.getMessage(), e);

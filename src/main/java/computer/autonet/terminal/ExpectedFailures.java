@@ -78,8 +78,9 @@ public final class ExpectedFailures {
         if (cause instanceof UnreachableException) {
             String what = IoFailure.withoutJavaNames(String.valueOf(cause.getMessage()));
             // A node that answered has given the remedy that fits.
-            boolean advised =
-                    cause.getCause() != null && Failures.said(cause.getCause()).isPresent();
+            boolean advised = cause.getCause() != null
+                    && (Failures.said(cause.getCause()).isPresent()
+                            || Failures.obstacle(cause.getCause()).isPresent());
             return Optional.of(
                     advised
                             ? CliException.worded(CliException.OURS, "UNAVAILABLE: " + what)

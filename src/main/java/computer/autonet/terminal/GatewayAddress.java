@@ -6,11 +6,11 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.Trust;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.file.IoFailure;
+import computer.autonet.support.net.Outbound;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -27,7 +27,7 @@ public final class GatewayAddress {
             names = "--gateway",
             paramLabel = "HOST:PORT",
             defaultValue = "${env:AUTONET_GATEWAY:-127.0.0.1:9090}",
-            description = "The node's gateway (default: 127.0.0.1:9090; AUTONET_GATEWAY).")
+            description = "The node's gateway, or https://HOST (default: 127.0.0.1:9090; AUTONET_GATEWAY).")
     public String gateway = "127.0.0.1:9090";
 
     /** How many of them were given up. */
@@ -103,38 +103,45 @@ public final class GatewayAddress {
     }
 
     /**
-     * Whom to trust there, and what to show; nobody is asked who he is if no authority is named.
+     * The TLS settings for the current gateway: the pinned CA, or the machine's CAs for an {@code https} address. Empty without TLS.
      *
      * @throws CliException if a file has no certificate or key
      */
     public Optional<SSLContext> tls() {
         Optional<Path> own = certificateFolder();
-        if (authority.isEmpty()) {
+        if (authority.isEmpty() && !address().https()) {
             if (own.isPresent()) {
                 throw CliException.users(
                         "CA_MISSING",
-                        "--client-certificate requires --ca",
+                        "--client-certificate requires --ca or an https:// gateway",
                         "pass the gateway's CA certificate with --ca");
             }
             return Optional.empty();
         }
-        SSLContext trusting;
+        SSLContext trusting = authority.isEmpty() ? Outbound.SYSTEM.tls() : pinned();
+        return Optional.of(own.isPresent() ? mutual(own.get()) : trusting);
+    }
+
+    private SSLContext pinned() {
         try {
             BoundedInput.requireSize(Path.of(authority), MAX_PEM_BYTES, "a PEM file");
-            trusting = Trust.in(Path.of(authority));
+            return Trust.in(Path.of(authority));
         } catch (IOException e) {
             throw CliException.users(
                     "CA_UNREADABLE",
                     "--ca " + authority + ": " + IoFailure.reason(e),
                     "name a PEM file with certificates");
         }
+    }
+
+    private SSLContext mutual(Path own) {
         try {
-            if (own.isPresent()) {
-                for (String name : List.of("tls.key", "tls.crt")) {
-                    BoundedInput.requireSize(own.get().resolve(name), MAX_PEM_BYTES, "a PEM file");
-                }
+            for (String name : List.of("tls.key", "tls.crt")) {
+                BoundedInput.requireSize(own.resolve(name), MAX_PEM_BYTES, "a PEM file");
             }
-            return Optional.of(own.isPresent() ? Trust.in(Path.of(authority), own) : trusting);
+            return authority.isEmpty()
+                    ? Outbound.SYSTEM.tls(Trust.keyManagers(own))
+                    : Trust.in(Path.of(authority), Optional.of(own));
         } catch (IOException e) {
             throw CliException.users(
                     "CERTIFICATE_UNREADABLE",
@@ -179,7 +186,7 @@ public final class GatewayAddress {
     public static List<HostPort> parse(String list, String from) {
         try {
             List<HostPort> addresses =
-                    Stream.of(list.split(",", -1)).map(HostPort::parse).toList();
+                    Stream.of(list.split(",", -1)).map(HostPort::parseGateway).toList();
             if (addresses.stream().allMatch(address -> address.port() > 0)) {
                 return addresses;
             }
@@ -200,23 +207,5 @@ public final class GatewayAddress {
         try (Session session = new GrpcConnector().connect(this, Duration.ofMinutes(1))) {
             return session.process(kind, text);
         }
-    }
-
-    /** What to do about a failed handshake. The JDK tells its causes apart only by their text. */
-    static String tlsRemedy(String failure) {
-        String text = failure.toLowerCase(Locale.ROOT);
-        if (text.contains("unrecognized ssl message")) {
-            return "that port has no TLS: leave out --ca and AUTONET_CA, or name the right port";
-        }
-        if (text.contains("hostname") || text.contains("subject alternative")) {
-            return "use a host name that its certificate lists, or have one issued with network certify --host";
-        }
-        if (text.contains("validity") || text.contains("expired")) {
-            return "check this machine's clock, or have the certificate renewed with network certify";
-        }
-        if (text.matches("(?s).*received fatal alert: .*(certificate|unknown_ca).*")) {
-            return "show a certificate that the gateway trusts with --client-certificate";
-        }
-        return "pass its CA certificate with --ca";
     }
 }

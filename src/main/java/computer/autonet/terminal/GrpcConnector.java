@@ -2,6 +2,9 @@ package computer.autonet.terminal;
 
 import computer.autonet.base.HostPort;
 import computer.autonet.client.RemoteGateway;
+import computer.autonet.support.net.ConnectionProblem;
+import computer.autonet.support.net.HttpProxy;
+import computer.autonet.support.net.Outbound;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -42,14 +45,18 @@ public final class GrpcConnector implements Connector {
      * @throws CliException if nobody does
      */
     public static RemoteGateway open(GatewayAddress place, Duration patience) {
+        return open(place, Outbound.SYSTEM, patience);
+    }
+
+    /** The same by other routes than this process's environment names. */
+    public static RemoteGateway open(GatewayAddress place, Outbound routes, Duration patience) {
         TLS_PROVIDERS.setLevel(Level.SEVERE);
-        Optional<SSLContext> tls = place.tls();
         while (true) {
+            Optional<SSLContext> tls = place.tls();
             HostPort address = place.address();
             try {
-                tryToConnect(address, Math.min(patience.toMillis(), MOST_TO_CONNECT.toMillis()));
-                return tls.map(trusting -> RemoteGateway.at(address, trusting, patience))
-                        .orElseGet(() -> RemoteGateway.at(address, patience));
+                tryToConnect(address, routes, (int) Math.min(patience.toMillis(), MOST_TO_CONNECT.toMillis()));
+                return RemoteGateway.at(address, tls, routes, patience);
             } catch (CliException nobody) {
                 if (!place.next()) {
                     throw nobody;
@@ -58,15 +65,36 @@ public final class GrpcConnector implements Connector {
         }
     }
 
-    private static void tryToConnect(HostPort address, long millis) {
+    private static void dial(Socket socket, HostPort to, int millis) throws IOException {
+        socket.connect(new InetSocketAddress(InetAddress.getByName(to.host()), to.port()), millis);
+    }
+
+    private static void tunnel(Socket socket, HttpProxy proxy, HostPort to, int millis) throws ConnectionProblem {
+        try {
+            dial(socket, proxy.address(), millis);
+        } catch (IOException e) {
+            throw proxy.unreachable(e);
+        }
+        proxy.tunnel(socket, to, Duration.ofMillis(millis));
+    }
+
+    /** Tried first, because a channel would retry instead of reporting why it cannot connect. */
+    private static void tryToConnect(HostPort address, Outbound routes, int millis) {
         try (var socket = new Socket()) {
-            // Tried first, because a channel does not report why it cannot connect.
-            socket.connect(new InetSocketAddress(InetAddress.getByName(address.host()), address.port()), (int) millis);
+            Optional<HttpProxy> proxy = routes.proxyFor(address);
+            if (proxy.isPresent()) {
+                tunnel(socket, proxy.get(), address, millis);
+            } else {
+                dial(socket, address, millis);
+            }
+        } catch (ConnectionProblem e) {
+            throw ConnectionErrors.of(e, address.toString());
         } catch (UnknownHostException e) {
             throw CliException.unanswered(
                     "HOST_UNKNOWN",
                     "no host " + address.host() + " is known to this machine",
-                    "correct the host name, or use an IP address, such as 127.0.0.1:" + address.port());
+                    "correct the host name, set HTTPS_PROXY, or use an IP address, such as 127.0.0.1:"
+                            + address.port());
         } catch (IOException e) {
             throw Session.nothingAnswers(address);
         }

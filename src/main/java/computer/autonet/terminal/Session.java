@@ -26,6 +26,7 @@ import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.program.ProgramRules;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.support.net.ConnectionProblem;
 import computer.autonet.v1.GetNetworkRequest;
 import computer.autonet.v1.ReadEntriesRequest;
 import io.grpc.StatusRuntimeException;
@@ -107,20 +108,22 @@ public final class Session implements AutoCloseable {
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        Optional<String> insecure = Failures.insecure(cause);
-        if (insecure.isPresent()) {
-            return CliException.users(
-                    "CONNECTION_INSECURE",
-                    "no secure connection to " + address + " (" + IoFailure.withoutJavaNames(insecure.get()) + ")",
-                    GatewayAddress.tlsRemedy(insecure.get()));
+        Optional<CliException> blocked = ConnectionProblem.behind(cause)
+                .map(problem -> ConnectionErrors.of(problem, address.toString()))
+                .or(() -> Failures.insecure(cause)
+                        .map(text ->
+                                ConnectionErrors.ofHandshake(IoFailure.withoutJavaNames(text), address.toString())));
+        if (blocked.isPresent()) {
+            return blocked.get();
         }
         if (cause instanceof StatusRuntimeException) {
             return Failures.said(cause)
+                    .or(() -> Failures.obstacle(cause))
                     .<RuntimeException>map(word -> new UnreachableException(address + " cannot answer: " + word, cause))
                     .orElseGet(() -> CliException.unanswered(
                             "UNAVAILABLE",
                             address + " accepted the connection and closed it",
-                            "retry, and check that this is the gRPC port, not the HTTP port; TLS needs --ca, and "
+                            "retry, and check that this is the gRPC port, not the HTTP port; TLS needs --ca or https://, and "
                                     + "mutual TLS also --client-certificate"));
         }
         return cause instanceof RuntimeException known ? known : new IllegalStateException(cause);

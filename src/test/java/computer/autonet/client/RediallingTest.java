@@ -27,7 +27,7 @@ class RediallingTest {
     private static final int CLIENTS = 40;
 
     private final List<Closeable> open = new ArrayList<>();
-    private final Redialling sockets = new Redialling(10);
+    private final Redialling sockets = new Redialling(10, null);
 
     @AfterEach
     void close() throws IOException {

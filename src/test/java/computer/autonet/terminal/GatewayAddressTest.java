@@ -42,12 +42,10 @@ class GatewayAddressTest {
     @ParameterizedTest
     @CsvSource({
         "Unsupported or unrecognized SSL message,leave out --ca",
-        "Cannot verify hostname: node,host name",
-        "PKIX path validation failed: validity check failed,renewed",
         "Received fatal alert: bad_certificate,--client-certificate",
-        "PKIX path building failed,pass its CA certificate"
+        "Remote host terminated the handshake,pass its CA certificate"
     })
     void cli11EachHandshakeFailureHasItsOwnRemedy(String failure, String remedy) {
-        assertThat(GatewayAddress.tlsRemedy(failure)).contains(remedy);
+        assertThat(ConnectionErrors.ofHandshake(failure, "node:9090").remedy()).contains(remedy);
     }
 }

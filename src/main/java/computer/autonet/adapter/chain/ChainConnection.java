@@ -3,6 +3,8 @@ package computer.autonet.adapter.chain;
 import computer.autonet.port.ChainException;
 import computer.autonet.port.ChainException.Reason;
 import computer.autonet.port.EvmChain;
+import computer.autonet.support.net.Outbound;
+import computer.autonet.support.net.OutboundHttp;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -15,7 +17,6 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import okhttp3.OkHttpClient;
 import org.jspecify.annotations.Nullable;
 import org.web3j.exceptions.MessageDecodingException;
 import org.web3j.protocol.Web3j;
@@ -69,7 +70,12 @@ public final class ChainConnection implements EvmChain {
      * @throws ChainException with {@link Reason#UNREACHABLE} or {@link Reason#CHAIN_MISMATCH}
      */
     public static ChainConnection open(URI url, OptionalLong chainId, Duration timeout) {
-        var http = new OkHttpClient.Builder()
+        return open(url, chainId, timeout, Outbound.SYSTEM);
+    }
+
+    static ChainConnection open(URI url, OptionalLong chainId, Duration timeout, Outbound outbound) {
+        var http = new OutboundHttp(outbound)
+                .builder()
                 .connectTimeout(timeout)
                 .readTimeout(timeout)
                 .callTimeout(timeout)

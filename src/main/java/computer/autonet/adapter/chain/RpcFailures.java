@@ -3,6 +3,7 @@ package computer.autonet.adapter.chain;
 import com.fasterxml.jackson.core.JacksonException;
 import computer.autonet.port.ChainException;
 import computer.autonet.port.ChainException.Reason;
+import computer.autonet.support.net.ConnectionProblem;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;
@@ -79,6 +80,9 @@ public final class RpcFailures {
         if (failure instanceof HttpStatusException http) {
             return http.status >= 500;
         }
+        if (failure instanceof ConnectionProblem problem) {
+            return problem.isTemporary();
+        }
         return !(failure instanceof JacksonException
                 || failure instanceof UnknownHostException
                 || failure instanceof SSLException
@@ -99,6 +103,9 @@ public final class RpcFailures {
         String at = redacted(url);
         if (cause instanceof HttpStatusException http) {
             return failure(at + " answered " + method + " with " + http.getMessage(), remedy(http.status), cause);
+        }
+        if (cause instanceof ConnectionProblem found) {
+            return failure(at + " cannot be reached: " + found.problem(), found.remedy(), cause);
         }
         if (cause instanceof JacksonException) {
             return failure(

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.port.llm.EvidenceImage;
 import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.JudgeException.Reason;
+import computer.autonet.support.net.Outbound;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -102,7 +103,10 @@ public final class ChatEndpoint {
     }
 
     private ChatEndpoint(URI base, String model, Optional<String> key, Duration patience, DailyTokens tokens) {
-        this(new ChatTransport(base, key, patience, InstantSource.system(), Thread::sleep), model, tokens);
+        this(
+                new ChatTransport(base, key, patience, Outbound.SYSTEM, InstantSource.system(), Thread::sleep),
+                model,
+                tokens);
     }
 
     ChatEndpoint(ChatTransport transport, String model, DailyTokens tokens) {

@@ -4,25 +4,31 @@ import computer.autonet.base.Hash;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.JudgeException.Reason;
+import computer.autonet.support.DaemonThreads;
+import computer.autonet.support.net.ConnectionProblem;
+import computer.autonet.support.net.Outbound;
+import computer.autonet.support.net.OutboundHttp;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import okhttp3.Call;
+import okhttp3.HttpUrl;
+import okhttp3.OkHttpClient;
+import okhttp3.Protocol;
+import okhttp3.Request;
+import okhttp3.RequestBody;
 
 /** Posts to one chat endpoint, with bounds on time and size. Retries with backoff, and never before {@code Retry-After}. */
 final class ChatTransport {
@@ -47,12 +53,7 @@ final class ChatTransport {
         }
     }
 
-    /** The default version sends {@code Upgrade: h2c}, and uvicorn, which serves vLLM, then drops the request's body. */
-    private final HttpClient http = HttpClient.newBuilder()
-            .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(Duration.ofSeconds(10))
-            .build();
-
+    private final OkHttpClient http;
     private final URI address;
     private final Optional<String> key;
     private final Duration patience;
@@ -60,8 +61,14 @@ final class ChatTransport {
     private final Sleeper sleeper;
     private volatile long notBeforeMillis;
 
-    ChatTransport(URI base, Optional<String> key, Duration patience, InstantSource clock, Sleeper sleeper) {
-        if (base.getHost() == null || !String.valueOf(base.getScheme()).matches("(?i)https?")) {
+    ChatTransport(
+            URI base,
+            Optional<String> key,
+            Duration patience,
+            Outbound outbound,
+            InstantSource clock,
+            Sleeper sleeper) {
+        if (base.getHost() == null || HttpUrl.get(base) == null) {
             throw new JudgeException(
                     Reason.UNREACHABLE, "the endpoint is not an HTTP URL", "write it like http://127.0.0.1:8080/v1");
         }
@@ -72,6 +79,14 @@ final class ChatTransport {
         this.address = URI.create(base.getScheme() + "://" + base.getRawAuthority()
                 + base.getRawPath().replaceFirst("(/chat/completions)?/*$", "/chat/completions")
                 + (base.getRawQuery() == null ? "" : "?" + base.getRawQuery()));
+        this.http = new OutboundHttp(outbound)
+                .builder()
+                .protocols(List.of(Protocol.HTTP_1_1))
+                .followRedirects(false)
+                .connectTimeout(Duration.ofSeconds(10))
+                .readTimeout(Duration.ZERO)
+                .writeTimeout(Duration.ZERO)
+                .build();
         this.key = key;
         this.patience = patience;
         this.clock = clock;
@@ -92,26 +107,23 @@ final class ChatTransport {
 
     /** The first response that is not transient, or the last one. Every attempt has the same request id. */
     Response post(String body) {
-        var request = HttpRequest.newBuilder(address)
-                .timeout(patience)
+        var request = new Request.Builder()
+                .url(address.toString())
                 .header("Content-Type", "application/json")
                 .header("X-Request-Id", Hash.digest(body).toHex())
-                .POST(HttpRequest.BodyPublishers.ofString(body));
+                .post(RequestBody.create(body.getBytes(StandardCharsets.UTF_8)));
         key.ifPresent(token -> request.header("Authorization", "Bearer " + token));
         for (int attempt = 1; ; attempt++) {
             try {
                 pause(attempt);
-                HttpResponse<InputStream> received = http.send(request.build(), BodyHandlers.ofInputStream());
-                var response = new Response(received.statusCode(), read(received));
-                if (response.isTransient()) {
-                    long wait = received.headers()
-                            .firstValue("Retry-After")
-                            .map(this::millis)
-                            .orElse(0L);
-                    notBeforeMillis = clock.millis() + Math.min(wait, MAX_RETRY_AFTER.toMillis());
-                }
+                Response response = await(http.newCall(request.build()));
                 if (!response.isTransient() || attempt == ATTEMPTS) {
                     return response;
+                }
+            } catch (ConnectionProblem e) {
+                if (attempt == ATTEMPTS || !e.isTemporary()) {
+                    throw new JudgeException(
+                            Reason.UNREACHABLE, name() + " cannot be reached: " + e.problem(), e.remedy());
                 }
             } catch (IOException e) {
                 if (attempt == ATTEMPTS) {
@@ -155,28 +167,40 @@ final class ChatTransport {
         }
     }
 
-    /** The request's own time limit ends with the answer's first bytes. */
-    private String read(HttpResponse<InputStream> response) throws IOException, InterruptedException {
-        try (InputStream body = response.body()) {
-            byte[] content = CompletableFuture.supplyAsync(() -> upToTheLimit(body))
-                    .get(patience.toMillis(), TimeUnit.MILLISECONDS);
+    /** Runs the call on another thread, because a socket ignores interrupts. */
+    private Response await(Call call) throws IOException, InterruptedException {
+        var response = new FutureTask<>(() -> execute(call));
+        DaemonThreads.start("autonet-chat", response);
+        try {
+            return response.get(patience.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (TimeoutException e) {
+            throw new IOException("timed out after " + patience.toSeconds() + " s", e);
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof JudgeException refused) {
+                throw refused;
+            }
+            throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
+        } finally {
+            if (!response.isDone()) {
+                call.cancel();
+            }
+        }
+    }
+
+    private Response execute(Call call) throws IOException {
+        try (var received = call.execute()) {
+            byte[] content =
+                    Objects.requireNonNull(received.body()).byteStream().readNBytes(MAX_ANSWER + 1);
             if (content.length > MAX_ANSWER) {
                 throw new JudgeException(
                         Reason.TOO_LARGE, "the answer has more than " + MAX_ANSWER + " bytes", "use another endpoint");
             }
-            return new String(content, StandardCharsets.UTF_8);
-        } catch (TimeoutException e) {
-            throw new IOException("an incomplete answer after " + patience.toSeconds() + " s", e);
-        } catch (ExecutionException e) {
-            throw new IOException(e.getCause());
-        }
-    }
-
-    private static byte[] upToTheLimit(InputStream body) {
-        try {
-            return body.readNBytes(MAX_ANSWER + 1);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            var response = new Response(received.code(), new String(content, StandardCharsets.UTF_8));
+            if (response.isTransient()) {
+                long wait = millis(Objects.requireNonNullElse(received.header("Retry-After"), "0"));
+                notBeforeMillis = clock.millis() + Math.min(wait, MAX_RETRY_AFTER.toMillis());
+            }
+            return response;
         }
     }
 }

@@ -61,17 +61,19 @@ record InvitationClaim(Session session, HostPort gateway, NetworkInvitation invi
 
     /** The usual remedies name flags that {@code network join} takes from the invitation. */
     private static CliException explained(CliException failure, NetworkInvitation invitation, GatewayAddress place) {
-        if (failure.isUnanswered()) {
+        if (failure.isUnanswered() && !failure.problem().startsWith("the proxy ")) {
             return CliException.unanswered(
                     failure.code(),
                     failure.problem(),
                     "retry, or ask the inviter for the gateway's address (--gateway) and whether it needs"
                             + " --client-certificate");
         }
-        // The JDK tells the causes of a failed handshake apart only by their text.
         boolean otherAuthority = failure.code().equals("CONNECTION_INSECURE")
-                && failure.problem().matches("(?s).*(PKIX path building failed|signature check failed).*");
-        return otherAuthority ? foreign(invitation, place.address() + " has a certificate from another CA") : failure;
+                && invitation.authority().isPresent()
+                && failure.problem().contains("unknown CA");
+        return otherAuthority
+                ? foreign(invitation, place.address() + " has a certificate from another CA, or a proxy inspects TLS")
+                : failure;
     }
 
     private static CliException foreign(NetworkInvitation invitation, String found) {

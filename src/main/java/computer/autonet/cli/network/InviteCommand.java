@@ -1,5 +1,6 @@
 package computer.autonet.cli.network;
 
+import computer.autonet.support.net.CaBundle;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
@@ -92,7 +93,8 @@ public final class InviteCommand implements Callable<Integer> {
     @Option(
             names = "--address",
             paramLabel = "HOST:PORT",
-            description = "The gateways as the newcomer reaches them, comma-separated. Default: those of --gateway.")
+            description = "The gateways as the newcomer reaches them, comma-separated; https://HOST for a public"
+ + " certificate. Default: those of --gateway.")
     @Nullable
     String address;
 
@@ -180,14 +182,12 @@ public final class InviteCommand implements Callable<Integer> {
 
     /** Only the certificates of {@code --ca}, because such a file may also hold a private key. */
     private Optional<String> authority() throws IOException {
-        Optional<Path> file = gateway.gateway.authorityFile();
+        Optional<Path> file = pinnedFile();
         if (file.isEmpty()) {
             return Optional.empty();
         }
         var pem = new StringBuilder();
-        try (InputStream in = Files.newInputStream(file.get())) {
-            for (Certificate certificate :
-                    CertificateFactory.getInstance("X.509").generateCertificates(in)) {
+try { for (Certificate certificate : CaBundle.read(file.get())) {
                 pem.append("-----BEGIN CERTIFICATE-----\n")
                         .append(Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(certificate.getEncoded()))
                         .append("\n-----END CERTIFICATE-----\n");
@@ -221,7 +221,8 @@ public final class InviteCommand implements Callable<Integer> {
                 .allMatch(each -> LOOPBACK.matcher(each.host()).matches())) {
             output.progress("warning: " + GatewayAddress.format(invitation.gateways())
                     + " can be reached only from this machine; for another, give --address HOST:PORT");
-        } else if (invitation.authority().isEmpty()) {
+        } else if (invitation.authority().isEmpty()
+                && !invitation.gateways().stream().allMatch(HostPort::https)) {
             output.progress("warning: the gateways have no TLS, so the newcomer cannot authenticate them");
         }
         if (address != null) {
@@ -236,9 +237,15 @@ public final class InviteCommand implements Callable<Integer> {
         }
     }
 
+    /** The inviter's CA, unless {@code --address} names only {@code https} gateways, which have public certificates. */
+    private Optional<Path> pinnedFile() {
+        boolean unpinned =
+                address != null && GatewayAddress.parse(address, "").stream().allMatch(HostPort::https);
+        return unpinned ? Optional.empty() : gateway.gateway.authorityFile();
+    }
+
     private void probe(HostPort each, Hash network) {
-        var place =
-                GatewayAddress.of(List.of(each), gateway.gateway.authorityFile(), gateway.gateway.certificateFolder());
+        var place = GatewayAddress.of(List.of(each), pinnedFile(), gateway.gateway.certificateFolder());
         try (Session session = new GrpcConnector().connect(place, PROBE_TIMEOUT)) {
             var answer = session.await(session.gateway().getNetwork(GetNetworkRequest.getDefaultInstance()));
             if (!Ids.hash(answer.getNetworkId()).equals(network)) {

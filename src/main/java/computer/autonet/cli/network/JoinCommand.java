@@ -93,7 +93,9 @@ public final class JoinCommand implements Callable<Integer> {
         Optional<Path> certificate = Optional.of(clientCertificate)
                 .filter(path -> !path.isEmpty())
                 .map(path -> Path.of(path).toAbsolutePath().normalize());
-        if (certificate.isPresent() && invitation.authority().isEmpty()) {
+        if (certificate.isPresent()
+                && invitation.authority().isEmpty()
+                && !gateways.stream().allMatch(HostPort::https)) {
             throw CliException.users(
                     "CA_MISSING",
                     "a client certificate needs TLS, which the invitation's gateways do not use",
@@ -134,7 +136,7 @@ public final class JoinCommand implements Callable<Integer> {
             NetworkInvitation invitation, List<HostPort> gateways, Optional<Path> certificate) throws IOException {
         if (invitation.authority().isEmpty()) {
             return InvitationClaim.connect(
-                    invitation, GatewayAddress.of(gateways, Optional.empty(), Optional.empty()), TIMEOUT);
+                    invitation, GatewayAddress.of(gateways, Optional.empty(), certificate), TIMEOUT);
         }
         try (var scratch = PrivateFolder.temporary()) {
             Path authority = Files.writeString(

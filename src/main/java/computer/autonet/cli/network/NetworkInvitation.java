@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  * What a newcomer needs to reach a network and claim a grant there. The grant is a mandate in the inviter's account, held by a
  * one-time key (INVITE-01).
  *
- * @param authority the CA certificates as PEM; empty without TLS
+ * @param authority the CA certificates as PEM; empty without TLS, or if {@code https} gateways rely on the newcomer's own CAs
  * @param checkpoint empty if the network had none yet
  * @param fromSlot the mandate is in this entry of the inviter's log or a later one
  * @param secret random, so that nobody else can derive the key
@@ -116,7 +116,7 @@ record NetworkInvitation(
         if (!canList(list)) {
             throw new IllegalArgumentException("the gateways are too many or too long");
         }
-        return Stream.of(list.split(",", -1)).map(HostPort::parse).toList();
+        return Stream.of(list.split(",", -1)).map(HostPort::parseGateway).toList();
     }
 
     private static Optional<String> optional(JsonNode json, String field) {

@@ -15,6 +15,7 @@ import computer.autonet.protocol.storage.Zones;
 import computer.autonet.service.node.Listeners;
 import computer.autonet.service.settings.Settings;
 import computer.autonet.support.UserError;
+import computer.autonet.support.net.Outbound;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.GatewayLogSource;
@@ -206,7 +207,8 @@ public final class GrowCommand implements Callable<Integer> {
         List<String> failed = new ArrayList<>();
         for (HostPort seed : all) {
             output.progress("fetching from " + seed);
-            try (RemoteGateway gateway = GrpcConnector.open(GatewayAddress.of(seed, authority), PATIENCE)) {
+            try (RemoteGateway gateway =
+                    GrpcConnector.open(GatewayAddress.of(seed, authority), Outbound.DIRECT, PATIENCE)) {
                 spore.fetch(GatewayLogSource.of(gateway));
                 return;
             } catch (ExportException | CliException | RefusedException | UnreachableException e) {

@@ -69,15 +69,6 @@ public final class Cancellation {
         }
     }
 
-    /** Closes a resource, without waiting for a call that {@link #await} has abandoned. Does not throw. */
-    public static void release(Runnable close) {
-        if (Thread.currentThread().isInterrupted()) {
-            WAITING.execute(close);
-        } else {
-            close.run();
-        }
-    }
-
     private static CancellationException cancelled() {
         Thread.currentThread().interrupt();
         return new CancellationException("the thread was interrupted");

@@ -155,7 +155,7 @@ public final class Provider implements AutoCloseable {
     /** The gateway's word for who is in its cluster is as good as the gateway, which this one has to trust in any case. */
     private static void meet(NodeStorage.Part part, GatewayApi gateway, HostPort at) {
         gateway.getOverlay(GetOverlayRequest.getDefaultInstance()).thenAccept(overlay -> {
-            Set<HostPort> contacts = new HashSet<>(Set.of(at));
+            Set<HostPort> contacts = new HashSet<>(Set.of(new HostPort(at.host(), at.port())));
             contacts.add(HostPort.parse(overlay.getSelf().getAddress()));
             overlay.getMembersList().stream().map(HostPort::parse).forEach(contacts::add);
             contacts.remove(part.overlay().card().address());

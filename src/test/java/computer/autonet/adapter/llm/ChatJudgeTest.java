@@ -11,6 +11,7 @@ import com.sun.net.httpserver.HttpServer;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.JudgeException.Reason;
+import computer.autonet.support.net.Outbound;
 import computer.autonet.testkit.Injection;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -79,7 +80,12 @@ class ChatJudgeTest {
     private ChatEndpoint endpoint(URI address, long tokens) {
         InstantSource clock = () -> Instant.ofEpochMilli(nowMillis);
         var transport = new ChatTransport(
-                address, Optional.of("secret"), Duration.ofSeconds(2), clock, millis -> nowMillis += millis);
+                address,
+                Optional.of("secret"),
+                Duration.ofSeconds(2),
+                Outbound.DIRECT,
+                clock,
+                millis -> nowMillis += millis);
         return new ChatEndpoint(transport, "small", new DailyTokens(tokens, clock));
     }
 

@@ -2,21 +2,32 @@ package computer.autonet.ml.data.hub;
 
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.DataException;
+import computer.autonet.support.net.HttpProxy;
+import computer.autonet.support.net.OutboundHttp;
 import java.io.IOException;
-import java.net.HttpURLConnection;
 import java.net.ProtocolException;
 import java.net.URI;
+import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import okhttp3.Call;
+import okhttp3.HttpUrl;
+import okhttp3.OkHttpClient;
+import okhttp3.Protocol;
+import okhttp3.Request;
+import okhttp3.Response;
+import okhttp3.ResponseBody;
 import org.jspecify.annotations.Nullable;
 
 /** Requests files from the Hugging Face Hub, and follows its redirects. The token goes only to the endpoint's own origin (DATA-11). */
 final class HubClient {
     private static final int MAX_REDIRECTS = 10;
-    private static final int CONNECT_MILLIS = 30_000;
-    private static final int READ_MILLIS = 300_000;
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration READ_TIMEOUT = Duration.ofMinutes(5);
     private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
 
     /**
@@ -24,20 +35,48 @@ final class HubClient {
      *
      * @param commit as the endpoint named it, in this answer or in a redirect
      */
-    record Answer(HttpURLConnection connection, int status, Optional<String> commit) implements AutoCloseable {
-        String header(String name) {
-            return Optional.ofNullable(connection.getHeaderField(name)).orElse("");
+    record Answer(Call call, Response response, Optional<String> commit) implements AutoCloseable {
+        int status() {
+            return response.code();
         }
 
+        String header(String name) {
+            return String.join(", ", response.headers(name));
+        }
+
+        /** Negative if unknown. */
+        long length() {
+            return body().contentLength();
+        }
+
+        private ResponseBody body() {
+            return Objects.requireNonNull(response.body());
+        }
+
+        /** Reads a part of the body; -1 at its end. */
+        synchronized int read(byte[] buffer) throws IOException {
+            try {
+                return body().byteStream().read(buffer);
+            } catch (ProtocolException truncated) {
+                throw new IOException("the connection closed before the end of the file", truncated);
+            }
+        }
+
+        /** Cancels first, which ends a read that an interrupted download has left behind. */
         @Override
         public void close() {
-            Cancellation.release(connection::disconnect);
+            call.cancel();
+            synchronized (this) {
+                response.close();
+            }
         }
     }
 
     private final URI endpoint;
     private final Optional<String> token;
-    private final ProxyRules proxies;
+    private final OutboundHttp routes;
+    private final OkHttpClient http;
+    private Optional<HttpProxy> proxy = Optional.empty();
     private URI latest;
     private boolean reached;
 
@@ -48,15 +87,20 @@ final class HubClient {
                         "HF_ENDPOINT is not an http or https URL",
                         "correct or unset it"));
         this.token = environment.token();
-        this.proxies = new ProxyRules(environment);
+        this.routes = new OutboundHttp(environment.outbound());
+        this.http = routes.builder()
+                .protocols(List.of(Protocol.HTTP_1_1))
+                .followRedirects(false)
+                .connectTimeout(CONNECT_TIMEOUT)
+                .readTimeout(READ_TIMEOUT)
+                .build();
         this.latest = endpoint;
     }
 
     private static Optional<URI> webAddress(URI base, String reference) {
         try {
             return Optional.of(base.resolve(reference))
-                    .filter(uri -> uri.getHost() != null && uri.getPort() <= 0xFFFF)
-                    .filter(uri -> "http".equalsIgnoreCase(uri.getScheme()) || isSecure(uri));
+                    .filter(uri -> uri.getHost() != null && HttpUrl.get(uri) != null);
         } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }
@@ -78,10 +122,7 @@ final class HubClient {
 
     /** The server of the latest request, and its proxy, for a message. */
     String route() {
-        return origin(latest)
-                + proxies.proxyFor(latest)
-                        .map(proxy -> " through the proxy " + origin(proxy))
-                        .orElse("");
+        return origin(latest) + proxy.map(used -> " through " + used).orElse("");
     }
 
     /** Whether the endpoint has answered any request, so that a failure to connect is probably temporary. */
@@ -94,50 +135,46 @@ final class HubClient {
         latest = endpoint.resolve(model + "/resolve/" + revision + "/" + file);
         Optional<String> commit = Optional.empty();
         for (int hop = 0; hop <= MAX_REDIRECTS; hop++) {
-            HttpURLConnection connection = connect(latest, from);
-            int status = status(connection);
+            Call call = http.newCall(request(latest, from));
+            Response response = execute(call);
             reached = true;
             if (commit.isEmpty() && origin(latest).equals(origin())) {
-                commit = Optional.ofNullable(connection.getHeaderField("X-Repo-Commit"))
-                        .filter(HubCache::isCommit);
+                commit = Optional.ofNullable(response.header("X-Repo-Commit")).filter(HubCache::isCommit);
             }
-            if (!REDIRECTS.contains(status)) {
-                return new Answer(connection, status, commit);
+            if (!REDIRECTS.contains(response.code())) {
+                return new Answer(call, response, commit);
             }
-            String location = connection.getHeaderField("Location");
-            connection.disconnect();
-            latest = redirect(latest, location);
+            response.close();
+            latest = redirect(latest, response.header("Location"));
         }
         throw new ProtocolException("more than " + MAX_REDIRECTS + " redirects");
     }
 
-    private static int status(HttpURLConnection connection) throws IOException {
+    private static Response execute(Call call) throws IOException {
         try {
-            return Cancellation.await(connection::getResponseCode);
+            return Cancellation.await(call::execute);
         } catch (CancellationException e) {
-            Cancellation.release(connection::disconnect);
+            call.cancel();
             throw e;
         }
     }
 
-    /** Unlike {@code HttpClient}, {@code HttpURLConnection} can time out in the middle of a body. */
-    private HttpURLConnection connect(URI uri, long from) throws IOException {
-        HttpURLConnection connection = proxies.open(uri);
-        connection.setInstanceFollowRedirects(false);
-        connection.setConnectTimeout(CONNECT_MILLIS);
-        connection.setReadTimeout(READ_MILLIS);
-        connection.setRequestProperty("User-Agent", "autonet");
-        connection.setRequestProperty("Accept", "*/*");
-        connection.setRequestProperty("Accept-Encoding", "identity");
+    private Request request(URI uri, long from) throws IOException {
+        HttpUrl url = HttpUrl.get(uri.toString());
+        proxy = routes.proxyFor(url);
+        var request = new Request.Builder()
+                .url(url)
+                .header("User-Agent", "autonet")
+                .header("Accept", "*/*")
+                .header("Accept-Encoding", "identity");
         if (from > 0) {
-            connection.setRequestProperty("Range", "bytes=" + from + "-");
+            request.header("Range", "bytes=" + from + "-");
         }
         // A proxy can read a request that is not encrypted.
-        if (origin(uri).equals(origin())
-                && (isSecure(uri) || proxies.proxyFor(uri).isEmpty())) {
-            token.ifPresent(value -> connection.setRequestProperty("Authorization", "Bearer " + value));
+        if (origin(uri).equals(origin()) && (isSecure(uri) || proxy.isEmpty())) {
+            token.ifPresent(value -> request.header("Authorization", "Bearer " + value));
         }
-        return connection;
+        return request.build();
     }
 
     private static URI redirect(URI from, @Nullable String location) throws ProtocolException {

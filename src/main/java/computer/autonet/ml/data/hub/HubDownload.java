@@ -4,6 +4,8 @@ import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.support.ProgressMeter;
+import computer.autonet.support.net.ConnectionProblem;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ConnectException;
@@ -28,10 +30,12 @@ import java.util.regex.Pattern;
 final class HubDownload {
     private static final int MAX_RETRIES = 5;
     private static final long MAX_BACKOFF_SECONDS = 8;
-    /** The longest Retry-After that is obeyed in full. */
+    /** The longest wait that is obeyed in full: the window of the Hub's rate limits. */
     private static final long MAX_WAIT_SECONDS = 300;
 
     private static final Set<Integer> TEMPORARY = Set.of(408, 429, 500, 502, 503, 504);
+    private static final Pattern QUOTA_RESET = Pattern.compile(";\\s*t\\s*=\\s*(\\d{1,9})");
+    private static final Pattern QUOTA_LEFT = Pattern.compile(";\\s*r\\s*=\\s*[1-9]");
     private static final Pattern CONTENT_RANGE = Pattern.compile("bytes (\\d{1,18})-\\d+/(\\d{1,18})");
 
     /** Starts the version of a file that has neither a commit nor an ETag: another command cannot tell whether it has changed. */
@@ -91,8 +95,7 @@ final class HubDownload {
                     furthest = received();
                     retries = 0;
                 }
-                String problem = request.name() + " could not be downloaded from " + client.route() + " ("
-                        + failure.getMessage() + ")";
+                String problem = failed(String.valueOf(failure.getMessage()));
                 if (!failure.temporary || retries == MAX_RETRIES) {
                     throw new DataException(
                             Reason.DOWNLOAD_FAILED,
@@ -104,6 +107,10 @@ final class HubDownload {
                 pause.accept(Duration.ofSeconds(seconds));
             }
         }
+    }
+
+    private String failed(String why) {
+        return request.name() + " could not be downloaded from " + client.route() + " (" + why + ")";
     }
 
     private long received() throws IOException {
@@ -132,16 +139,22 @@ final class HubDownload {
     private HubClient.Answer ask(String revision, long from) throws TransferFailure {
         try {
             return client.get(request.model(), revision, request.file(), from);
+        } catch (ConnectionProblem e) {
+            if (e.isTemporary() && client.wasReached()) {
+                throw new TransferFailure(e.problem());
+            }
+            throw new DataException(Reason.DOWNLOAD_FAILED, failed(e.problem()), e.remedy(), e);
         } catch (IOException e) {
             throw failure(e);
         }
     }
 
-    /** Without a network, or with a wrong proxy or certificate, the first request fails at once. */
+    /** Without a network, the first request fails at once. */
     private TransferFailure failure(IOException e) {
-        boolean dropped = e instanceof SocketException
-                && !(e instanceof ConnectException || e instanceof NoRouteToHostException)
-                && !String.valueOf(e.getMessage()).contains("unreachable");
+        boolean dropped = e.getCause() instanceof EOFException
+                || (e instanceof SocketException
+                        && !(e instanceof ConnectException || e instanceof NoRouteToHostException)
+                        && !String.valueOf(e.getMessage()).contains("unreachable"));
         return new TransferFailure(
                 e instanceof UnknownHostException ? "unknown host" : String.valueOf(e.getMessage()),
                 !(e instanceof ProtocolException) && (client.wasReached() || dropped),
@@ -161,12 +174,23 @@ final class HubDownload {
                                     + " hf auth login or set HF_TOKEN");
         }
         if (status != 200 && status != 206) {
-            String after = answer.header("Retry-After");
-            throw new TransferFailure(
-                    "HTTP " + status,
-                    TEMPORARY.contains(status),
-                    after.matches("\\d{1,9}") ? Math.min(MAX_WAIT_SECONDS, Long.parseLong(after)) : 0);
+            throw new TransferFailure("HTTP " + status, TEMPORARY.contains(status), waitSeconds(answer));
         }
+    }
+
+    /** The Hub sends {@code RateLimit: "resolvers";r=REMAINING;t=SECONDS} with every response, so it counts only with status 429. */
+    private static long waitSeconds(HubClient.Answer answer) {
+        String after = answer.header("Retry-After");
+        long seconds = after.matches("\\d{1,9}") ? Long.parseLong(after) : 0;
+        String[] quotas = answer.header("RateLimit").split(",", -1);
+        for (String quota : quotas) {
+            Matcher reset = QUOTA_RESET.matcher(quota);
+            boolean spent = quotas.length == 1 || !QUOTA_LEFT.matcher(quota).find();
+            if (answer.status() == 429 && spent && reset.find()) {
+                seconds = Math.max(seconds, Long.parseLong(reset.group(1)));
+            }
+        }
+        return Math.min(MAX_WAIT_SECONDS, seconds);
     }
 
     private TransferFailure restart() throws IOException {
@@ -177,7 +201,7 @@ final class HubDownload {
     /** A server may ignore the range and send the whole file. */
     private void save(HubClient.Answer answer, long from) throws IOException, TransferFailure {
         if (answer.status() == 200) {
-            long total = answer.connection().getContentLengthLong();
+            long total = answer.length();
             ModelHub.checkSize(request.name(), total, request.limit());
             Files.deleteIfExists(partial);
             cache.setPartialVersion(request.file(), version(answer, total));
@@ -227,7 +251,7 @@ final class HubDownload {
 
     private int read(HubClient.Answer answer, byte[] buffer) throws TransferFailure {
         try {
-            return Cancellation.await(() -> answer.connection().getInputStream().read(buffer));
+            return Cancellation.await(() -> answer.read(buffer));
         } catch (IOException e) {
             throw failure(e);
         }

@@ -3,6 +3,7 @@ package computer.autonet.ml.data.hub;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.file.IoFailure;
+import computer.autonet.support.net.Outbound;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -23,8 +24,12 @@ final class HubEnvironment {
         this.variables = Map.copyOf(variables);
     }
 
+    Outbound outbound() {
+        return new Outbound(variables);
+    }
+
     /** The first of these variables that is set and not blank. */
-    Optional<String> variable(String... names) {
+    private Optional<String> variable(String... names) {
         return Arrays.stream(names)
                 .map(variables::get)
                 .filter(Objects::nonNull)

@@ -16,7 +16,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -300,8 +299,9 @@ class HubDownloadTest {
         });
         environment.put("HF_TOKEN", "hf_given");
         environment.put("http_proxy", proxy.replace("//", "//me:p%40ss@"));
+        String loopback = environment.put("HF_ENDPOINT", "http://hub.test");
         hub().file(MODEL, ModelHub.CONFIG);
-        environment.put("NO_PROXY", "localhost, 127.0.0.0/8");
+        environment.put("HF_ENDPOINT", loopback);
         hub().file(MODEL, ModelHub.TOKENIZER);
         assertThat(logins).containsExactly("Basic bWU6cEBzcw==");
         assertThat(tokens).containsExactly("null", "Bearer hf_given");
@@ -309,7 +309,7 @@ class HubDownloadTest {
 
     @Test
     void httpsGoesThroughATunnel() throws IOException {
-        String hub = "127.0.0.1:" + servers.get(0).getAddress().getPort();
+        String hub = "hub.test:443";
         try (var proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             environment.put("HF_ENDPOINT", "https://" + hub);
             environment.put("HF_TOKEN", "hf_given");
@@ -322,20 +322,27 @@ class HubDownloadTest {
                         .noneMatch(line -> line.contains("hf_given"));
                 client.getOutputStream().write("HTTP/1.1 403 No\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
                 assertThatThrownBy(download::join)
-                        .hasMessageContaining("through the proxy")
+                        .hasMessageContaining("refused to connect to hub.test:443 (HTTP 403)")
                         .hasMessageNotContaining("secret");
             }
         }
     }
 
     @Test
-    void noProxyMatchesWholeLabelsAndPorts() {
-        URI target = URI.create("https://cdn.hub.test/file");
-        Map.of("*", true, "hub.test", true, "a,.HUB.test:443", true, "ub.test", false, "hub.test:80", false)
-                .forEach((exempt, direct) -> {
-                    var rules = new ProxyRules(
-                            new HubEnvironment(Map.of("HTTPS_PROXY", "proxy.test:3128", "no_proxy", exempt)));
-                    assertThat(rules.proxyFor(target).isEmpty()).as(exempt).isEqualTo(direct);
-                });
+    void aRateLimitIsAwaitedUntilItsSpentQuotaResets() {
+        faults.add(limited(429, "\"resolvers\";r=0;t=40"));
+        faults.add(limited(429, "\"day\";r=900;t=7000, \"burst\"; t=25; r=0"));
+        faults.add(limited(503, "\"resolvers\";r=2999;t=200"));
+        faults.add(limited(429, "\"resolvers\";r=0;t=99999999999999999999"));
+        faults.add(limited(429, "soon"));
+        assertThat(hub().file(MODEL, ModelHub.WEIGHTS)).hasBinaryContent(weights);
+        assertThat(waits).containsExactly(40L, 25L, 4L, 300L, 8L);
+    }
+
+    private static HttpHandler limited(int status, String header) {
+        return exchange -> {
+            exchange.getResponseHeaders().add("RateLimit", header);
+            exchange.sendResponseHeaders(status, -1);
+        };
     }
 }
