@@ -14,6 +14,7 @@ from unittest.mock import patch
 import grpc
 
 from autonet import AutonetError, Client, Key, Program, Project, Tab, ans104, atn, format_atn, verify_balance
+from autonet.channel import is_exempt
 from autonet.signed_keys import is_signed_key
 from autonet.v1 import gateway_pb2 as api
 from autonet.v1.market_pb2 import MarketState
@@ -217,6 +218,30 @@ class Tls(unittest.TestCase):
         with self.assertRaisesRegex(AutonetError, "(?i)certificate"):
             self.connect("client/ca.crt", "client/tls.key", "client/tls.crt", attempts=1)
         self.assertRaises(AutonetError, self.connect, "server/ca.crt", attempts=1)
+
+
+class Proxy(unittest.TestCase):
+    def test_exemptions_equal_the_programs(self):
+        for row in Path("src/test/resources/no-proxy.tsv").read_text().splitlines()[1:]:
+            no_proxy, host, direct = row.split("\t")
+            with patch.dict(environ, no_proxy=no_proxy):
+                self.assertEqual(is_exempt(host, "443"), direct == "true", row)
+
+    def test_nginx_keeps_a_watch_and_names_its_limit(self):
+        with connect(attempts=2) as client:
+            self.assertEqual(list(client.gateway.watch(client.account_id("cd" * 32), duration=4)), [])
+            self.assertRaisesRegex(AutonetError, "^UPLOAD_TOO_LARGE", client.put_blob, bytes(3 << 20))
+
+    def test_failures_are_told_apart(self):
+        for variables, message in (
+            ({"GATEWAY": "https://407.test"}, "^PROXY_REFUSED.*login"),
+            ({"HTTPS_PROXY": "socks5://me:secret@proxy.test"}, "^PROXY_INVALID"),
+            ({"REQUESTS_CA_BUNDLE": ""}, "issuer"),
+            ({"GATEWAY": environ["EXPIRED"]}, "expired"),
+        ):
+            with patch.dict(environ, variables), self.assertRaisesRegex(AutonetError, message) as caught:
+                connect(attempts=1)
+            self.assertNotIn("secret", str(caught.exception))
 
 
 class Programs(unittest.TestCase):

@@ -2,14 +2,17 @@ import { setTimeout as sleep } from "node:timers/promises";
 import type { SecureContextOptions } from "node:tls";
 import { create, type DescMessage, fromBinary, type MessageShape } from "@bufbuild/protobuf";
 import { type Client, Code, ConnectError, createClient } from "@connectrpc/connect";
-import { createGrpcTransport, Http2SessionManager } from "@connectrpc/connect-node";
+import { createGrpcTransport, type Http2SessionManager } from "@connectrpc/connect-node";
 import { AutonetError, isTransient, parseError } from "./errors.js";
 import { GatewayService, GetNetworkResponseSchema } from "./generated/autonet/v1/gateway_pb.js";
 import { type Entry, EntryEventsSchema, EntrySchema } from "./generated/autonet/v1/journal_pb.js";
 import { type ProcessId, ProcessIdSchema } from "./generated/autonet/v1/process_id_pb.js";
 import { parseHash } from "./ids.js";
+import { openSession } from "./session.js";
 
 const MAX_RESPONSE_BYTES = 64 << 20;
+/** A stream that is reset sooner has not met a proxy's idle timeout. */
+const MIN_IDLE_MS = 500;
 const TRANSIENT_STATUSES = [
   Code.Unavailable,
   Code.DeadlineExceeded,
@@ -40,6 +43,10 @@ export function eventsOf<D extends DescMessage>(entry: Entry, schema: D): Messag
 
 function converted(error: unknown): unknown {
   if (!(error instanceof ConnectError)) return error;
+  if (error.rawMessage === "HTTP 413") {
+    const remedy = "have client_max_body_size set to 0 in nginx";
+    return new AutonetError("UPLOAD_TOO_LARGE", `the upload exceeds a proxy's size limit (HTTP 413); ${remedy}`);
+  }
   const status = Code[error.code].replace(/\B[A-Z]/g, "_$&").toUpperCase();
   // A provider without capacity is passed over, not waited for.
   const transient = TRANSIENT_STATUSES.includes(error.code) && !error.rawMessage.startsWith("NO_CAPACITY");
@@ -57,14 +64,10 @@ export class Gateway {
   #closed = false;
 
   constructor(address: string, { tls, timeoutMs = 60_000, attempts = 8 }: GatewayOptions) {
-    if (!/^[^/]+:\d+$/.test(address)) {
-      throw new AutonetError("ADDRESS_INVALID", `'${address}' is not a gateway's address; write HOST:PORT`);
-    }
-    const baseUrl = `${tls ? "https" : "http"}://${address}`;
+    this.#session = openSession(address, tls);
+    const baseUrl = this.#session.authority;
     this.timeoutMs = timeoutMs;
     this.#attempts = attempts;
-    // Pings tell a quiet log from a dead connection.
-    this.#session = new Http2SessionManager(baseUrl, { pingIntervalMs: 30_000 }, tls);
     const limits = { defaultTimeoutMs: timeoutMs, readMaxBytes: MAX_RESPONSE_BYTES, acceptCompression: [] };
     this.#api = createClient(GatewayService, createGrpcTransport({ baseUrl, sessionManager: this.#session, ...limits }));
   }
@@ -126,7 +129,8 @@ export class Gateway {
           }
           throw new ConnectError("the node ended the stream; try another node", Code.Unavailable);
         } catch (error) {
-          failures = Date.now() - opened > this.timeoutMs ? 1 : failures + 1;
+          const reset = error instanceof ConnectError && error.code === Code.Internal;
+          failures = Date.now() - opened > (reset ? MIN_IDLE_MS : this.timeoutMs) ? 1 : failures + 1;
           if (!until?.aborted) await this.#backOff(converted(error), failures);
         }
       }

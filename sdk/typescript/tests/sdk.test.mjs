@@ -11,6 +11,7 @@ import { encodeTags, itemId, signItem } from "autonet-sdk/ans104";
 import { AccountCommand_TransferSchema } from "autonet-sdk/v1/account";
 import { MarketStateSchema } from "autonet-sdk/v1/market";
 import { fromBinary, toBinary } from "@bufbuild/protobuf";
+import { isExempt } from "./node_modules/autonet-sdk/dist/session.js";
 import { isSignedKey } from "./node_modules/autonet-sdk/dist/signed-keys.js";
 
 const other = "ab".repeat(32);
@@ -211,6 +212,29 @@ test("Tls: an answer is bought, and both sides need a trusted certificate", asyn
   await tab.close();
   await assert.rejects(connect(t, { tls: { ca: otherCa, key, cert }, attempts: 1 }), /certificate/);
   await assert.rejects(connect(t, { tls: { ca }, attempts: 1 }), AutonetError);
+});
+
+test("Proxy: exemptions equal the program's", async (t) => {
+  t.after(() => delete env.no_proxy);
+  for (const row of (await readFile("src/test/resources/no-proxy.tsv", "utf8")).trim().split("\n").slice(1)) {
+    const [noProxy, host, direct] = row.split("\t");
+    env.no_proxy = noProxy;
+    assert.equal(`${isExempt(host, "443")}`, direct, row);
+  }
+});
+
+test("Proxy: nginx keeps a watch and names its limit", async (t) => {
+  const client = await connect(t, { attempts: 2 });
+  assert.ok((await client.gateway.watch(client.accountId("cd".repeat(32)), 0n, AbortSignal.timeout(4_000)).next()).done);
+  await assert.rejects(client.putBlob(new Uint8Array(3 << 20)), { code: "UPLOAD_TOO_LARGE" });
+  assert.equal((await connect(t, {}, env.PLAIN)).networkId, client.networkId);
+});
+
+test("Proxy: failures are told apart", async (t) => {
+  await assert.rejects(connect(t, {}, "https://407.test"), { code: "PROXY_REFUSED", message: /^(?!.*secret).*login/ });
+  await assert.rejects(connect(t, { attempts: 1, tls: {} }, env.GATEWAY.replace("https://", "")), /unable to verify/);
+  await assert.rejects(connect(t, { attempts: 1 }, env.GATEWAY.replace("gateway", "other")), /does not match/);
+  await assert.rejects(connect(t, { attempts: 1 }, env.EXPIRED), /expired/);
 });
 
 test("Programs: a message changes a program and a dry run does not", async (t) => {

@@ -10,6 +10,7 @@ from typing import TypeVar
 import grpc
 from google.protobuf.message import Message
 
+from .channel import open_channel, proxy_error
 from .errors import AutonetError, parse_error
 from .ids import parse_hash
 from .v1 import gateway_pb2 as api
@@ -20,6 +21,8 @@ M = TypeVar("M", bound=Message)
 T = TypeVar("T")
 
 MAX_RESPONSE_BYTES = 64 << 20
+# A stream that is reset sooner has not met a proxy's idle timeout.
+MIN_IDLE_SECONDS = 0.5
 TRANSIENT_STATUSES = {
     "UNAVAILABLE",
     "DEADLINE_EXCEEDED",
@@ -49,6 +52,8 @@ def _method(response_type: type[Message]) -> str:
 
 def _converted(error: grpc.RpcError) -> AutonetError:
     status, text = error.code().name, error.details() or ""
+    if refusal := proxy_error(text):
+        return refusal
     # A provider without capacity is passed over, not waited for.
     return parse_error(text, status, status in TRANSIENT_STATUSES and not text.startswith("NO_CAPACITY"))
 
@@ -60,11 +65,7 @@ class Gateway:
         self, address: str, credentials: grpc.ChannelCredentials | None, timeout: float, attempts: int
     ) -> None:
         options = [("grpc.max_receive_message_length", MAX_RESPONSE_BYTES), ("grpc.max_reconnect_backoff_ms", 2_000)]
-        self._channel = (
-            grpc.secure_channel(address, credentials, options)
-            if credentials
-            else grpc.insecure_channel(address, options)
-        )
+        self._channel = open_channel(address, credentials, [*options])
         self.timeout = timeout
         self._attempts = attempts
         try:
@@ -139,6 +140,7 @@ class Gateway:
         request = api.WatchRequest(process=self.parse_process(process), from_slot=from_slot)
         deadline, failures = time.monotonic() + duration, 0
         while (left := deadline - time.monotonic()) > 0:
+            opened = time.monotonic()
             try:
                 with closing(self.stream(request, api.WatchResponse, min(left, self.timeout))) as responses:
                     for response in responses:
@@ -147,7 +149,8 @@ class Gateway:
                         yield LogEntry(entry)
                 raise AutonetError("UNAVAILABLE", "the node ended the stream; try another node", transient=True)
             except AutonetError as error:
-                if error.code == "DEADLINE_EXCEEDED":
+                idle = error.code in ("INTERNAL", "UNAVAILABLE") and time.monotonic() - opened > MIN_IDLE_SECONDS
+                if idle or error.code == "DEADLINE_EXCEEDED":
                     # The log is only quiet if the node still answers.
                     self.synchronize_clock()
                     failures = 0

@@ -108,6 +108,10 @@ public final class GatewayAddress {
      * @throws CliException if a file has no certificate or key
      */
     public Optional<SSLContext> tls() {
+        return tls(Outbound.SYSTEM);
+    }
+
+    Optional<SSLContext> tls(Outbound outbound) {
         Optional<Path> own = certificateFolder();
         if (authority.isEmpty() && !address().https()) {
             if (own.isPresent()) {
@@ -118,8 +122,8 @@ public final class GatewayAddress {
             }
             return Optional.empty();
         }
-        SSLContext trusting = authority.isEmpty() ? Outbound.SYSTEM.tls() : pinned();
-        return Optional.of(own.isPresent() ? mutual(own.get()) : trusting);
+        SSLContext trusting = authority.isEmpty() ? outbound.tls() : pinned();
+        return Optional.of(own.isPresent() ? mutual(own.get(), outbound) : trusting);
     }
 
     private SSLContext pinned() {
@@ -134,13 +138,13 @@ public final class GatewayAddress {
         }
     }
 
-    private SSLContext mutual(Path own) {
+    private SSLContext mutual(Path own, Outbound outbound) {
         try {
             for (String name : List.of("tls.key", "tls.crt")) {
                 BoundedInput.requireSize(own.resolve(name), MAX_PEM_BYTES, "a PEM file");
             }
             return authority.isEmpty()
-                    ? Outbound.SYSTEM.tls(Trust.keyManagers(own))
+                    ? outbound.tls(Trust.keyManagers(own))
                     : Trust.in(Path.of(authority), Optional.of(own));
         } catch (IOException e) {
             throw CliException.users(

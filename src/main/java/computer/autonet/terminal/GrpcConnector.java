@@ -52,7 +52,7 @@ public final class GrpcConnector implements Connector {
     public static RemoteGateway open(GatewayAddress place, Outbound routes, Duration patience) {
         TLS_PROVIDERS.setLevel(Level.SEVERE);
         while (true) {
-            Optional<SSLContext> tls = place.tls();
+            Optional<SSLContext> tls = place.tls(routes);
             HostPort address = place.address();
             try {
                 tryToConnect(address, routes, (int) Math.min(patience.toMillis(), MOST_TO_CONNECT.toMillis()));

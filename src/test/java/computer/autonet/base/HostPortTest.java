@@ -3,6 +3,7 @@ package computer.autonet.base;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -55,5 +56,17 @@ class HostPortTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> HostPort.parse("http://10.0.0.1:9090/x"))
                 .withMessage("'http://10.0.0.1:9090/x' is a URL; write HOST:PORT alone, such as 10.0.0.1:9090");
+    }
+
+    @Test
+    void aGatewayMayBeAnHttpsUrlWithoutLoginOrPath() {
+        assertThat(HostPort.parseGateway(" HTTPS://Node.test/ ")).isEqualTo(new HostPort("node.test", 443, true));
+        assertThat(HostPort.parseGateway("https://[::1]")).hasToString("https://[::1]:443");
+        assertThat(HostPort.parseGateway("node:443").https()).isFalse();
+        for (String wrong : List.of("https://", "https://me:secret@node", "https://node/secret", "https://node:x")) {
+            assertThatIllegalArgumentException()
+                    .isThrownBy(() -> HostPort.parseGateway(wrong))
+                    .withMessageNotContaining("secret");
+        }
     }
 }

@@ -24,9 +24,11 @@ import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.service.node.NodeConfig;
 import computer.autonet.testkit.LocalModels;
+import computer.autonet.testkit.NginxFront;
 import computer.autonet.testkit.Subprocess;
 import computer.autonet.testkit.TestData;
 import computer.autonet.testkit.TestMarket;
+import computer.autonet.testkit.TunnelProxy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -251,5 +253,33 @@ class SdkTest {
     @Tag("models")
     void bothRunPrograms() throws Exception {
         runGroup("Programs");
+    }
+
+    @Test
+    @Tag("faults")
+    void bothWorkBehindAProxyAndNginx(@TempDir Path folder) throws Exception {
+        TlsAuthority authority = TlsAuthority.create(folder, "Company");
+        authority.issue(folder.resolve("valid"), "valid", List.of("gateway.test"), Duration.ofDays(1));
+        authority.issue(folder.resolve("expired"), "expired", List.of("gateway.test"), Duration.ofSeconds(-5));
+        int port = market.node().gateway().orElseThrow().getPort();
+        try (var proxy = new TunnelProxy();
+                var valid = NginxFront.start(folder.resolve("valid"), port);
+                var expired = NginxFront.start(folder.resolve("expired"), port)) {
+            var environment = new HashMap<>(ENVIRONMENT);
+            environment.putAll(Map.of(
+                    "GATEWAY",
+                    "https://gateway.test:" + valid.port(),
+                    "EXPIRED",
+                    "https://gateway.test:" + expired.port(),
+                    "PLAIN",
+                    "gateway.test:" + port,
+                    "https_proxy",
+                    "",
+                    "HTTPS_PROXY",
+                    proxy.url(),
+                    "REQUESTS_CA_BUNDLE",
+                    folder.resolve("ca.crt").toString()));
+            runGroup("Proxy", environment);
+        }
     }
 }

@@ -1,6 +1,5 @@
 package computer.autonet.cli.network;
 
-import computer.autonet.support.net.CaBundle;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
@@ -17,6 +16,7 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.support.net.CaBundle;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.GatewayOptions;
@@ -29,12 +29,10 @@ import computer.autonet.terminal.Session;
 import computer.autonet.terminal.SignerOptions;
 import computer.autonet.v1.GetNetworkRequest;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -94,7 +92,7 @@ public final class InviteCommand implements Callable<Integer> {
             names = "--address",
             paramLabel = "HOST:PORT",
             description = "The gateways as the newcomer reaches them, comma-separated; https://HOST for a public"
- + " certificate. Default: those of --gateway.")
+                    + " certificate. Default: those of --gateway.")
     @Nullable
     String address;
 
@@ -187,7 +185,8 @@ public final class InviteCommand implements Callable<Integer> {
             return Optional.empty();
         }
         var pem = new StringBuilder();
-try { for (Certificate certificate : CaBundle.read(file.get())) {
+        try {
+            for (Certificate certificate : CaBundle.read(file.get())) {
                 pem.append("-----BEGIN CERTIFICATE-----\n")
                         .append(Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(certificate.getEncoded()))
                         .append("\n-----END CERTIFICATE-----\n");

@@ -112,7 +112,7 @@ final class CaSource {
         return String.valueOf(file.getFileName()).matches("\\p{XDigit}{8}\\.\\d+") && Files.isRegularFile(file);
     }
 
-    static Set<Certificate> system() throws IOException, GeneralSecurityException {
+    private static Set<Certificate> system() throws IOException, GeneralSecurityException {
         Set<Certificate> found = new HashSet<>();
         for (String type : SYSTEM_STORES) {
             if (Security.getProviders("KeyStore." + type) != null) {

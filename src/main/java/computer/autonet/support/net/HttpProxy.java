@@ -100,7 +100,8 @@ public final class HttpProxy {
         try {
             return Optional.of(new HttpProxy(setting, new HostPort(at.getHostString(), at.getPort()), login));
         } catch (IllegalArgumentException mayShowThePassword) {
-            throw new ConnectionProblem(Reason.PROXY_INVALID, setting + " is not a host name", "set HTTPS_PROXY instead");
+            throw new ConnectionProblem(
+                    Reason.PROXY_INVALID, setting + " is not a host name", "set HTTPS_PROXY instead");
         }
     }
 

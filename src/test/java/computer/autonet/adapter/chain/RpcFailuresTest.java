@@ -1,15 +1,21 @@
 package computer.autonet.adapter.chain;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import computer.autonet.port.ChainException;
+import computer.autonet.support.net.Outbound;
+import computer.autonet.testkit.TunnelProxy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Map;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -50,6 +56,21 @@ class RpcFailuresTest {
                     .hasMessageNotContaining("SECRET");
         } finally {
             server.stop(0);
+        }
+    }
+
+    @Test
+    void net03AProxysRefusalIsNamedAndNotRetried() throws IOException {
+        try (var proxy = new TunnelProxy()) {
+            var outbound = new Outbound(Map.of("HTTPS_PROXY", proxy.url()));
+            assertThatThrownBy(() -> ChainConnection.open(
+                            URI.create("https://407.test/v3/secret"),
+                            OptionalLong.empty(),
+                            Duration.ofMinutes(1),
+                            outbound))
+                    .hasMessageContaining("rejected the login")
+                    .hasMessageNotContaining("secret");
+            assertThat(proxy.targets()).containsExactly("407.test:443");
         }
     }
 }

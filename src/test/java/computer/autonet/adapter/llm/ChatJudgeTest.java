@@ -13,6 +13,7 @@ import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.JudgeException.Reason;
 import computer.autonet.support.net.Outbound;
 import computer.autonet.testkit.Injection;
+import computer.autonet.testkit.TunnelProxy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -24,6 +25,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
@@ -490,5 +492,22 @@ class ChatJudgeTest {
         status = 200;
         model = question -> answer("small", -1, bare(question) ? -1 : -2);
         assertThat(judge.judge(BRIEF).choice()).isEqualTo(1);
+    }
+
+    @Test
+    void net03AProxysRefusalIsNamedAndNotRetried() throws IOException {
+        try (var proxy = new TunnelProxy()) {
+            var transport = new ChatTransport(
+                    URI.create("https://407.test/v1"),
+                    Optional.empty(),
+                    Duration.ofMinutes(1),
+                    new Outbound(Map.of("HTTPS_PROXY", proxy.url())),
+                    InstantSource.system(),
+                    millis -> {});
+            assertThatThrownBy(() -> transport.post("{}"))
+                    .hasMessageContaining("rejected the login")
+                    .hasMessageNotContaining("secret");
+            assertThat(proxy.targets()).containsExactly("407.test:443");
+        }
     }
 }

@@ -3,6 +3,7 @@ package computer.autonet.ml.data.hub;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.file.IoFailure;
+import computer.autonet.support.OperatingSystem;
 import computer.autonet.support.net.Outbound;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -68,7 +69,7 @@ final class HubEnvironment {
     }
 
     private String userHome() {
-        return variable("HOME").orElse(System.getProperty("user.home"));
+        return variable(OperatingSystem.isWindows() ? "USERPROFILE" : "HOME").orElse(System.getProperty("user.home"));
     }
 
     /** From a variable, or else from the file that {@code hf auth login} writes. */
