@@ -56,4 +56,9 @@ await page.getByText(/^Deadline: .* in \d+ min$/).waitFor();
 console.log(`awaited ${(await page.locator('.notice a').evaluateAll(links => links.map(link => link.title))).sort()}`);
 await look('waiting');
 
+await page.locator('.byline a').click();
+await page.getByText('1 to 6 of 6').waitFor();
+console.log(`owner spent ${await page.getByRole('row', { name: 'Penguin species' }).locator('data').first().getAttribute('value')}`);
+await look('owner');
+
 await finish();

@@ -5,7 +5,6 @@ import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.codec.Ids;
 import computer.autonet.codec.LawCodec;
 import computer.autonet.process.access.ChangedLogs;
 import computer.autonet.protocol.law.Law;
@@ -14,8 +13,6 @@ import computer.autonet.v1.ListProjectsRequest;
 import computer.autonet.v1.ListProjectsResponse;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +23,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.NotUsed;
@@ -40,9 +36,6 @@ import org.apache.pekko.stream.javadsl.Source;
  */
 final class ProjectIndex {
 
-    private static final int MAX_ROWS = 100;
-    private static final int DEFAULT_ROWS = 20;
-    private static final int MAX_SEARCH = 200;
     private static final int PARALLEL_READS = 8;
 
     /** How often the cursor is saved while no project changes. */
@@ -101,51 +94,10 @@ final class ProjectIndex {
     }
 
     CompletionStage<ListProjectsResponse> list(ListProjectsRequest request) {
-        if (request.getFromRow() < 0 || request.getMaxRows() < 0) {
-            throw Problem.of(Code.INVALID_ARGUMENT, "from_row or max_rows is negative", "count rows from 0");
-        }
-        Predicate<ProjectRow> filter = filter(request);
-        return refreshed().thenApplyAsync(complete -> page(request, filter, complete));
-    }
-
-    private ListProjectsResponse page(ListProjectsRequest request, Predicate<ProjectRow> filter, boolean complete) {
-        List<ProjectRow> matches = rows.matching(request.getOpen(), filter);
-        return ListProjectsResponse.newBuilder()
-                .addAllProjects(matches.stream()
-                        .skip(request.getFromRow())
-                        .limit(request.getMaxRows() == 0 ? DEFAULT_ROWS : Math.min(request.getMaxRows(), MAX_ROWS))
-                        .map(ProjectRow::summary)
-                        .toList())
-                .setRows(matches.size())
-                .setPartial(!complete)
-                .build();
-    }
-
-    private static Predicate<ProjectRow> filter(ListProjectsRequest request) {
-        if (request.getSearch().length() > MAX_SEARCH || request.getProjectsCount() > MAX_ROWS) {
-            throw Problem.of(
-                    Code.INVALID_ARGUMENT,
-                    "the search has more than " + MAX_SEARCH + " characters, or names more than " + MAX_ROWS
-                            + " projects",
-                    "ask for less");
-        }
-        String search = request.getSearch().strip().toLowerCase(Locale.ROOT);
-        Optional<Hash> member = Optional.of(request.getMember())
-                .filter(bytes -> !bytes.isEmpty())
-                .map(Ids::hash);
-        Set<ProcessId> named = request.getProjectsList().stream()
-                .map(project -> Queries.idOf(Kind.PROJECT, project))
-                .collect(Collectors.toSet());
-        return row -> (named.isEmpty() || named.contains(row.project()))
-                && (!request.getOpen() || row.summary().getOpen())
-                && member.map(row.members()::contains).orElse(true)
-                && (search.isEmpty() || matches(row, search));
-    }
-
-    private static boolean matches(ProjectRow row, String search) {
-        return row.summary().getName().toLowerCase(Locale.ROOT).contains(search)
-                || row.project().hash().toHex().startsWith(search.replace("project:", ""))
-                || Ids.hash(row.summary().getOwner()).toHex().startsWith(search);
+        ProjectQuery query = ProjectQuery.of(request);
+        return refreshed()
+                .thenApplyAsync(
+                        complete -> rows.page(query).setPartial(!complete).build());
     }
 
     /** Waits for a refresh that starts after this call, and returns whether every project was read in time. */
@@ -222,6 +174,7 @@ final class ProjectIndex {
     private CompletionStage<Boolean> update(ProcessId project, Law now) {
         return summaries
                 .read(project, now)
+                .thenCompose(read -> summaries.withPaid(project, read, rows.find(project)))
                 .thenApply(read -> {
                     Set<Hash> members = read.state().roster().keySet().stream()
                             .map(key -> key.identity().address())

@@ -2,8 +2,10 @@ package computer.autonet.gateway;
 
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
+import computer.autonet.codec.Ids;
 import computer.autonet.v1.ProjectPhase;
 import computer.autonet.v1.ProjectSummary;
+import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.Set;
 
@@ -21,5 +23,18 @@ record ProjectRow(ProcessId project, ProjectSummary summary, Set<Hash> members) 
     boolean isFinished() {
         return summary.getPhase() == ProjectPhase.PROJECT_PHASE_COMPLETE
                 || summary.getPhase() == ProjectPhase.PROJECT_PHASE_CLOSED;
+    }
+
+    Hash owner() {
+        return Ids.hash(summary.getOwner());
+    }
+
+    /** In smallest units. */
+    BigInteger paid() {
+        return summary.getPaid().isEmpty() ? BigInteger.ZERO : new BigInteger(summary.getPaid());
+    }
+
+    BigInteger escrow() {
+        return new BigInteger(summary.getEscrow());
     }
 }

@@ -4,6 +4,8 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.LruMap;
 import computer.autonet.base.ProcessId;
+import computer.autonet.v1.ListProjectsResponse;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -11,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** The rows of the project index, and the projects whose row is missing or out of date. Thread-safe. */
@@ -28,6 +30,7 @@ final class ProjectRows {
     private final Map<ProcessId, ProjectRow> rows = new HashMap<>();
     private final NavigableSet<ProjectRow> newestFirst = new TreeSet<>(ProjectRow.NEWEST_FIRST);
     private final NavigableSet<ProjectRow> unfinished = new TreeSet<>(ProjectRow.NEWEST_FIRST);
+    private final Map<Hash, OwnerProjects> owners = new HashMap<>();
     private final Map<ProcessId, ProcessId> projectOfEscrow = new HashMap<>();
     private final Map<ProcessId, Long> revisions = new LruMap<>(MAX_REVISIONS);
     private final Set<ProcessId> stale = new HashSet<>();
@@ -57,6 +60,7 @@ final class ProjectRows {
         remove(row.project());
         rows.put(row.project(), row);
         newestFirst.add(row);
+        owners.computeIfAbsent(row.owner(), owner -> new OwnerProjects()).add(row);
         projectOfEscrow.put(escrowOf.apply(row.project()), row.project());
         if (!row.isFinished()) {
             unfinished.add(row);
@@ -76,6 +80,10 @@ final class ProjectRows {
         if (row != null) {
             newestFirst.remove(row);
             unfinished.remove(row);
+            owners.computeIfPresent(row.owner(), (owner, owned) -> {
+                owned.remove(row);
+                return owned.rows().isEmpty() ? null : owned;
+            });
             projectOfEscrow.remove(escrowOf.apply(project));
         }
     }
@@ -92,10 +100,31 @@ final class ProjectRows {
         return stale.isEmpty() && rows.size() < MAX_PROJECTS;
     }
 
-    /** The newest first. */
-    synchronized List<ProjectRow> matching(boolean unfinishedOnly, Predicate<ProjectRow> filter) {
-        return (unfinishedOnly ? unfinished : newestFirst)
-                .stream().filter(filter).toList();
+    synchronized Optional<ProjectRow> find(ProcessId project) {
+        return Optional.ofNullable(rows.get(project));
+    }
+
+    /** The newest first. Without a filter, no row after the page is visited. */
+    synchronized ListProjectsResponse.Builder page(ProjectQuery query) {
+        Optional<OwnerProjects> owned = query.owner().map(owner -> owners.getOrDefault(owner, new OwnerProjects()));
+        Collection<ProjectRow> candidates = owned.map(OwnerProjects::rows).orElseGet(() -> candidates(query));
+        Collection<ProjectRow> matches =
+                query.isFiltered() ? candidates.stream().filter(query::matches).toList() : candidates;
+        var page = ListProjectsResponse.newBuilder().setRows(matches.size());
+        matches.stream().skip(query.fromRow()).limit(query.maxRows()).forEach(row -> page.addProjects(row.summary()));
+        owned.ifPresent(all -> page.setOwnerPaid(all.paid().toString())
+                .setOwnerEscrow(all.escrow().toString()));
+        return page;
+    }
+
+    private Collection<ProjectRow> candidates(ProjectQuery query) {
+        if (query.named().isEmpty()) {
+            return query.open() ? unfinished : newestFirst;
+        }
+        return query.named().stream()
+                .flatMap(project -> find(project).stream())
+                .sorted(ProjectRow.NEWEST_FIRST)
+                .toList();
     }
 
     /** The oldest first, followed by the projects whose stage is unknown. */

@@ -8,8 +8,11 @@ import computer.autonet.base.TerminalText;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.Ids;
 import computer.autonet.port.training.ProjectName;
+import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.process.Draft;
+import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.project.OpenProjects;
 import computer.autonet.protocol.project.ProjectStaffing;
 import computer.autonet.protocol.project.ProjectState;
@@ -20,8 +23,10 @@ import computer.autonet.protocol.role.Role;
 import computer.autonet.v1.GetProjectStatusResponse;
 import computer.autonet.v1.ProjectPhase;
 import computer.autonet.v1.ProjectSummary;
+import java.math.BigInteger;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.javadsl.Sink;
@@ -44,6 +49,32 @@ record ProjectSummaries(Queries queries, ProcessAccess log, Materializer materia
                                 createdMillis(project),
                                 (escrow, created) ->
                                         new Summarised(state, summary(project, state, escrow, created, law))));
+    }
+
+    /** HTTP-22: adds what the escrow has paid, from the entries that the project's previous row does not cover. */
+    CompletionStage<Summarised> withPaid(ProcessId project, Summarised read, Optional<ProjectRow> previous) {
+        ProjectSummary start = read.summary().toBuilder()
+                .setPaid(previous.map(ProjectRow::paid).orElse(BigInteger.ZERO).toString())
+                .setPaidEntries(
+                        previous.map(row -> row.summary().getPaidEntries()).orElse(0L))
+                .build();
+        return log.entries(escrowOf(project), start.getPaidEntries())
+                .map(stored -> EntryCodec.read(stored).draft())
+                .runFold(start, ProjectSummaries::addPayments, materializer)
+                .thenApply(summary -> new Summarised(read.state(), summary));
+    }
+
+    private static ProjectSummary addPayments(ProjectSummary summary, Draft entry) {
+        var total = new BigInteger(summary.getPaid());
+        for (Event event : entry.events()) {
+            if (event instanceof AccountEvent.Paid paid) {
+                total = total.add(paid.amount().units());
+            }
+        }
+        return summary.toBuilder()
+                .setPaid(total.toString())
+                .setPaidEntries(entry.slot() + 1)
+                .build();
     }
 
     /** HTTP-15. */

@@ -182,4 +182,40 @@ class ListingTest {
             assertThat(listed(node)).isEmpty();
         }
     }
+
+    @Test
+    void http22AnOwnersTotalsCoverAllPagesAndOnlyNewEscrowEntriesAreRead() throws IOException {
+        var request = ListProjectsRequest.newBuilder()
+                .setOwner(Ids.bytes(ADA.identity().address()))
+                .setMaxRows(1)
+                .build();
+        try (LiveNode node = start("a")) {
+            NetworkClient client = client(node);
+            ProcessId older = found(client);
+            ProcessId newer = found(client);
+            for (int tokens = 1; tokens <= 30; tokens++) {
+                done(client.submit(
+                        ADA, account(ADA), new AccountCommand.Transfer(older.hash(), Amount.ofTokens(1), Asset.ATN)));
+                Amount funds = Amount.ofTokens(tokens);
+                Patience.await(
+                        "the transfer",
+                        10,
+                        () -> done(client.account(older.hash())).state().total().equals(funds));
+                rows.set(0);
+                listed(node);
+                var page = done(node.client.listProjects(request));
+                assertThat(page.getOwnerEscrow()).isEqualTo(funds.units().toString());
+                assertThat(page.getOwnerPaid()).isEqualTo("0");
+                assertThat(page.getRows()).isEqualTo(2);
+                assertThat(page.getProjectsList())
+                        .map(row -> Ids.fromProto(row.getProject()))
+                        .containsExactly(newer);
+            }
+            assertThat(rows).hasValueBetween(1, 15);
+            var stranger = request.toBuilder()
+                    .setOwner(Ids.bytes(Hash.digest("stranger")))
+                    .build();
+            assertThat(done(node.client.listProjects(stranger)).getRows()).isZero();
+        }
+    }
 }

@@ -382,12 +382,11 @@ class OwnerConsoleTest {
                 .max()
                 .orElseThrow();
         JsonNode participants = Objects.requireNonNull(trained.get(classifier)).get("participants");
-        String paid = participants.findValuesAsText("earned").stream()
+        BigDecimal earned = participants.findValuesAsText("earned").stream()
                 .map(BigDecimal::new)
-                .reduce(BigDecimal.ZERO, BigDecimal::add)
-                .setScale(2, RoundingMode.HALF_UP)
-                .stripTrailingZeros()
-                .toPlainString();
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
+        String paid =
+                earned.setScale(2, RoundingMode.HALF_UP).stripTrailingZeros().toPlainString();
         assertThat(said.lines())
                 .contains(
                         "rounds 5 of 5, spent " + paid + " ATN",
@@ -398,6 +397,7 @@ class OwnerConsoleTest {
                                 100 * probability),
                         "error Column 'bill_length_mm': 'long' is not a finite number; write a number, or leave the cell empty.",
                         "remaining 40 ATN",
+                        "owner spent " + earned.movePointRight(Amount.DECIMALS).toBigIntegerExact(),
                         "awaited "
                                 + Stream.of(identity("b", "solver-1"), identity("b", "solver-2"))
                                         .sorted()

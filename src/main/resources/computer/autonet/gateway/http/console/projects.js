@@ -8,7 +8,7 @@ import { phaseBadge, progress, projectLink } from './widgets.js';
 
 /** @typedef {import('./widgets.js').Summary} Summary */
 
-const PAGE_ROWS = 20;
+export const PAGE_ROWS = 20;
 
 export const LIST_REFRESH_MILLIS = 10_000;
 
@@ -36,14 +36,14 @@ const row = summary => [projectLink(summary), phaseBadge(summary), progress(summ
 
 /**
  * @param {number} page
- * @param {string} search
+ * @param {(page: number) => string} addressOf
  * @param {number} matches
  */
-function pager(page, search, matches) {
+export function pager(page, addressOf, matches) {
   const [first, last, total] = [(page - 1) * PAGE_ROWS + 1, Math.min(page * PAGE_ROWS, matches), matches].map(count => count.toLocaleString('en'));
   return el('p', { class: 'pager' }, el('span', {}, `${first} to ${last} of ${total}`),
-    page > 1 ? el('a', { href: address(page - 1, search) }, 'Newer') : undefined,
-    page * PAGE_ROWS < matches ? el('a', { href: address(page + 1, search) }, 'Older') : undefined);
+    page > 1 ? el('a', { href: addressOf(page - 1) }, 'Newer') : undefined,
+    page * PAGE_ROWS < matches ? el('a', { href: addressOf(page + 1) }, 'Older') : undefined);
 }
 
 /**
@@ -65,13 +65,15 @@ export async function projectList(page = 1, search = '') {
     found.partial ? el('p', { role: 'status' }, 'The node has not read all projects yet, so some may be missing.') : undefined,
     found.projects.length ? [
       records('Projects', ['name', 'state', 'rounds', 'owner', 'model', '#ATN a round', 'created (UTC)'], found.projects.map(row)),
-      pager(page, search, found.rows),
+      pager(page, number => address(number, search), found.rows),
     ] : nothing(search, found.rows),
   ];
 }
 
+/** @param {string} text a part of the address */
+export const pageNumber = text => /^[1-9]\d{0,5}$/.test(text) ? Number(text) : 1;
+
 /** @returns {Promise<import('./widgets.js').Page>} */
 export async function projects(page = '1', search = '') {
-  const number = /^[1-9]\d{0,5}$/.test(page) ? Number(page) : 1;
-  return { title: 'Projects', body: await projectList(number, search), refreshMillis: LIST_REFRESH_MILLIS };
+  return { title: 'Projects', body: await projectList(pageNumber(page), search), refreshMillis: LIST_REFRESH_MILLIS };
 }

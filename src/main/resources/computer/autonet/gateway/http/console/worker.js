@@ -1,10 +1,12 @@
 // @ts-check
-// The page of an identity, or of several keys together: earnings, projects, stakes and penalties.
+// The page of an identity, or of several keys together: own projects, earnings, stakes and penalties.
 
 import { get, hex, processId } from './api.js';
 import { lineChart, timeAxis } from './chart.js';
 import { history, widen } from './earnings.js';
 import { amount, inAtn, named, sum, summaries } from './money.js';
+import { ownedProjects } from './owner.js';
+import { pageNumber } from './projects.js';
 import { records } from './records.js';
 import { at, isStake, pendingSection, stakeSections } from './stakes.js';
 import { el, facts, link, part, section, table } from './view.js';
@@ -132,12 +134,14 @@ function coverage({ covered, entries, canWiden }) {
 
 /**
  * @param {string} text addresses, separated by commas
+ * @param {string} page of the projects that they own
  * @returns {Promise<import('./widgets.js').Page>}
  */
-export async function worker(text = '') {
+export async function worker(text = '', page = '1') {
   const keys = addresses(text);
   if (!keys) return { title: 'This is not an address', body: [el('p', {}, `${ADDRESS_HELP} `, el('a', { href: '#/work' }, 'Try again'), '.')] };
-  const [accounts, network, open] = await Promise.all([Promise.all(keys.map(readAccount)), get('GetNetwork'), openProjects(OPEN_PROJECTS)]);
+  const [accounts, network, open, owned] = await Promise.all([Promise.all(keys.map(readAccount)), get('GetNetwork'), openProjects(OPEN_PROJECTS),
+    Promise.all(keys.map(key => ownedProjects(key, pageNumber(page), keys.length > 1 ? `Projects of ${key.slice(0, 8)}` : 'Own projects')))]);
   const now = Number(network.nowMillis);
   const read = await history(accounts);
   const earnings = read.postings.filter(({ penalty }) => !penalty);
@@ -166,6 +170,7 @@ export async function worker(text = '') {
       coverage(read),
       accounts.some(({ partial }) => partial)
         ? el('p', { role: 'status' }, 'The node did not read every holder of a stake, so some pending pay and release dates may be missing.') : undefined,
+      ...owned,
       section('Earnings', read.postings.length
         ? [el('div', { class: 'charts' }, chart(read.postings, now), earnings.length ? byRole(earnings) : undefined),
           earnings.length ? part('Latest payments', () => postingTable('Payments', 'for', earnings, names, whose).filter(Boolean)) : undefined]
