@@ -13,6 +13,7 @@ import computer.autonet.client.RemoteGateway;
 import computer.autonet.client.UnreachableException;
 import computer.autonet.protocol.storage.Zones;
 import computer.autonet.service.node.Listeners;
+import computer.autonet.service.settings.LocalPaths;
 import computer.autonet.service.settings.Settings;
 import computer.autonet.support.UserError;
 import computer.autonet.support.net.Outbound;
@@ -188,9 +189,9 @@ public final class GrowCommand implements Callable<Integer> {
                 node,
                 "# Start this node with: autonet node --config " + Program.word(node + "") + "\n" + further
                         + "autonet.genesis = "
-                        + ConfigUtil.quoteString(folder.resolve("genesis.json") + "") + "\n"
+                        + LocalPaths.quote(folder.getFileName() + "/genesis.json") + "\n"
                         + "autonet.data-dir = "
-                        + ConfigUtil.quoteString(out.toAbsolutePath().resolve("data") + "") + "\n");
+                        + LocalPaths.quote("data") + "\n");
     }
 
     /** From one after the other: each may lack something, and what one has given stays. */

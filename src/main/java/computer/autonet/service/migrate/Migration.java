@@ -1,6 +1,5 @@
 package computer.autonet.service.migrate;
 
-import com.typesafe.config.ConfigUtil;
 import computer.autonet.adapter.blob.DiskBlobs;
 import computer.autonet.adapter.keystore.TlsAuthority;
 import computer.autonet.codec.GenesisCodec;
@@ -8,6 +7,7 @@ import computer.autonet.port.file.Folders;
 import computer.autonet.port.file.Renames;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.service.settings.LocalPaths;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.terminal.Program;
 import computer.autonet.terminal.Report;
@@ -95,12 +95,12 @@ public final class Migration {
     private void writeSettings(Path staging) throws IOException {
         Files.writeString(
                 staging.resolve("network.conf"),
-                "# Settings that all nodes of this network share.\nautonet.genesis = " + quoted(LegacyExport.GENESIS)
-                        + "\n" + sponsors());
+                "# Settings that all nodes of this network share.\nautonet.genesis = "
+                        + LocalPaths.quote(LegacyExport.GENESIS) + "\n" + sponsors());
         Files.writeString(
                 staging.resolve("node.conf"),
                 "# A single node that serves the migrated blobs.\ninclude required(\"network.conf\")\nautonet.data-dir = "
-                        + quoted("data") + "\n");
+                        + LocalPaths.quote("data") + "\n");
     }
 
     /** The line that {@code network create} wrote. Addresses are the same on the new network. */
@@ -115,10 +115,6 @@ public final class Migration {
                         .filter(line -> line.matches("autonet[.]sponsors *= *\\[.*] *"))
                         .map(line -> line + "\n")
                         .collect(Collectors.joining());
-    }
-
-    private String quoted(String name) {
-        return ConfigUtil.quoteString(out.toAbsolutePath().resolve(name).toString());
     }
 
     /** The user may delete the old folder as soon as the command has ended. */

@@ -173,7 +173,7 @@ public final class Settings {
             // Variables of the environment; what it refers to of the defaults is known later.
             Config resolved = written.resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
             MisplacedKeys.refuse(written, resolved);
-            return resolved;
+            return LocalPaths.resolve(resolved, file);
         } catch (TextFile.NoTextException e) {
             throw new UserError("CONFIG_INVALID", e.found(), e.remedy(), e);
         } catch (IOException e) {
