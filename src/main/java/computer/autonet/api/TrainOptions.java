@@ -320,7 +320,7 @@ public final class TrainOptions {
         return with(TrainOption.PUBLISH_DATA, value);
     }
 
-    /** Encrypts the data to these addresses or keystore names, and admits only them. */
+    /** Encrypts the data to these addresses, keystore names or files of addresses, and admits only them. */
     public TrainOptions members(String... names) {
         return with(TrainOption.MEMBER, List.of(names));
     }

@@ -13,6 +13,9 @@ public record Amount(BigInteger units) implements Comparable<Amount> {
     private static final BigInteger UNITS_PER_TOKEN = BigInteger.TEN.pow(DECIMALS);
     public static final int MAX_BITS = 128;
 
+    private static final int BRIEF_DECIMALS = 4;
+    private static final int BRIEF_DIGITS = 3;
+
     /** No exponent: a few characters of one name a number that fills the memory when it is written out. */
     private static final Pattern TOKENS = Pattern.compile("[0-9]{1,21}(\\.[0-9]{1,18})?");
 
@@ -82,7 +85,33 @@ public record Amount(BigInteger units) implements Comparable<Amount> {
 
     /** In tokens with at most {@code decimals} decimals, rounded down, without trailing zeros. */
     public String toTokens(int decimals) {
-        BigDecimal tokens = new BigDecimal(units, DECIMALS).setScale(decimals, RoundingMode.DOWN);
+        return toTokens(decimals, RoundingMode.DOWN);
+    }
+
+    /**
+     * In tokens for people (CLI-30): four decimals, or three significant digits if that is more. It is rounded down, so a balance
+     * that is shown can be spent.
+     */
+    public String brief() {
+        return toTokens(briefDecimals(), RoundingMode.DOWN);
+    }
+
+    /** As {@link #brief}, but rounded up, so that paying a price, minimum or shortfall as it is shown is enough. */
+    public String briefUp() {
+        return toTokens(briefDecimals(), RoundingMode.UP);
+    }
+
+    /** The nearest number of tokens with exactly two decimals, for figures that line up and that nobody has to pay. */
+    public String twoDecimals() {
+        return new BigDecimal(units, DECIMALS).setScale(2, RoundingMode.HALF_UP).toPlainString();
+    }
+
+    private int briefDecimals() {
+        return Math.max(BRIEF_DECIMALS, DECIMALS - new BigDecimal(units).precision() + BRIEF_DIGITS);
+    }
+
+    private String toTokens(int decimals, RoundingMode rounding) {
+        BigDecimal tokens = new BigDecimal(units, DECIMALS).setScale(decimals, rounding);
         return tokens.signum() == 0 ? "0" : tokens.stripTrailingZeros().toPlainString();
     }
 

@@ -17,6 +17,8 @@ public record HostPort(String host, int port, boolean https) {
     private static final int MOST = 65_535;
     private static final Pattern NAME = Pattern.compile("[a-z0-9_]([a-z0-9._-]*[a-z0-9_])?\\.?");
     private static final Pattern IPV6 = Pattern.compile("[0-9a-f:.]*:[0-9a-f:.]*(%[a-z0-9._-]+)?");
+    private static final Pattern LOOPBACK =
+            Pattern.compile("(.+\\.)?localhost\\.?|127(\\.\\d+){3}|0\\.0\\.0\\.0|[0:]+1?");
     private static final Pattern URL = Pattern.compile("[a-zA-Z][a-zA-Z0-9+.-]*://([^/]*).*");
 
     /** @throws IllegalArgumentException with what is wrong and what to write instead */
@@ -91,6 +93,11 @@ public record HostPort(String host, int port, boolean https) {
                     "'" + address + "' has no port after its last colon; write HOST:PORT, such as 127.0.0.1:9090");
         }
         return Integer.parseInt(port);
+    }
+
+    /** Whether a connection to it stays on the caller's machine, judged without the DNS. */
+    public boolean isLoopback() {
+        return LOOPBACK.matcher(host).matches();
     }
 
     /** The host as it stands before a port. */

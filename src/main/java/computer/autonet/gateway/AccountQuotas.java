@@ -72,7 +72,8 @@ public final class AccountQuotas implements Quotas {
                 ? Optional.empty()
                 : Optional.of(new BlobException(
                         Reason.NO_QUOTA,
-                        "account " + owner.brief() + " has " + holdings + " ATN, which gives a quota of " + perDay
+                        "account " + owner.brief() + " has " + holdings.brief() + " ATN, which gives a quota of "
+                                + perDay
                                 + " bytes a day on this node; " + before.left(perDay, now) + " are left, and " + bytes
                                 + " are requested"));
     }

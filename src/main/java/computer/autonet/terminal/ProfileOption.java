@@ -2,6 +2,7 @@ package computer.autonet.terminal;
 
 import computer.autonet.base.TerminalText;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -154,6 +155,20 @@ public final class ProfileOption {
     private static void note(CommandLine command, String text) {
         command.getErr().println(TerminalText.escape("note: " + text));
         command.getErr().flush();
+    }
+
+    /** A warning for each variable that would override a new current profile. */
+    public static List<String> overrides(boolean hasPasswordFile) {
+        return Stream.of(
+                        "AUTONET_PROFILE",
+                        "AUTONET_GATEWAY",
+                        "AUTONET_CA",
+                        "AUTONET_KEYSTORE",
+                        KeystoreOptions.PASSWORD)
+                .filter(name -> variable(name).isPresent())
+                .filter(name -> hasPasswordFile || !name.equals(KeystoreOptions.PASSWORD))
+                .map(name -> "warning: " + name + " overrides the profile; unset it")
+                .toList();
     }
 
     /** An environment variable that is set and not empty. */

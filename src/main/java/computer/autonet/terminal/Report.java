@@ -19,8 +19,13 @@ import java.util.Optional;
 
 /** A command's result as ordered named values, printable as text or JSON. */
 public final class Report {
-    /** Enough to tell ids apart in a table; JSON has them whole. */
-    private static final int BRIEF_AMOUNT_DECIMALS = 4;
+    /** An amount that text rounds up. */
+    private record Cost(Amount amount) {
+        @Override
+        public String toString() {
+            return amount.toString();
+        }
+    }
 
     private final Map<String, Object> values = new LinkedHashMap<>();
     private final Map<String, Object> jsonOnly = new LinkedHashMap<>();
@@ -39,6 +44,11 @@ public final class Report {
     public Report with(String name, Optional<?> value) {
         value.ifPresent(v -> values.put(name, v));
         return this;
+    }
+
+    /** A price or minimum that the reader may have to meet. Text rounds it up, and other amounts down. */
+    public Report withCost(String name, Amount amount) {
+        return with(name, new Cost(amount));
     }
 
     /** A name that programs compare, in JSON only; people read in another value what it means. Left out where there is none. */
@@ -165,13 +175,13 @@ public final class Report {
     }
 
     private static String whole(Object value) {
-        return value instanceof Amount amount ? amount + " ATN" : value.toString();
+        if (value instanceof Cost cost) {
+            return cost.amount().briefUp() + " ATN";
+        }
+        return value instanceof Amount amount ? amount.brief() + " ATN" : value.toString();
     }
 
     private static String brief(Object value) {
-        if (value instanceof Amount amount) {
-            return amount.toTokens(BRIEF_AMOUNT_DECIMALS) + " ATN";
-        }
         if (value instanceof Identity identity) {
             return identity.brief();
         }
@@ -196,6 +206,6 @@ public final class Report {
                 ? String.join(
                         isTable(list) ? "; " : " ",
                         list.stream().map(Report::brief).toList())
-                : value.toString();
+                : whole(value);
     }
 }

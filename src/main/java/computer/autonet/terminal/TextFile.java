@@ -6,6 +6,7 @@ import computer.autonet.port.file.UnusableFileException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -86,6 +87,30 @@ public final class TextFile {
                     .map(known ->
                             new NoTextException(name + " is " + known.description(), "name a plain text file in UTF-8"))
                     .orElseGet(() -> new NoTextException(name + " is not in UTF-8", "save it as UTF-8"));
+        }
+    }
+
+    /**
+     * Also accepts UTF-16, whose byte order mark is kept, and takes other text for Windows-1252.
+     *
+     * @throws NoTextException if the bytes have a known binary format
+     */
+    public static String decodeGuessing(byte[] content, String name) throws NoTextException {
+        if (content.length >= 2) {
+            if ((content[0] == (byte) 0xFF && content[1] == (byte) 0xFE) || content[1] == 0) {
+                return new String(content, StandardCharsets.UTF_16LE);
+            }
+            if ((content[0] == (byte) 0xFE && content[1] == (byte) 0xFF) || content[0] == 0) {
+                return new String(content, StandardCharsets.UTF_16BE);
+            }
+        }
+        try {
+            return decode(content, name);
+        } catch (NoTextException e) {
+            if (FileFormat.of(content).isPresent()) {
+                throw e;
+            }
+            return new String(content, Charset.forName("windows-1252"));
         }
     }
 

@@ -45,6 +45,16 @@ class OperateTest {
                                 .isTrue());
     }
 
+    @Test
+    void theGuidesForServersAndKubernetesCreateNetworksWithFullLockTimes() throws IOException {
+        for (String file : List.of("docs/operate/kubernetes.md", "docs/operate/servers.md", "deploy/node.conf")) {
+            assertThat(Files.readAllLines(Path.of(file)))
+                    .filteredOn(line -> line.contains("autonet network create"))
+                    .isNotEmpty()
+                    .allMatch(line -> line.matches(".* --time-divisor 1\\b.*"));
+        }
+    }
+
     private String inFolder(String word) {
         return word.replaceFirst("^(network|network/.*|backups/.*|d[.]conf|new[.]password)$", folder + "/$1")
                 .replaceFirst("^a[.]conf$", folder + "/d.conf")

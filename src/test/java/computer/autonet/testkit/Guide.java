@@ -13,6 +13,9 @@ import java.util.regex.Pattern;
 
 /** Runs the Kubernetes commands of the pages in docs/operate, and tracks those not yet run. */
 public final class Guide {
+    /** Has a network of its own, and is run by WalkthroughTest. */
+    public static final Path WALKTHROUGH = Path.of("docs", "operate", "network.md");
+
     /** In the order in which their commands build on each other. */
     private static final List<String> PAGES = List.of(
             "kubernetes.md",
@@ -46,7 +49,10 @@ public final class Guide {
     /** What stands in blocks of code, without what commands print. */
     public static List<String> commands() throws IOException {
         Path folder = Path.of("docs", "operate");
-        assertThat(folder.toFile().list()).as("Guide.PAGES").containsExactlyInAnyOrderElementsOf(PAGES);
+        assertThat(folder.toFile().list())
+                .as("Guide.PAGES")
+                .filteredOn(page -> !WALKTHROUGH.endsWith(page))
+                .containsExactlyInAnyOrderElementsOf(PAGES);
         StringBuilder text = new StringBuilder();
         for (String page : PAGES) {
             text.append(Files.readString(folder.resolve(page)));

@@ -178,7 +178,8 @@ public final class BridgeConnection implements AutoCloseable {
         if (held.compareTo(wei) < 0) {
             throw new ChainException(
                     ChainException.Reason.FUNDS_TOO_LOW,
-                    sender.getFromAddress() + " holds " + new Amount(held) + " ATN and needs " + new Amount(wei),
+                    sender.getFromAddress() + " holds " + new Amount(held).brief() + " ATN and needs "
+                            + new Amount(wei).briefUp(),
                     "send it ATN with autonet bridge send");
         }
     }

@@ -53,7 +53,7 @@ final class ChainDemo implements AutoCloseable {
             String projectContract) {
         String summary() {
             return "checkpoint " + finalCheckpoint + " is final; "
-                    + Amount.parseTokens(withdrawn.toPlainString()).toTokens(4) + " ATN withdrawn by proof; model "
+                    + Amount.parseTokens(withdrawn.toPlainString()).brief() + " ATN withdrawn by proof; model "
                     + Hash.ofHex(matureModel).brief() + " is mature on chain";
         }
     }

@@ -133,7 +133,7 @@ final class RoundTable {
         }
         attempt.charges()
                 .forEach((member, amount) ->
-                        screen.detail("  %s is charged %s ATN", cast.nameOf(member.identity()), amount));
+                        screen.detail("  %s is charged %s ATN", cast.nameOf(member.identity()), amount.brief()));
     }
 
     private static String brief(Amount amount) {

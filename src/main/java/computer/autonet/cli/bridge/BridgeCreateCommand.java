@@ -134,7 +134,7 @@ final class BridgeCreateCommand implements Runnable {
                     .share(1, 10);
             if (!reserve.covers(quorum)) {
                 output.progress("warning: the contracts' DAO cannot replace signers or referees until its quorum of "
-                        + quorum + " ATN is outside the bridge");
+                        + quorum.briefUp() + " ATN is outside the bridge");
             }
             Hash authority = steward == null ? key.identity().address() : owner.owner(context, gateway, steward);
             BridgeLog log = new BridgeSetup(deployment, reserve, INTERVAL.dividedBy(deployment.timeScale()), authority)

@@ -56,7 +56,7 @@ public record BridgeSetup(BridgeDeployment deployment, Amount outside, Duration 
         if (earlier.isEmpty() && !balance.covers(outside)) {
             throw CliException.users(
                     "INSUFFICIENT_FUNDS",
-                    "the account has " + balance + " ATN and must pay " + outside + " into the reserve",
+                    "the account has " + balance.brief() + " ATN and must pay " + outside + " into the reserve",
                     "lower --outside");
         }
         BridgeContracts contracts = deployment.run(wallet, genesis.networkId(), supply, progress);

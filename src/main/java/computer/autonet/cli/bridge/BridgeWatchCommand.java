@@ -130,7 +130,7 @@ final class BridgeWatchCommand implements Callable<Integer> {
                     link, log.last().terms().orElseThrow().confirmations(), chain.dataDir);
             if (challenges && !new BridgeFunds(link).balance(link.address()).covers(contract.challengeBond())) {
                 common.output.progress("FUNDS_TOO_LOW: the wallet cannot pay a challenge's bond of "
-                        + contract.challengeBond() + " ATN; send it ATN");
+                        + contract.challengeBond().briefUp() + " ATN; send it ATN");
             }
             var watcher = new BridgeWatcher(contract, new CheckpointAuditor(log, contract), challenges, this::say);
             Optional<BridgeReferee> judge = referee ? Optional.of(referee(log, contract, network)) : Optional.empty();

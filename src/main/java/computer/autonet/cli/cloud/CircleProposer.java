@@ -36,7 +36,7 @@ record CircleProposer(Session session, SigningKey key, ProcessId circle) {
         if (!left.covers(amount) || !left.minus(amount).covers(reserve)) {
             throw CliException.users(
                     "SPENDING_LIMIT",
-                    "the charter leaves " + left + " ATN for this period, and stopping needs a remainder",
+                    "the charter leaves " + left.brief() + " ATN for this period, and stopping needs a remainder",
                     "stay below that, or raise the charter's limit");
         }
         Amount balance =
@@ -44,7 +44,7 @@ record CircleProposer(Session session, SigningKey key, ProcessId circle) {
         if (!balance.covers(amount)) {
             throw CliException.users(
                     "INSUFFICIENT_FUNDS",
-                    "the circle has " + balance + " ATN free and must lock " + amount,
+                    "the circle has " + balance.brief() + " ATN free and must lock " + amount,
                     "transfer ATN to " + circle);
         }
     }

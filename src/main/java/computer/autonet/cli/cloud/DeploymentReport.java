@@ -60,7 +60,7 @@ final class DeploymentReport {
             report.with("remaining", active.remaining())
                     .with("manifest", terms.manifest())
                     .with("bounds", terms.minReplicas() + ".." + terms.maxReplicas())
-                    .with("price", terms.price())
+                    .withCost("price", terms.price())
                     .with("period", Unit.TIME.write(terms.periodMillis()))
                     .with("until", Instant.ofEpochMilli(active.endMillis()))
                     .with("watcher", watcher(terms));

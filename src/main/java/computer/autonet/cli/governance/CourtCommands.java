@@ -176,7 +176,7 @@ public final class CourtCommands implements Runnable {
                         .with("jurors", state.jurors().size())
                         .with("trials", state.trialCount())
                         .with("seat", state.terms().fee())
-                        .with("bond", state.terms().bond())
+                        .withCost("bond", state.terms().bond())
                         .with("judges", state.terms().models() == 0 ? "people" : "language models"));
             }
             output.print(new Report().with("courts", lines));
@@ -217,8 +217,8 @@ public final class CourtCommands implements Runnable {
                     .with("court", id)
                     .with("name", state.name())
                     .with("seats", terms.seats())
-                    .with("fee", terms.fee())
-                    .with("bond", terms.bond())
+                    .withCost("fee", terms.fee())
+                    .withCost("bond", terms.bond())
                     .with("evidence", Unit.TIME.write(terms.evidenceMillis()))
                     .with("vote", Unit.TIME.write(terms.sealMillis()))
                     .with("appeal", Unit.TIME.write(terms.appealMillis()))

@@ -31,6 +31,7 @@ import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.EntryReport;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.IdLookup;
+import computer.autonet.terminal.MemberArguments;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.Program;
@@ -124,7 +125,8 @@ public final class DaoCommands implements Runnable {
             @Option(
                             names = "--member",
                             paramLabel = "OWNER",
-                            description = "Initial member: an address or a name in the keystore; repeatable.")
+                            description =
+                                    "Initial member: an address, a name in the keystore, or a file of addresses; repeatable.")
                     @Nullable
                     List<String> members,
             @Option(names = "--fund", defaultValue = "0", paramLabel = "AMOUNT", description = "ATN for its treasury.")
@@ -140,10 +142,8 @@ public final class DaoCommands implements Runnable {
         Amount own = Parse.units(issue);
         SigningKey key = signer.key(equipment.keyFiles());
         CharterFile file = CharterFile.read(charter, changes == null ? Map.of() : changes);
-        List<Identity> named = (members == null ? List.<String>of() : members)
-                .stream()
-                        .map(who -> new Identity(signer.owner(equipment.keyFiles(), who)))
-                        .toList();
+        List<Identity> named = MemberArguments.resolve(
+                members == null ? List.of() : members, who -> new Identity(signer.owner(equipment.keyFiles(), who)));
         try (Session session = gateway.open(equipment.connector())) {
             Charter rules = file.charter(who -> new Identity(signer.owner(equipment.keyFiles(), who)), session);
             var founding = new DaoCommand.Found(key.identity(), name, purpose, rules, named, own, Optional.empty());

@@ -129,7 +129,7 @@ public final class ProblemCommands implements Runnable {
                                 state.answers().size() + " of "
                                         + state.plan().pieces().size())
                         .with("teams", state.teams().size())
-                        .with("stake", state.plan().terms().stake()));
+                        .withCost("stake", state.plan().terms().stake()));
             }
             output.print(new Report().with("problems", lines));
         }
@@ -182,7 +182,7 @@ public final class ProblemCommands implements Runnable {
                                     .goal()
                                     .map(goal ->
                                             written(goal.known()) + ", which is worth " + goal.worth(goal.known())))
-                    .with("stake", state.plan().terms().stake())
+                    .withCost("stake", state.plan().terms().stake())
                     .with("pieces", pieces(state))
                     .with("teams", teams));
         }

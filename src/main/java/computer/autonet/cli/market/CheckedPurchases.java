@@ -88,9 +88,12 @@ final class CheckedPurchases implements AutoCloseable {
                         "see the offers with market show " + market.id().brief()))
                 .price();
         requireCovered(
-                limits.maxPrice(), price, "the lowest price is " + price + " ATN, and --max-price is ", "raise it");
+                limits.maxPrice(),
+                price,
+                "the lowest price is " + price.briefUp() + " ATN, and --max-price is ",
+                "raise it");
         Amount cost = price.share(inputs, 1);
-        String need = "the cost of " + Report.count(inputs, "input") + " is at least " + cost + " ATN, and ";
+        String need = "the cost of " + Report.count(inputs, "input") + " is at least " + cost.briefUp() + " ATN, and ";
         requireCovered(
                 tabBalance,
                 cost,

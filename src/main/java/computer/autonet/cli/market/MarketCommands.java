@@ -237,7 +237,7 @@ public final class MarketCommands implements Runnable {
             });
         }
         output.print(new Report()
-                .with("price", perRequest)
+                .withCost("price", perRequest)
                 .with("allowed", allowed.map(EvmWords::hex))
                 .with("revoked", revoked.map(EvmWords::hex)));
         return 0;

@@ -286,7 +286,8 @@ public final class MarketInferOptions implements InferenceSource {
         var open = openTab(session, client, key, owner);
         if (open.isPresent()) {
             output.progress("using tab " + open.get().getKey() + ", which has "
-                    + open.get().getValue().available() + " ATN left; for a new budget, run market close first");
+                    + open.get().getValue().available().brief()
+                    + " ATN left; for a new budget, run market close first");
             return open.get().getKey();
         }
         long now = session.nowMillis();
@@ -295,7 +296,8 @@ public final class MarketInferOptions implements InferenceSource {
                 () -> CliException.users("BUDGET_MISSING", "you have no open tab at this market", "give --budget"));
         long tab = client.lock(
                 key, owner, mandate.lock(MarketCommand.OpenTab.lock(client.id(), amount, agent, now), session, owner));
-        output.progress("locked " + amount + " ATN; market close " + client.id().brief() + " returns what is left");
+        output.progress(
+                "locked " + amount.brief() + " ATN; market close " + client.id().brief() + " returns what is left");
         return tab;
     }
 }

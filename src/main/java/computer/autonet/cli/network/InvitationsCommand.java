@@ -3,15 +3,16 @@ package computer.autonet.cli.network;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.base.Identity;
 import computer.autonet.terminal.GatewayOptions;
-import computer.autonet.terminal.GrpcConnector;
 import computer.autonet.terminal.OutputOptions;
-import computer.autonet.terminal.Report;
-import computer.autonet.terminal.Session;
 import computer.autonet.terminal.SignerOptions;
-import java.time.Instant;
-import java.util.List;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code autonet network invitations}: what became of an identity's invitations. */
 @Command(
@@ -19,7 +20,7 @@ import picocli.CommandLine.Mixin;
         mixinStandardHelpOptions = true,
         description = "List your invitations, and who has claimed them.",
         footer = {"Example: autonet network invitations --as owner", "To revoke one: autonet mandate revoke NUMBER"})
-public final class InvitationsCommand implements Runnable {
+public final class InvitationsCommand implements Callable<Integer> {
     @Mixin
     OutputOptions output = new OutputOptions();
 
@@ -29,22 +30,14 @@ public final class InvitationsCommand implements Runnable {
     @Mixin
     SignerOptions signer = new SignerOptions();
 
+    @Option(names = "--out", paramLabel = "FILE", description = "Also write the claimants' addresses, for --member.")
+    @Nullable
+    Path out;
+
     @Override
-    public void run() {
+    public Integer call() throws IOException {
         Identity inviter = signer.key(new Pkcs12KeyFiles()).identity();
-        try (Session session = gateway.open(new GrpcConnector())) {
-            long now = session.nowMillis();
-            List<Report> rows = InvitationGrant.readAll(session, inviter, 0).stream()
-                    .map(grant -> new Report()
-                            .with("mandate", grant.number())
-                            .with("grant", grant.mandate().cap())
-                            .with(
-                                    "expires",
-                                    Instant.ofEpochMilli(grant.mandate().untilMillis()))
-                            .with("status", grant.status(now).label())
-                            .with("claimed by", grant.claimant()))
-                    .toList();
-            output.print(new Report().with("inviter", inviter).with("invitations", rows));
-        }
+        output.print(new InvitationList(gateway).report(inviter, Optional.ofNullable(out)));
+        return 0;
     }
 }

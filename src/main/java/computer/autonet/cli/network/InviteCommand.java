@@ -8,6 +8,7 @@ import computer.autonet.client.Observed;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.UnreachableException;
 import computer.autonet.codec.Ids;
+import computer.autonet.port.file.IoFailure;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.Grant;
@@ -20,6 +21,7 @@ import computer.autonet.support.net.CaBundle;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.GatewayOptions;
+import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.GrpcConnector;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Parse;
@@ -40,9 +42,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -56,13 +59,12 @@ import picocli.CommandLine.Option;
         },
         footer = {
             "Example: autonet network invite --grant 600 --out bob.invite",
-            "         autonet network invite --out bob.invite --address a.example:9090,b.example:9090"
+            "         autonet network invite --out bob.invite --address a.example:9090,b.example:9090",
+            "         autonet network invite --list --out members.txt"
         })
 public final class InviteCommand implements Callable<Integer> {
     private static final Duration LONGEST_LIFE = Duration.ofDays(365);
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(5);
-    private static final Pattern LOOPBACK =
-            Pattern.compile("(.+\\.)?localhost\\.?|127(\\.\\d+){3}|0\\.0\\.0\\.0|[0:]+1?");
 
     @Mixin
     OutputOptions output = new OutputOptions();
@@ -73,8 +75,17 @@ public final class InviteCommand implements Callable<Integer> {
     @Mixin
     SignerOptions signer = new SignerOptions();
 
-    @Option(names = "--out", required = true, paramLabel = "FILE", description = "A new file.")
+    @Option(
+            names = "--out",
+            paramLabel = "FILE",
+            description = "A new file, named after the newcomer. Required without --list.")
     Path out = Path.of("");
+
+    @Option(
+            names = "--list",
+            description =
+                    "Instead list who has claimed which invitation; --out then gets their addresses, for --member.")
+    boolean list;
 
     @Option(
             names = "--grant",
@@ -98,13 +109,33 @@ public final class InviteCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        var given = new GivenFlags(output.command);
+        if (list) {
+            if (Stream.of("--grant", "--expires", "--address").anyMatch(given::has)) {
+                throw CliException.users(
+                        "FLAG_INVALID", "--list writes no invitation", "leave out --grant, --expires and --address");
+            }
+            Optional<Path> addresses = given.has("--out") ? Optional.of(out) : Optional.empty();
+            output.print(new InvitationList(gateway)
+                    .report(signer.key(new Pkcs12KeyFiles()).identity(), addresses));
+        } else if (given.has("--out")) {
+            invite();
+        } else {
+            throw new MissingParameterException(
+                    output.command.commandLine(),
+                    output.command.findOption("--out"),
+                    "Missing required option: '--out=FILE'");
+        }
+        return 0;
+    }
+
+    private void invite() throws IOException {
         Amount amount = Parse.amount(grant);
         Duration life = Parse.time("--expires", expires);
         if (life.isZero() || life.compareTo(LONGEST_LIFE) > 0) {
             throw CliException.users("DURATION_INVALID", "--expires is " + expires, "give more than 0 and at most 1y");
         }
-        List<HostPort> gateways =
-                address == null ? gateway.gateway.addresses() : GatewayAddress.parse(address, "--address: ");
+        List<HostPort> gateways = address == null ? ownGateways() : GatewayAddress.parse(address, "--address: ");
         if (!NetworkInvitation.canList(GatewayAddress.format(gateways))) {
             throw CliException.users(
                     "GATEWAY_INVALID",
@@ -140,10 +171,26 @@ public final class InviteCommand implements Callable<Integer> {
                 Files.delete(out);
                 throw e;
             }
+            remember(invitation);
             warnOfAccess(invitation);
             report(invitation, InvitationGrant.of(session, invitation).map(InvitationGrant::number));
         }
-        return 0;
+    }
+
+    /** INVITE-15: without loopback addresses if there are others, because they would lead the newcomer to its own machine. */
+    private List<HostPort> ownGateways() {
+        List<HostPort> all = gateway.gateway.addresses();
+        List<HostPort> remote = all.stream().filter(each -> !each.isLoopback()).toList();
+        return remote.isEmpty() ? all : remote;
+    }
+
+    private void remember(NetworkInvitation invitation) {
+        try {
+            new InvitationList(gateway).remember(invitation.mandate(), out);
+        } catch (IOException e) {
+            output.progress("warning: --list will show this invitation without its name: "
+                    + IoFailure.of(e).cause());
+        }
     }
 
     /** INVITE-05. */
@@ -158,7 +205,8 @@ public final class InviteCommand implements Callable<Integer> {
         if (!account.balance().covers(amount)) {
             throw CliException.users(
                     "INSUFFICIENT_FUNDS",
-                    "the grant is " + amount + " ATN, and your balance " + account.balance() + " ATN",
+                    "the grant is " + amount + " ATN, and your balance "
+                            + account.balance().brief() + " ATN",
                     "lower --grant, or add funds");
         }
         Amount promised = account.mandates().values().stream()
@@ -166,8 +214,8 @@ public final class InviteCommand implements Callable<Integer> {
                 .map(other -> other.mandate().cap())
                 .reduce(amount, Amount::plus);
         if (!account.balance().covers(promised)) {
-            output.progress("warning: your open invitations grant " + promised + " ATN, and your balance is "
-                    + account.balance() + " ATN; a claim that it does not cover is refused");
+            output.progress("warning: your open invitations grant " + promised.briefUp() + " ATN, and your balance is "
+                    + account.balance().brief() + " ATN; a claim that it does not cover is refused");
         }
         if (!amount.covers(law.minimumStake(Role.SOLVER))) {
             output.progress("warning: a worker needs at least " + law.minimumStake(Role.SOLVER) + " ATN to stake");
@@ -216,8 +264,7 @@ public final class InviteCommand implements Callable<Integer> {
 
     /** Says what may keep the newcomer out. None is an error, because this machine may see the gateways differently. */
     private void warnOfAccess(NetworkInvitation invitation) {
-        if (invitation.gateways().stream()
-                .allMatch(each -> LOOPBACK.matcher(each.host()).matches())) {
+        if (invitation.gateways().stream().allMatch(HostPort::isLoopback)) {
             output.progress("warning: " + GatewayAddress.format(invitation.gateways())
                     + " can be reached only from this machine; for another, give --address HOST:PORT");
         } else if (invitation.authority().isEmpty()

@@ -208,10 +208,6 @@ public final class JoinCommand implements Callable<Integer> {
                 .with("password file", profile.passwordFile())
                 .with("next", Program.called() + " worker --auto"));
         output.progress("back up the keystore and its password: they are the only key to this account");
-        Stream.of("AUTONET_PROFILE", "AUTONET_GATEWAY", "AUTONET_CA", "AUTONET_KEYSTORE", KeystoreOptions.PASSWORD)
-                .filter(variable -> ProfileOption.variable(variable).isPresent())
-                .filter(variable -> !variable.equals(KeystoreOptions.PASSWORD)
-                        || profile.passwordFile().isPresent())
-                .forEach(variable -> output.progress("warning: " + variable + " overrides the profile; unset it"));
+        ProfileOption.overrides(profile.passwordFile().isPresent()).forEach(output::progress);
     }
 }

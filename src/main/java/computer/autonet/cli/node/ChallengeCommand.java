@@ -96,7 +96,7 @@ public final class ChallengeCommand implements Callable<Integer> {
             ProcessId court = court(session, history.project(), work);
             var filer = new ChallengeFiler(session.client(), key);
             output.progress("preparing a challenge of " + work.describe() + " with a bond of "
-                    + filer.requireBond(court) + " ATN");
+                    + filer.requireBond(court).briefUp() + " ATN");
             ProjectCommand.ChallengeWork challenge =
                     prepare(new RoundAuditor(session.client(), DispatchingTrainer.withThreads(1), key), work);
             ChallengeFiler.Filed filed = filer.file(court, history.project(), challenge);

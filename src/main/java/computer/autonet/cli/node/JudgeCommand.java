@@ -282,6 +282,6 @@ public final class JudgeCommand implements Callable<Integer> {
                                 new CourtCommand.Enlist(model)))
                 .toCompletableFuture()
                 .join();
-        output.progress("locked " + stake + " ATN to enlist");
+        output.progress("locked " + stake.brief() + " ATN to enlist");
     }
 }

@@ -84,7 +84,7 @@ public final class WatchdogCommand implements Callable<Integer> {
                             "watch a project created with --court"));
             Amount bond = new ChallengeFiler(node.client(), key).requireBond(terms.court());
             output.progress("watching " + id.brief() + "; a challenge at "
-                    + terms.court().brief() + " costs " + bond + " ATN; Ctrl-C ends");
+                    + terms.court().brief() + " costs " + bond.briefUp() + " ATN; Ctrl-C ends");
             var watchdog = new Watchdog(node.client(), DispatchingTrainer.withThreads(1), key, id, share, this::print);
             while (turn(watchdog)) {
                 Thread.sleep(POLL_MILLIS);

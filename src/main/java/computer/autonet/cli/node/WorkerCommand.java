@@ -74,7 +74,6 @@ import picocli.CommandLine.Spec;
             "After network join: autonet worker --auto"
         })
 public final class WorkerCommand implements Callable<Integer> {
-    private static final int SHOWN_DECIMALS = 4;
     private static final int MAX_THREADS = 64;
     private static final long REPORT_SECONDS = 3;
 
@@ -373,8 +372,7 @@ public final class WorkerCommand implements Callable<Integer> {
         Amount charged = member == null ? Amount.ZERO : member.charged();
         console.say(
                 "done",
-                text + ", earned " + earned.toTokens(SHOWN_DECIMALS) + " ATN, charged "
-                        + charged.toTokens(SHOWN_DECIMALS) + " ATN",
+                text + ", earned " + earned.brief() + " ATN, charged " + charged.brief() + " ATN",
                 event -> event.with("rounds", rounds)
                         .with("what", text)
                         .with("earned", earned)

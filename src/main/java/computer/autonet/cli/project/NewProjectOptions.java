@@ -133,7 +133,7 @@ final class NewProjectOptions {
             arity = "1..*",
             split = ",",
             description =
-                    "With --private-data: a consortium. Only these may solve, and each accepted update earns a fixed share.")
+                    "With --private-data: a consortium, as addresses, keystore names or files of addresses. Only these may solve, and each accepted update earns a fixed share.")
     List<String> members = new ArrayList<>();
 
     @Option(

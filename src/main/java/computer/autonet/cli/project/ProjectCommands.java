@@ -31,6 +31,7 @@ import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.EntryReport;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.MandateOptions;
+import computer.autonet.terminal.MemberArguments;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.Report;
@@ -98,10 +99,8 @@ public final class ProjectCommands implements Runnable {
                 .map(who -> new Identity(signer.owner(equipment.keyFiles(), who)))
                 .toList();
         Amount reward = options.reward();
-        List<Identity> members = options.members.stream()
-                .map(who -> new Identity(signer.owner(equipment.keyFiles(), who)))
-                .distinct()
-                .toList();
+        List<Identity> members =
+                MemberArguments.resolve(options.members, who -> new Identity(signer.owner(equipment.keyFiles(), who)));
         Consumer<String> warn = text -> output.progress("warning: " + text);
         try (Session session = gateway.open(equipment.connector())) {
             Law law = session.await(session.client().law());
@@ -174,8 +173,9 @@ public final class ProjectCommands implements Runnable {
         if (!balance.covers(funds)) {
             throw CliException.users(
                     "INSUFFICIENT_FUNDS",
-                    "balance " + balance + " ATN, --fund " + funds,
-                    "fund it with less, or receive " + funds.minus(balance) + " ATN first; no project was created");
+                    "balance " + balance.brief() + " ATN, --fund " + funds,
+                    "fund it with less, or receive " + funds.minus(balance).briefUp()
+                            + " ATN first; no project was created");
         }
     }
 

@@ -77,7 +77,7 @@ public final class SafeguardOptions {
         Amount needed = terms.minimumStake(Role.COORDINATOR, law);
         return usual.covers(needed)
                 ? Optional.empty()
-                : Optional.of("coordinators must stake about " + needed.toTokens(0) + " ATN instead of " + usual
+                : Optional.of("coordinators must stake about " + needed.briefUp() + " ATN instead of " + usual
                         + ", to cover twice a seat's pay; to avoid that, lower --reward"
                         + (terms.challenges().isEmpty() ? " or pass --no-forced-errors" : ""));
     }

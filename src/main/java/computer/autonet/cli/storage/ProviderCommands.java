@@ -198,7 +198,7 @@ public final class ProviderCommands implements Runnable {
                                                     .with("provider", new Identity(Ids.hash(node.getIdentity())))
                                                     .with("address", node.getAddress())
                                                     .with("free", mebibytes(offer.capacity()))
-                                                    .with("price", offer.price())))
+                                                    .withCost("price", offer.price())))
                                     .toList()));
         }
         return 0;

@@ -32,7 +32,7 @@ final class NetworkFlags {
             arity = "1..*",
             split = ",",
             description =
-                    "Encrypt the data to these participants, and admit only them. Column names, labels and the model stay public without --confidential.")
+                    "Encrypt the data to these participants, and admit only them: addresses, keystore names or files of addresses. Column names, labels and the model stay public without --confidential.")
     List<String> members = new ArrayList<>();
 
     @Option(

@@ -43,7 +43,7 @@ public final class BridgeWatcher {
         // First, because the next challenge may need the money.
         Amount returned = challenges ? chain.collectBonds() : Amount.ZERO;
         if (!returned.isZero()) {
-            news.accept("collected " + returned + " ATN of challenge bonds");
+            news.accept("collected " + returned.brief() + " ATN of challenge bonds");
         }
         List<Assessment> results = new ArrayList<>();
         boolean ancestorChallenged = false;

@@ -52,8 +52,8 @@ public record ChallengeFiler(NetworkClient client, SigningKey key) {
         if (!balance.covers(fees)) {
             throw new RefusedException(
                     Code.INSUFFICIENT_FUNDS.name(),
-                    "balance " + balance + " ATN, and a challenge needs a bond of " + fees,
-                    "add " + fees.minus(balance) + " ATN and retry");
+                    "balance " + balance.brief() + " ATN, and a challenge needs a bond of " + fees.briefUp(),
+                    "add " + fees.minus(balance).briefUp() + " ATN and retry");
         }
         return fees;
     }

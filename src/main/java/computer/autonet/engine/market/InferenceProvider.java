@@ -164,7 +164,8 @@ public final class InferenceProvider implements AutoCloseable {
                 .ifPresent(request -> accept(request, request.askedMillis() + answerMillis - network.nowMillis()));
         for (Event event : entry.events()) {
             if (event instanceof MarketEvent.Missed missed && missed.provider().equals(address)) {
-                log.accept("missed request " + missed.request() + "; charged " + missed.charge() + " ATN");
+                log.accept("missed request " + missed.request() + "; charged "
+                        + missed.charge().brief() + " ATN");
             }
         }
     }

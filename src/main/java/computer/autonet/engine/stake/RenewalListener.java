@@ -22,7 +22,8 @@ public interface RenewalListener {
         return new RenewalListener() {
             @Override
             public void renewed(Amount amount, long untilMillis) {
-                lines.accept("renewed the stake of " + amount + " ATN until " + Instant.ofEpochMilli(untilMillis));
+                lines.accept(
+                        "renewed the stake of " + amount.brief() + " ATN until " + Instant.ofEpochMilli(untilMillis));
             }
 
             @Override

@@ -50,7 +50,7 @@ record StakeAccount(NetworkClient network, SigningKey key) {
     /** The warning for a stake whose renewal lacks funds. */
     String shortfall(long untilMillis, Amount missing) {
         return Code.INSUFFICIENT_FUNDS + ": the stake expires at " + Instant.ofEpochMilli(untilMillis)
-                + " and its renewal needs " + missing + " ATN more; transfer that to "
+                + " and its renewal needs " + missing.briefUp() + " ATN more; transfer that to "
                 + key.identity().address().toHex();
     }
 }

@@ -309,8 +309,8 @@ final class Enrolment {
         if (!balance.covers(least) && !balance.covers(needed)) {
             throw new RefusedException(
                     Code.INSUFFICIENT_FUNDS.name(),
-                    "balance " + balance + " ATN, needed " + needed + " ATN",
-                    "add " + needed.minus(balance) + " ATN and retry");
+                    "balance " + balance.brief() + " ATN, needed " + needed.briefUp() + " ATN",
+                    "add " + needed.minus(balance).briefUp() + " ATN and retry");
         }
     }
 
@@ -362,7 +362,7 @@ final class Enrolment {
         if (usual.covers(law.minimumStake(context.role())) && !usual.covers(least)) {
             return CompletableFuture.failedFuture(new RefusedException(
                     Code.STAKE_TOO_LOW.name(),
-                    "stake " + usual + " ATN, and this project needs " + least + " from a "
+                    "stake " + usual.brief() + " ATN, and this project needs " + least.briefUp() + " from a "
                             + context.role().label(),
                     "raise the stake, or leave it at its default"));
         }

@@ -48,7 +48,7 @@ public record ComputeOffer(
                 "it pays too little",
                 "lower --min-price");
         require(settings.cpus() <= cpus, "it needs " + settings.cpus() + " CPUs", "raise --max-cpus");
-        require(maxBond.covers(terms.bond()), "the bond is " + terms.bond() + " ATN", "raise --max-bond");
+        require(maxBond.covers(terms.bond()), "the bond is " + terms.bond().briefUp() + " ATN", "raise --max-bond");
         require(
                 settings.memoryMiB() <= memoryMiB,
                 "it needs " + settings.memoryMiB() + " MiB of memory",

@@ -73,7 +73,7 @@ public final class DeploymentWatcher {
     public boolean turn() {
         DeploymentState state = cloud.state(id);
         if (state.active().isEmpty()) {
-            events.accept(state.lastEnd() + "; spent " + state.paid() + " ATN");
+            events.accept(state.lastEnd() + "; spent " + state.paid().brief() + " ATN");
             return false;
         }
         Map<Identity, CompletableFuture<Optional<String>>> probes = new TreeMap<>();
@@ -113,7 +113,7 @@ public final class DeploymentWatcher {
                         : "");
         if (!summary.equals(lastSummary)) {
             lastSummary = summary;
-            events.accept(summary + "; spent " + state.paid() + " ATN");
+            events.accept(summary + "; spent " + state.paid().brief() + " ATN");
         }
         scale(state.active().get());
         return true;

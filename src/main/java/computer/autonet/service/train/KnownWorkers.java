@@ -156,7 +156,7 @@ record KnownWorkers(List<Amount> solvers, List<Amount> coordinators, Optional<Kn
         long able = places(solvers, stake, 1);
         if (!solvers.isEmpty() && able < terms.solvers()) {
             return tooSmall(
-                    "the network has " + Report.count(able, "solver") + " that can stake " + stake.toTokens(2)
+                    "the network has " + Report.count(able, "solver") + " that can stake " + stake.briefUp()
                             + " ATN, and a round needs " + terms.solvers(),
                     able == 0 ? "lower --budget, which lowers the stake" : "use --solvers " + able);
         }

@@ -68,8 +68,10 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
         }
         listener.funded(
                 project,
-                "funded     " + new OwnerPayments(session, owner.identity()).paid(project) + " ATN; the data is "
-                        + access);
+                "funded     "
+                        + new OwnerPayments(session, owner.identity())
+                                .paid(project)
+                                .briefUp() + " ATN; the data is " + access);
         return settings.has(TrainOption.DETACH)
                 ? workflow.detach(session, project)
                 : workflow.follow(session, project, prepared.inputs());

@@ -23,7 +23,6 @@ import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.ProjectStatus;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
-import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -119,7 +118,7 @@ final class ProjectFollower {
             listener.line(
                     "stopped    the loss has not improved since round %d; the unspent budget is returned, with %s ATN for %s",
                     run.result().round(),
-                    rounded(terms.reward().share(skipped, 1)),
+                    terms.reward().share(skipped, 1).twoDecimals(),
                     Report.count(skipped, "unused round"));
         }
         warnIfWorseThanStart(run);
@@ -180,7 +179,7 @@ final class ProjectFollower {
                         .map(report -> String.format(Locale.ROOT, "%.4f", report.loss()))
                         .orElse("-"),
                 round.accepted().size(),
-                rounded(round.earned()),
+                round.earned().twoDecimals(),
                 round.model().orElseThrow().hash().brief(),
                 remarks);
         listener.round(round, line);
@@ -205,10 +204,6 @@ final class ProjectFollower {
     }
 
     /** ATN to two decimals. */
-    static String rounded(Amount amount) {
-        return String.format(Locale.ROOT, "%.2f", new BigDecimal(amount.toString()));
-    }
-
     private void showState(long nextSlot) {
         Observed<ProjectState> seen = session.await(session.client().project(project));
         if (seen.nextSlot() > nextSlot || !(seen.state() instanceof ProjectState.Founded state)) {

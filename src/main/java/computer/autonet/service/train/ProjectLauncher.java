@@ -156,8 +156,8 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
         if (!balance.covers(budget)) {
             throw new UserError(
                     "INSUFFICIENT_FUNDS",
-                    "balance " + balance + " ATN, --budget " + budget,
-                    "lower the budget, or receive " + budget.minus(balance) + " ATN first");
+                    "balance " + balance.brief() + " ATN, --budget " + budget,
+                    "lower the budget, or receive " + budget.minus(balance).briefUp() + " ATN first");
         }
         int samples = quote.draft(quote.order().first()).samples();
         if (samples != quote.order().first().samples()) {
@@ -179,7 +179,7 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
         if (quote.isCapped()) {
             listener.line(
                     "budget     only %s ATN is used, the most that solvers' bonds cover; --samples 0 has no such limit",
-                    ProjectFollower.rounded(quote.cost()));
+                    quote.cost().twoDecimals());
         }
     }
 

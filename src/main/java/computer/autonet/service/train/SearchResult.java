@@ -35,7 +35,7 @@ record SearchResult(List<SearchTrial> trials, Optional<SearchTrial> best) {
         }
         best.ifPresent(trial -> listener.line(
                 "best       trial %d, by validation loss; all trials together paid %s ATN",
-                trial.number(), ProjectFollower.rounded(paid())));
+                trial.number(), paid().twoDecimals()));
     }
 
     Report addTo(Report result) {

@@ -1,12 +1,9 @@
 package computer.autonet.service.train;
 
 import computer.autonet.port.file.BoundedInput;
-import computer.autonet.port.file.FileFormat;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.TextFile;
 import java.io.IOException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -60,22 +57,11 @@ final class StudyText {
     }
 
     private static String decode(byte[] content, Path file) {
-        if (content.length >= 2) {
-            if ((content[0] == (byte) 0xFF && content[1] == (byte) 0xFE) || content[1] == 0) {
-                return new String(content, StandardCharsets.UTF_16LE);
-            }
-            if ((content[0] == (byte) 0xFE && content[1] == (byte) 0xFF) || content[0] == 0) {
-                return new String(content, StandardCharsets.UTF_16BE);
-            }
-        }
         try {
-            return TextFile.decode(content, file.toString());
-        } catch (TextFile.NoTextException e) {
-            if (FileFormat.of(content).isPresent()) {
-                throw new UserError("STUDY_INVALID", e.found(), e.remedy());
-            }
             // A wrong guess is caught when the members compare their studies.
-            return new String(content, Charset.forName("windows-1252"));
+            return TextFile.decodeGuessing(content, file.toString());
+        } catch (TextFile.NoTextException e) {
+            throw new UserError("STUDY_INVALID", e.found(), e.remedy());
         }
     }
 

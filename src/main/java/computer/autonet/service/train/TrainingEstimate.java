@@ -143,8 +143,8 @@ final class TrainingEstimate {
                 job.hasCheckers() ? "; half of their work is checking" : "");
         listener.line(
                 "cost       on a network at most %s ATN, of which a solver gets %s for each of %s%s",
-                quote.cost().toTokens(4),
-                pay.toTokens(4),
+                quote.cost().briefUp(),
+                pay.brief(),
                 Report.count(updates, "update"),
                 hasBudget ? "" : "; this is an example, and --budget sets the price");
         if (job.mode() != TrainingJob.Mode.PLAIN

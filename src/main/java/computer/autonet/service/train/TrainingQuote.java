@@ -60,7 +60,8 @@ record TrainingQuote(TrainingOrder order, TrainingOffer offer, KnownWorkers work
 
     void reportReserve(TrainingListener listener) {
         listener.line(
-                "reserve    %s ATN of the cost is spent only if an attempt fails", ProjectFollower.rounded(reserve()));
+                "reserve    %s ATN of the cost is spent only if an attempt fails",
+                reserve().twoDecimals());
     }
 
     /** The part of the cost that proposers can earn. */
@@ -75,12 +76,13 @@ record TrainingQuote(TrainingOrder order, TrainingOffer offer, KnownWorkers work
         if (!proposerPay().isZero()) {
             listener.line(
                     "proposers  earn at most %s ATN of the cost; what they do not earn is returned",
-                    ProjectFollower.rounded(proposerPay()));
+                    proposerPay().twoDecimals());
         }
     }
 
     void reportStake(TrainingListener listener) {
-        listener.line("stake      a solver needs %s ATN per project", ProjectFollower.rounded(solverStake()));
+        listener.line(
+                "stake      a solver needs %s ATN per project", solverStake().briefUp());
         workers.stakeWarning(draft(order.first()), order.jobs().size(), law)
                 .ifPresent(warning -> listener.warning("%s", warning));
     }

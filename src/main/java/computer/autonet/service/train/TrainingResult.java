@@ -183,7 +183,7 @@ record TrainingResult(
                         .map(paid -> new ModelCard.Contributor(
                                 paid.getKey().identity().toString(),
                                 paid.getKey().role().label(),
-                                paid.getValue().toTokens(4) + " ATN"))
+                                paid.getValue().brief() + " ATN"))
                         .toList(),
                 verifyCommand(),
                 evaluation.map(known -> known.lines(Integer.MAX_VALUE)).orElse(List.of()),
@@ -195,7 +195,7 @@ record TrainingResult(
         run.pay()
                 .forEach((member, amount) -> listener.line(
                         "paid       %-11s %s  %s ATN",
-                        member.role().label(), member.identity().brief(), ProjectFollower.rounded(amount)));
+                        member.role().label(), member.identity().brief(), amount.twoDecimals()));
         if (run.terms().scalingOrNone().bestRound().isPresent()) {
             listener.line(
                     "result     round %d, which has the lowest validation loss",

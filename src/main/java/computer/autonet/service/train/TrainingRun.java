@@ -7,6 +7,7 @@ import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.service.local.EmbeddedHost;
 import computer.autonet.support.UserError;
+import computer.autonet.terminal.MemberArguments;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
 import java.io.IOException;
@@ -52,11 +53,13 @@ public record TrainingRun(TrainSettings settings, TrainingListener listener) {
             EmbeddedHost.preload();
             return workflow.embedded(source, new JobPlanner(settings));
         }
-        List<Identity> members = settings.get(TrainOption.MEMBER).stream()
-                .map(member -> keys().identities().apply(member))
-                .distinct()
-                .sorted()
-                .toList();
+        List<Identity> members =
+                MemberArguments.resolve(
+                                settings.get(TrainOption.MEMBER),
+                                member -> keys().identities().apply(member))
+                        .stream()
+                        .sorted()
+                        .toList();
         var training = new NetworkTraining(workflow, source, settings, members);
         if (!estimate) {
             SigningKey owner = owner().orElseThrow();

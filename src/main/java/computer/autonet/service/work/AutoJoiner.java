@@ -228,11 +228,11 @@ public final class AutoJoiner implements AutoCloseable {
                 && !await(client.committee()).state().members().containsKey(member.identity());
         Amount needed = law.minimumStake(member.role())
                 .plus(joinsValidators ? law.amount(Parameter.COMMITTEE_STAKE) : Amount.ZERO);
-        String need = "a " + member.role().label() + " stakes at least " + needed + " ATN"
+        String need = "a " + member.role().label() + " stakes at least " + needed.briefUp() + " ATN"
                 + (joinsValidators ? ", including its stake as a validator" : "");
         String why;
         if (!balance.covers(needed)) {
-            why = "its balance is " + balance.toTokens(4) + " ATN, and " + need + "; transfer ATN to "
+            why = "its balance is " + balance.brief() + " ATN, and " + need + "; transfer ATN to "
                     + member.identity().address().toHex();
         } else if (!policy.allows(needed)) {
             why = "--max-stake is too low: " + need;
@@ -412,7 +412,7 @@ public final class AutoJoiner implements AutoCloseable {
                     .findFirst()
                     .ifPresentOrElse(
                             stake -> start(id, project, part, member, Stake.fixed(stake)),
-                            () -> unfunded.add(job.identity() + " (" + minimum.toTokens(4) + " ATN)"));
+                            () -> unfunded.add(job.identity() + " (" + minimum.briefUp() + " ATN)"));
         }
         if (!unfunded.isEmpty()) {
             part.lacksStake = true;

@@ -137,7 +137,7 @@ public record Console(OutputOptions output, boolean showsPay) implements Project
         if (flow == ProjectWork.Flow.EARNED && showsPay) {
             say(
                     "earned",
-                    amount.toTokens(4) + " ATN as " + member.role().label() + " in "
+                    amount.brief() + " ATN as " + member.role().label() + " in "
                             + holder.hash().brief(),
                     event -> event.with("project", holder)
                             .with("role", member.role().label())
@@ -147,7 +147,7 @@ public record Console(OutputOptions output, boolean showsPay) implements Project
             String who = member.role().label() + " " + member.identity().brief();
             say(
                     "charged",
-                    who + " " + amount.toTokens(4) + " ATN of its stake for "
+                    who + " " + amount.brief() + " ATN of its stake for "
                             + holder.kind().label() + " " + holder.hash().brief()
                             + "; see docs/spec/stake.md for the reasons",
                     event -> event.with(holder.kind().label(), holder)

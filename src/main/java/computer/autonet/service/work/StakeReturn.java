@@ -35,7 +35,6 @@ import java.util.stream.Stream;
 
 /** Gets one participant's stakes back, and names the commands for those that are still locked (JOIN-09). Its methods block. */
 public final class StakeReturn {
-    private static final int SHOWN_DECIMALS = 4;
 
     /** A project's release reaches the account a moment after the receipt. */
     private static final int RELEASE_LOOKS = 25;
@@ -87,8 +86,8 @@ public final class StakeReturn {
         if (concerned && !project.nonFinal().pending().isEmpty()) {
             console.say(
                     "held",
-                    held.toTokens(SHOWN_DECIMALS) + " ATN will be paid when the challenge windows close, to " + name
-                            + " in " + id.hash().brief(),
+                    held.brief() + " ATN will be paid when the challenge windows close, to " + name + " in "
+                            + id.hash().brief(),
                     event -> event.with("held", held).with("who", name).with("project", id));
         }
         if (leave(id, project)) {
@@ -201,7 +200,7 @@ public final class StakeReturn {
     }
 
     private String describe(Lock lock) {
-        String amount = lock.amount().toTokens(SHOWN_DECIMALS) + " ATN";
+        String amount = lock.amount().brief() + " ATN";
         if (AwardLock.isAward(lock)) {
             return "the award of " + amount + " from " + lock.holder().hash().brief();
         }

@@ -84,15 +84,16 @@ public final class WorkReporter implements WorkListener {
         if (event instanceof WorkEvent.StakeTooLow low) {
             console.say(
                     "stake",
-                    name + " staked " + low.stake() + " ATN and is no longer selected: the minimum stake is "
-                            + low.least() + " ATN; run project leave for it, then start this program again",
+                    name + " staked " + low.stake().brief() + " ATN and is no longer selected: the minimum stake is "
+                            + low.least().briefUp() + " ATN; run project leave for it, then start this program again",
                     report ->
                             report.with("who", name).with("staked", low.stake()).with("least", low.least()));
         } else if (event instanceof WorkEvent.StakeRenewed e) {
             Instant until = Instant.ofEpochMilli(e.untilMillis());
             console.say(
                     "renewed",
-                    name + " locked its " + e.purpose() + " stake of " + e.stake() + " ATN until " + until,
+                    name + " locked its " + e.purpose() + " stake of "
+                            + e.stake().brief() + " ATN until " + until,
                     report -> report.with("who", name)
                             .with("purpose", e.purpose())
                             .with("staked", e.stake())
@@ -138,7 +139,7 @@ public final class WorkReporter implements WorkListener {
         Instant until = Instant.ofEpochMilli(lock.untilMillis()).truncatedTo(ChronoUnit.SECONDS);
         console.say(
                 "locks",
-                who + " locks " + lock.stake() + " ATN " + reason
+                who + " locks " + lock.stake().brief() + " ATN " + reason
                         + ", as security for missed deadlines and false work: for at least "
                         + Durations.format(lock.lockMillis()) + ", and until " + until + " unless it leaves earlier ("
                         + (validator ? "committee" : "project") + " leave)",

@@ -11,6 +11,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.account.KeyUse;
+import computer.autonet.terminal.AddressFile;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.ProfileStore;
 import java.io.IOException;
@@ -19,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -282,5 +284,30 @@ class InvitationTest {
         assertThat(network.account(network.shell.identity("alice")).mandates()).containsOnlyKeys(1L, 3L);
         assertThat(invitations().findValuesAsText("status")).containsExactly("open", "expired", "open");
         assertJoinRefused("INVITATION_EXPIRED");
+    }
+
+    @Test
+    void invite14TheListNamesEachInvitationAndWritesTheClaimantsForMember() throws IOException {
+        Path inviter = folder.resolve("inviter");
+        Path members = folder.resolve("members.txt");
+        ok(inviter, "network", "profile", "save", "alice", "--use", network.as("alice"));
+        ok(inviter, "network", "invite", "--out", file);
+        ok(inviter, "network", "invite", "--out", folder.resolve("dave.invite"));
+        Identity carol = join();
+
+        JsonNode listed = ok(inviter, "network", "invite", "--list", "--out", members);
+
+        assertThat(listed.findValuesAsText("name"))
+                .map(name -> name.toLowerCase(Locale.ROOT))
+                .containsExactly("carol (1)", "dave");
+        assertThat(listed.findValuesAsText("status")).containsExactly("claimed", "open");
+        assertThat(AddressFile.read(members)).containsExactly(carol);
+        List<Object> circle = List.of("dao", "create", "--name=all", "--charter=circle", "--set=signatures=2");
+        assertThat(ok(inviter, circle, "--member=alice", "--member", members)
+                        .get("members")
+                        .asInt())
+                .isEqualTo(2);
+        assertThat(refused(inviter, "network", "invite", "--list", "--grant=5")).startsWith("FLAG_INVALID");
+        assertThat(refused(inviter, "network", "invite")).contains("--out");
     }
 }

@@ -1,0 +1,76 @@
+package computer.autonet.cli.network;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import computer.autonet.base.Identity;
+import computer.autonet.port.file.Folders;
+import computer.autonet.port.file.WholeFile;
+import computer.autonet.protocol.account.Mandate;
+import computer.autonet.terminal.AddressFile;
+import computer.autonet.terminal.GatewayOptions;
+import computer.autonet.terminal.GrpcConnector;
+import computer.autonet.terminal.ProfileStore;
+import computer.autonet.terminal.Report;
+import computer.autonet.terminal.Session;
+import computer.autonet.terminal.TextFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** An inviter's invitations and their claimants (INVITE-14). Their names are kept in its profile, because the network's logs are public. */
+record InvitationList(GatewayOptions gateway) {
+    /** Names an invitation after its file. Without a profile, nothing is saved. */
+    void remember(Mandate grant, Path invitation) throws IOException {
+        Optional<Path> folder = names();
+        if (folder.isPresent()) {
+            Folders.createPrivate(folder.get());
+            String name = String.valueOf(invitation.getFileName()).replaceFirst("(?<=.)\\.invite$", "");
+            WholeFile.replacePrivate(nameFile(folder.get(), grant), UTF_8.encode(name));
+        }
+    }
+
+    /** @param addresses a file to which the claimants are written */
+    Report report(Identity inviter, Optional<Path> addresses) throws IOException {
+        List<Report> rows = new ArrayList<>();
+        Map<Identity, String> claimants = new LinkedHashMap<>();
+        try (Session session = gateway.open(new GrpcConnector())) {
+            long now = session.nowMillis();
+            for (InvitationGrant grant : InvitationGrant.readAll(session, inviter, 0)) {
+                Optional<String> name = name(grant.mandate());
+                grant.claimant().ifPresent(who -> claimants.put(who, name.orElse("mandate " + grant.number())));
+                rows.add(new Report()
+                        .with("mandate", grant.number())
+                        .with("name", name)
+                        .with("grant", grant.mandate().cap())
+                        .with("expires", Instant.ofEpochMilli(grant.mandate().untilMillis()))
+                        .with("status", grant.status(now).label())
+                        .with("claimed by", grant.claimant()));
+            }
+        }
+        if (addresses.isPresent()) {
+            AddressFile.write(addresses.get(), claimants);
+        }
+        return new Report().with("inviter", inviter).with("file", addresses).with("invitations", rows);
+    }
+
+    private Optional<String> name(Mandate grant) throws IOException {
+        Optional<Path> file = names().map(folder -> nameFile(folder, grant)).filter(Files::isRegularFile);
+        return file.isPresent() ? Optional.of(TextFile.read(file.get()).strip()) : Optional.empty();
+    }
+
+    private Optional<Path> names() {
+        return gateway.gateway
+                .profile()
+                .map(profile -> ProfileStore.ofUser().folder(profile.name()).resolve("invitations"));
+    }
+
+    private static Path nameFile(Path folder, Mandate grant) {
+        return folder.resolve(grant.holder().toString());
+    }
+}
