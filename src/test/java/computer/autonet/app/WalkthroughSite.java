@@ -9,6 +9,7 @@ import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Subprocess;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,13 +35,14 @@ final class WalkthroughSite implements AutoCloseable {
         this.folder = Files.createDirectories(folder);
         TlsAuthority.create(folder.resolve("ca"), "public")
                 .issue(folder.resolve("tls"), HOST, List.of(HOST), Duration.ofDays(1));
-        Files.writeString(hosts(false), "127.0.0.1 localhost\n");
-        Files.writeString(hosts(true), "127.0.0.1 localhost\n127.0.0.1 " + HOST + "\n");
+        String own = "127.0.0.1 localhost " + InetAddress.getLocalHost().getHostName() + "\n";
+        Files.writeString(hosts(false), own);
+        Files.writeString(hosts(true), own + "127.0.0.1 " + HOST + "\n");
     }
 
     static boolean isInstalled() throws IOException {
         try (Stream<Path> libraries = Files.list(Path.of("/usr/lib"))) {
-            return Stream.of(NGINX, TINYPROXY).map(Path::of).allMatch(Files::isExecutable)
+            return Stream.of(NGINX, TINYPROXY, "/usr/bin/curl").map(Path::of).allMatch(Files::isExecutable)
                     && libraries.anyMatch(each -> Files.exists(each.resolve("libnss_wrapper.so")));
         }
     }
