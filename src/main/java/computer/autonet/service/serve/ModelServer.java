@@ -1,5 +1,6 @@
 package computer.autonet.service.serve;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.HostPort;
 import computer.autonet.gateway.http.PromptRequests;
@@ -57,8 +58,7 @@ public final class ModelServer implements AutoCloseable {
             }
             """;
 
-    private final ActorSystem system = ActorSystem.create(
-            "serve", ConfigFactory.parseString(CONFIG).withFallback(ConfigFactory.defaultReference()));
+    private final ActorSystem system = ActorSystem.create("serve", config());
     private final List<ServedModel> models;
     private final RequestQueue queue;
     private final ApiRoutes routes;
@@ -93,6 +93,13 @@ public final class ModelServer implements AutoCloseable {
                     "choose another --port",
                     e);
         }
+    }
+
+    /** The first connection loads the HTTP classes, and Pekko resets it if that outlasts a startup timeout (NODE-18). */
+    static Config config() {
+        return ConfigFactory.parseString(CONFIG)
+                .withFallback(ConfigFactory.parseResources("startup-timeouts.conf"))
+                .withFallback(ConfigFactory.defaultReference());
     }
 
     /** Completes when the client has gone. */
