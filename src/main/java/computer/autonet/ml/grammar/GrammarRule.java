@@ -6,8 +6,10 @@ import computer.autonet.port.language.OutputGrammar;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
-/** A regular expression over UTF-8 bytes. Rules are immutable, share their parts, and are compared by identity. */
+/** A regular expression over UTF-8 bytes. Rules are immutable, share their parts, and most are compared by identity. */
 public abstract sealed class GrammarRule {
     public static final int UNBOUNDED = Integer.MAX_VALUE;
     public static final GrammarRule EMPTY = sequence();
@@ -49,6 +51,45 @@ public abstract sealed class GrammarRule {
             this.body = body;
             this.min = min;
             this.max = max;
+        }
+    }
+
+    /** The members that are not yet written, in any order and each at most once. Equal subsets of one rule are equal. */
+    static final class Unordered extends GrammarRule {
+        final List<GrammarRule> members;
+        final GrammarRule separator;
+        final BitSet unwritten;
+        private final BitSet required;
+
+        private Unordered(List<GrammarRule> members, GrammarRule separator, BitSet required, BitSet unwritten) {
+            this.members = members;
+            this.separator = separator;
+            this.required = required;
+            this.unwritten = unwritten;
+        }
+
+        Unordered without(int member) {
+            var rest = (BitSet) unwritten.clone();
+            rest.clear(member);
+            return new Unordered(members, separator, required, rest);
+        }
+
+        boolean mayEnd() {
+            return !unwritten.intersects(required);
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Unordered that
+                    && members.equals(that.members)
+                    && separator.equals(that.separator)
+                    && required.equals(that.required)
+                    && unwritten.equals(that.unwritten);
+        }
+
+        @Override
+        public int hashCode() {
+            return unwritten.hashCode();
         }
     }
 
@@ -103,6 +144,15 @@ public abstract sealed class GrammarRule {
 
     public static GrammarRule choice(List<GrammarRule> options) {
         return new Alternatives(options);
+    }
+
+    /** Members in any order, with a separator between them. None occurs twice, and those with a {@code required} index occur. */
+    static GrammarRule unordered(List<GrammarRule> members, IntPredicate required, GrammarRule separator) {
+        var all = new BitSet();
+        all.set(0, members.size());
+        var needed = new BitSet();
+        all.stream().filter(required).forEach(needed::set);
+        return new Unordered(List.copyOf(members), separator, needed, all);
     }
 
     /** Any text, in which the marker must be followed by {@code then}. Its first byte must not occur in it again. */

@@ -36,6 +36,17 @@ public final class JsonRules {
 
     private JsonRules() {}
 
+    /** Any value of a JSON type, or of all types if it is none of them. */
+    static GrammarRule anyOfType(String type) {
+        return switch (type) {
+            case "object" -> ANY_OBJECT;
+            case "array" -> array(ANY_VALUE.separated(COMMA, 0, UNBOUNDED));
+            case "string" -> string(0, UNBOUNDED);
+            case "number", "integer" -> NumberRules.ANY_NUMBER;
+            default -> ANY_VALUE;
+        };
+    }
+
     /** A string whose length is counted in code points. */
     static GrammarRule string(int minLength, int maxLength) {
         return quoted(CHARACTER.times(minLength, maxLength));

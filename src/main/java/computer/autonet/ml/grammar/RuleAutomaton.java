@@ -6,6 +6,7 @@ import computer.autonet.ml.grammar.GrammarRule.Literal;
 import computer.autonet.ml.grammar.GrammarRule.OneByte;
 import computer.autonet.ml.grammar.GrammarRule.Repetition;
 import computer.autonet.ml.grammar.GrammarRule.Sequence;
+import computer.autonet.ml.grammar.GrammarRule.Unordered;
 import computer.autonet.port.language.OutputGrammar;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -204,6 +205,8 @@ final class RuleAutomaton implements OutputGrammar.Automaton {
                 open.add(left == 0 ? rest : rest.after(sequence.parts.get(each.position)));
             } else if (each.rule instanceof Alternatives alternatives) {
                 alternatives.options.forEach(option -> open.add(each.successor().after(option)));
+            } else if (each.rule instanceof Unordered unordered) {
+                expandMembers(each, unordered, open);
             } else if (each.rule instanceof Repetition repetition) {
                 if (each.position >= repetition.min) {
                     open.add(each.successor());
@@ -218,5 +221,18 @@ final class RuleAutomaton implements OutputGrammar.Automaton {
             }
         }
         return state;
+    }
+
+    /** A position above 0 is the number of the member that was just written. So only the subsets that a text reaches are built. */
+    private static void expandMembers(Continuation from, Unordered rule, Deque<Continuation> open) {
+        boolean first = from.position == 0;
+        Unordered rest = first ? rule : rule.without(from.position - 1);
+        if (rest.mayEnd()) {
+            open.add(from.successor());
+        }
+        rest.unwritten.stream().forEach(index -> {
+            Continuation member = new Continuation(rest, index + 1, from.successor()).after(rest.members.get(index));
+            open.add(first ? member : member.after(rest.separator));
+        });
     }
 }

@@ -18,11 +18,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
  * Turns JSON schemas into rules whose every text is valid (LLAMA-09). A rule may allow less than its schema: properties
  * keep their order, and undeclared ones are not written. The schemas of one compiler share its limits.
+ *
+ * <p>A {@link #lenient} compiler refuses nothing, and its rules may allow more than their schemas.
  */
 public final class SchemaCompiler {
     /** Subschemas, bounds and the items of lists. A definition counts each time that it is referenced. */
@@ -63,6 +67,18 @@ public final class SchemaCompiler {
             "boolean", List.of(),
             "null", List.of());
 
+    private static final List<String> COMBINATORS = List.of("$ref", "allOf", "anyOf", "oneOf", "enum", "const");
+
+    /** Unsupported keywords that can declare properties, which would be lost if the keyword were skipped. */
+    private static final Set<String> DECLARING_KEYWORDS = Set.of(
+            "patternProperties",
+            "unevaluatedProperties",
+            "if",
+            "dependencies",
+            "dependentSchemas",
+            "dependentRequired",
+            "$dynamicRef");
+
     private static final Set<String> FIXED_FORM_KEYWORDS =
             Set.of("type", "properties", "required", "additionalProperties", "enum", "title", "description", "$schema");
 
@@ -80,8 +96,25 @@ public final class SchemaCompiler {
     }
 
     private final Set<JsonNode> referenced = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final boolean lenient;
     private int parts;
     private long characters;
+
+    public SchemaCompiler() {
+        this(false);
+    }
+
+    private SchemaCompiler(boolean lenient) {
+        this.lenient = lenient;
+    }
+
+    /**
+     * A compiler that allows properties in any order and skips unsupported keywords. Where it cannot follow a subschema,
+     * or is past its limits, it allows any value of the stated type.
+     */
+    public static SchemaCompiler lenient() {
+        return new SchemaCompiler(true);
+    }
 
     /** The rule of a response's schema. An object of only enums and booleans always has all of its properties. */
     public GrammarRule response(JsonNode schema) {
@@ -95,10 +128,27 @@ public final class SchemaCompiler {
         if (schema.isObject() && schema.isEmpty()) {
             return literal("{}");
         }
-        JsonNode target = schema.has("$ref") ? resolve(root) : schema;
-        root.require(types(new Place(schema, target, "#", 0, 1)).equals(Set.of("object")), "type", "object");
+        return orElseAny("object", () -> argumentsObject(root));
+    }
+
+    private GrammarRule argumentsObject(Place root) {
+        JsonNode target = root.schema.has("$ref") ? resolve(root) : root.schema;
+        var resolved = new Place(root.schema, target, "#", 0, 1);
+        root.require(types(resolved).equals(Set.of("object")), "type", "object");
         root.require(!target.has("enum") && !target.has("const"), "type", "object, without enum or const");
-        return compile(root);
+        // Through a reference, a lenient rule could allow values that are not objects.
+        return translate(lenient && keywords(root).size() == 1 ? resolved : root);
+    }
+
+    private GrammarRule orElseAny(String type, Supplier<GrammarRule> rule) {
+        try {
+            return rule.get();
+        } catch (SchemaException e) {
+            if (!lenient) {
+                throw e;
+            }
+            return JsonRules.anyOfType(type);
+        }
     }
 
     private static boolean isFixedForm(JsonNode schema) {
@@ -132,17 +182,22 @@ public final class SchemaCompiler {
     }
 
     private GrammarRule compile(Place at) {
+        GrammarRule rule = orElseAny(at.schema.path("type").asText(), () -> translate(at));
+        return lenient && at.schema.path("nullable").asBoolean() ? choice(rule, JsonRules.NULL) : rule;
+    }
+
+    private GrammarRule translate(Place at) {
         JsonNode schema = at.schema;
         if (schema.equals(BooleanNode.TRUE)) {
             return JsonRules.ANY_VALUE;
         }
         at.require(schema.isObject(), "type", "given in a schema that is an object");
         List<String> keywords = keywords(at);
-        for (String keyword : List.of("$ref", "allOf", "anyOf", "oneOf", "enum", "const")) {
+        for (String keyword : COMBINATORS) {
             if (keywords.contains(keyword)) {
                 boolean listsValues = keyword.equals("enum") || keyword.equals("const");
                 for (String other : keywords) {
-                    if (!other.equals(keyword) && !(listsValues && other.matches("type|const"))) {
+                    if (!other.equals(keyword) && !(listsValues && (lenient || other.matches("type|const")))) {
                         throw at.refusal(other, "is not supported beside '" + keyword + "'");
                     }
                 }
@@ -150,7 +205,7 @@ public final class SchemaCompiler {
             }
         }
         for (String keyword : keywords) {
-            if (!keyword.equals("type") && TYPE_KEYWORDS.values().stream().noneMatch(of -> of.contains(keyword))) {
+            if (!isSupported(keyword)) {
                 throw at.refusal(keyword, "is not supported; leave it out");
             }
         }
@@ -160,6 +215,12 @@ public final class SchemaCompiler {
                 : choice(types.stream().map(type -> typed(at, type)).toList());
     }
 
+    private static boolean isSupported(String keyword) {
+        return keyword.equals("type")
+                || COMBINATORS.contains(keyword)
+                || TYPE_KEYWORDS.values().stream().anyMatch(of -> of.contains(keyword));
+    }
+
     /** The keywords that restrict a value. */
     private List<String> keywords(Place at) {
         List<String> keywords = new ArrayList<>();
@@ -167,6 +228,7 @@ public final class SchemaCompiler {
             String keyword = entry.getKey();
             spend(at, keyword, 0, keyword.length());
             boolean neutral = ANNOTATIONS.contains(keyword)
+                    || (lenient && !isSupported(keyword) && !DECLARING_KEYWORDS.contains(keyword))
                     || keyword.startsWith("x-")
                     || (keyword.equals("$id") && at.depth == 0)
                     || (keyword.equals("uniqueItems") && entry.getValue().equals(BooleanNode.FALSE));
@@ -209,11 +271,12 @@ public final class SchemaCompiler {
         if (!referenced.add(target)) {
             throw at.refusal("$ref", "is recursive, which is not supported");
         }
-        Place inner = enter(at, "$ref", "", target, at.branches);
-        GrammarRule rule =
-                compile(new Place(at.root, target, at.schema.get("$ref").asText(), inner.depth, at.branches));
-        referenced.remove(target);
-        return rule;
+        try {
+            Place inner = enter(at, "$ref", "", target, at.branches);
+            return compile(new Place(at.root, target, at.schema.get("$ref").asText(), inner.depth, at.branches));
+        } finally {
+            referenced.remove(target);
+        }
     }
 
     private JsonNode resolve(Place at) {
@@ -238,7 +301,7 @@ public final class SchemaCompiler {
         if (keyword.equals("allOf") && options.size() > 1) {
             throw at.refusal(keyword, "is supported only with one schema; merge them");
         }
-        if (keyword.equals("oneOf") && !at.schema.has("discriminator")) {
+        if (keyword.equals("oneOf") && !lenient && !at.schema.has("discriminator")) {
             throw at.refusal(keyword, "is supported only with a 'discriminator'; use 'anyOf'");
         }
         long open = options.stream()
@@ -263,7 +326,10 @@ public final class SchemaCompiler {
                         .filter(value -> types.isEmpty() || types.stream().anyMatch(type -> hasType(value, type)))
                         .toList();
         at.require(!fitting.isEmpty(), keyword, "of the stated type");
-        return values(at, keyword, fitting);
+        // A listed object or array has one spelling, with its own order and spacing.
+        return lenient && fitting.stream().anyMatch(JsonNode::isContainerNode)
+                ? JsonRules.ANY_VALUE
+                : values(at, keyword, fitting);
     }
 
     private static boolean hasType(JsonNode value, String type) {
@@ -295,6 +361,13 @@ public final class SchemaCompiler {
         if (declared.isMissingNode() && names.isEmpty() && !closed) {
             return JsonRules.map(compile(enter(at, "additionalProperties", "", additional, at.branches)));
         }
+        if (lenient
+                && !closed
+                && (at.schema.has("additionalProperties")
+                        || declared.isMissingNode()
+                        || (declared.isEmpty() && at.depth > 0))) {
+            return JsonRules.ANY_OBJECT;
+        }
         Set<String> required = new LinkedHashSet<>();
         for (JsonNode name : names) {
             at.require(
@@ -311,16 +384,22 @@ public final class SchemaCompiler {
             JsonNode value = declared.has(name) ? declared.get(name) : additional;
             members.add(sequence(name(at, name), compile(enter(at, "properties", name, value, at.branches))));
         }
+        IntPredicate isRequired = index -> required.contains(order.get(index));
+        return JsonRules.object(
+                lenient ? GrammarRule.unordered(members, isRequired, JsonRules.COMMA) : ordered(members, isRequired));
+    }
+
+    private static GrammarRule ordered(List<GrammarRule> members, IntPredicate required) {
         // From the last property back: the members after a comma, and the members where none has been written yet.
         GrammarRule later = GrammarRule.EMPTY;
         GrammarRule first = GrammarRule.EMPTY;
-        for (int i = order.size() - 1; i >= 0; i--) {
+        for (int i = members.size() - 1; i >= 0; i--) {
             GrammarRule written = sequence(members.get(i), later);
-            boolean optional = !required.contains(order.get(i));
+            boolean optional = !required.test(i);
             first = optional ? choice(written, first) : written;
             later = optional ? choice(sequence(JsonRules.COMMA, written), later) : sequence(JsonRules.COMMA, written);
         }
-        return JsonRules.object(first);
+        return first;
     }
 
     private GrammarRule name(Place at, String name) {
@@ -338,7 +417,7 @@ public final class SchemaCompiler {
                 items.add(compile(enter(at, "prefixItems", "" + items.size(), item, at.branches)));
             }
             at.require(min <= items.size() && items.size() <= max, "prefixItems", "as long as the array may be");
-            return JsonRules.array(joined(items));
+            return lenient && min < max ? JsonRules.anyOfType("array") : JsonRules.array(joined(items));
         }
         GrammarRule item = at.schema.has("items")
                 ? compile(enter(at, "items", "", at.schema.get("items"), at.branches))

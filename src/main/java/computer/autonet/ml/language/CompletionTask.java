@@ -26,7 +26,7 @@ final class CompletionTask extends DecodingTask {
             IntFunction<byte[]> tokenBytes,
             Set<Integer> endTokens) {
         super(prompt.clone(), cacheOwner);
-        this.sampler = new TokenSampler(settings);
+        this.sampler = new TokenSampler(settings, prompt);
         this.text = new StreamedText(settings.stop());
         this.remaining = limit;
         this.constraint = constraint;

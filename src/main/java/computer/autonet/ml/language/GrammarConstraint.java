@@ -11,9 +11,6 @@ import java.util.function.IntFunction;
 
 /** Keeps one generation within a grammar, by excluding the tokens that would leave it (Willard and Louf, 2023). */
 final class GrammarConstraint {
-    /** Finite, as the sampler requires, and low enough that the token is never drawn. */
-    private static final float EXCLUDED = -1e6f;
-
     /** A mask has a bit for each token, so these take a few megabytes. */
     private static final int MAX_CACHED_MASKS = 128;
 
@@ -47,7 +44,7 @@ final class GrammarConstraint {
         while (from < logits.length) {
             int next = allowed.nextSetBit(from);
             int to = next < 0 ? logits.length : next;
-            Arrays.fill(logits, from, to, EXCLUDED);
+            Arrays.fill(logits, from, to, TokenSampler.EXCLUDED);
             from = allowed.nextClearBit(to);
         }
     }

@@ -9,6 +9,7 @@ import computer.autonet.port.language.GenerationException;
 import computer.autonet.port.language.GenerationException.Reason;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.language.OutputGrammar;
+import computer.autonet.port.language.SamplingControls;
 import computer.autonet.port.language.TextGenerator;
 import computer.autonet.port.language.ToolChat;
 import java.io.ByteArrayOutputStream;
@@ -103,7 +104,9 @@ record LlamaGenerator(
 
     @Override
     public int[] encodeChat(ToolChat chat) {
-        requireShort((long) chat.messages().length() + chat.tools().length());
+        requireShort((long) chat.messages().length()
+                + chat.tools().length()
+                + chat.variables().length());
         return tokenizer.encodeChat(chat);
     }
 
@@ -120,6 +123,11 @@ record LlamaGenerator(
     @Override
     public double defaultTopP() {
         return tokenizer.samplingDefaults().topP().orElse(1.0);
+    }
+
+    @Override
+    public SamplingControls defaultControls() {
+        return tokenizer.samplingDefaults().controls();
     }
 
     private void requireShort(long characters) {

@@ -17,7 +17,8 @@ public record GenerationSettings(
         long seed,
         List<String> stop,
         int topLogprobs,
-        LogitAdjustments adjustments) {
+        LogitAdjustments adjustments,
+        SamplingControls controls) {
     public static final int MAX_STOP_STRINGS = 16;
     public static final int MAX_STOP_LENGTH = 256;
     public static final int MAX_TOP_LOGPROBS = 20;
@@ -37,20 +38,31 @@ public record GenerationSettings(
         this(maxTokens, temperature, topP, seed, stop, topLogprobs, LogitAdjustments.NONE);
     }
 
+    public GenerationSettings(
+            int maxTokens,
+            double temperature,
+            double topP,
+            long seed,
+            List<String> stop,
+            int topLogprobs,
+            LogitAdjustments adjustments) {
+        this(maxTokens, temperature, topP, seed, stop, topLogprobs, adjustments, SamplingControls.NONE);
+    }
+
     public GenerationSettings withSeed(long other) {
-        return new GenerationSettings(maxTokens, temperature, topP, other, stop, topLogprobs, adjustments);
+        return new GenerationSettings(maxTokens, temperature, topP, other, stop, topLogprobs, adjustments, controls);
     }
 
     public static GenerationSettings greedy(int maxTokens) {
         return new GenerationSettings(maxTokens, 0, 1, 0, List.of(), 0);
     }
 
-    static void requireRange(String what, Number value, int min, int max) {
-        if (!(value.doubleValue() >= min && value.doubleValue() <= max)) {
+    static void requireRange(String what, Number value, Number min, Number max) {
+        if (!(value.doubleValue() >= min.doubleValue() && value.doubleValue() <= max.doubleValue())) {
             throw new GenerationException(
                     GenerationException.Reason.SETTINGS_INVALID,
                     what + " is " + value,
-                    "give " + min + (max == Integer.MAX_VALUE ? " or more" : " to " + max));
+                    "give " + min + (max.intValue() == Integer.MAX_VALUE ? " or more" : " to " + max));
         }
     }
 }

@@ -38,6 +38,11 @@ public interface TextGenerator extends AutoCloseable {
     /** The top-p that the model's makers recommend, or else 1. */
     double defaultTopP();
 
+    /** The top-k and repetition penalty that the model's makers recommend. */
+    default SamplingControls defaultControls() {
+        return SamplingControls.NONE;
+    }
+
     /** The text of these tokens, without special ones. */
     String decode(int[] ids);
 

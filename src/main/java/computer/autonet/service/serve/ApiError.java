@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Causes;
 import computer.autonet.ml.grammar.SchemaException;
+import computer.autonet.port.language.GenerationException;
+import java.util.function.UnaryOperator;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
@@ -44,6 +46,18 @@ final class ApiError extends RuntimeException {
         return new ApiError(400, "unsupported_parameter", parameter, "in '" + parameter + "', " + cause.getMessage());
     }
 
+    static ApiError generation(String promptParameter, GenerationException cause) {
+        String message = cause.problem() + "; " + cause.remedy();
+        return switch (cause.reason()) {
+            case CONTEXT_EXCEEDED -> contextExceeded(promptParameter, message);
+            case MODEL_UNSUPPORTED -> new ApiError(400, "model_not_supported", "model", message);
+            case CACHE_FULL -> new ApiError(429, "rate_limit_exceeded", null, message);
+            // The request's reader has checked all other settings.
+            case SETTINGS_INVALID -> new ApiError(400, "invalid_value", "logit_bias", message);
+            case PROMPT_INVALID -> new ApiError(400, "invalid_value", promptParameter, message);
+        };
+    }
+
     /** LiteLLM and other clients recognise this error by OpenAI's first words. */
     static ApiError contextExceeded(@Nullable String parameter, String cause) {
         return new ApiError(
@@ -68,6 +82,15 @@ final class ApiError extends RuntimeException {
         }
         LOG.error("a request failed", cause);
         return new ApiError(500, "internal_error", null, "the request failed; see the server's log");
+    }
+
+    /** The same error with another name for its parameter. */
+    ApiError withParameter(UnaryOperator<String> rename) {
+        if (parameter == null) {
+            return this;
+        }
+        String name = rename.apply(parameter);
+        return new ApiError(status, code, name, String.valueOf(getMessage()).replace(quote(parameter), quote(name)));
     }
 
     ObjectNode toJson() {

@@ -1,33 +1,36 @@
 package computer.autonet.service.serve;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.MediaTypes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
-import org.apache.pekko.stream.OverflowStrategy;
-import org.apache.pekko.stream.QueueOfferResult;
+import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.javadsl.Source;
-import org.apache.pekko.stream.javadsl.SourceQueueWithComplete;
 import org.apache.pekko.util.ByteString;
 
-/** Lets one blocking worker answer a request, with a JSON document or with server-sent events. */
+/** Lets one worker answer a request, with a JSON document or with server-sent events. It never waits for the client. */
 final class ApiResponder {
-    private static final int BUFFERED_EVENTS = 64;
-    private static final long POLL_MILLIS = 100;
-
     private final BooleanSupplier disconnected;
     private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
-    private final CompletableFuture<SourceQueueWithComplete<ByteString>> events = new CompletableFuture<>();
-    private volatile Runnable whenBehind = () -> {};
+    private final AtomicInteger namedEvents = new AtomicInteger();
+    private final EventBuffers.Buffer events;
 
-    ApiResponder(BooleanSupplier disconnected) {
+    ApiResponder(BooleanSupplier disconnected, EventBuffers buffers) {
         this.disconnected = disconnected;
+        this.events = buffers.open(
+                disconnected,
+                () -> errorEvent(new ApiError(
+                        408,
+                        "request_timeout",
+                        null,
+                        "the stream was read too slowly; read its events as they arrive")));
     }
 
     static HttpResponse json(JsonNode body) {
@@ -36,11 +39,6 @@ final class ApiResponder {
 
     CompletionStage<HttpResponse> response() {
         return response;
-    }
-
-    /** Sets what the worker runs each time it has waited a moment for the client to read. */
-    void whenBehind(Runnable action) {
-        whenBehind = action;
     }
 
     boolean isDisconnected() {
@@ -57,48 +55,59 @@ final class ApiResponder {
         response.complete(json(body));
     }
 
-    /** Blocks while the client is behind. The first event sends status 200. */
+    /** Sends a chunk of a completion. The first event sends status 200. */
     void sendEvent(JsonNode event) {
-        if (!response.isDone()) {
-            var source = Source.<ByteString>queue(BUFFERED_EVENTS, OverflowStrategy.backpressure())
-                    .mapMaterializedValue(events::complete);
-            response.complete(HttpResponse.create()
-                    .addHeader(RawHeader.create("Cache-Control", "no-cache"))
-                    .withEntity(HttpEntities.createChunked(MediaTypes.TEXT_EVENT_STREAM.toContentType(), source)));
-        }
-        if (!offer(event.toString())) {
-            throw ApiError.disconnected();
-        }
+        stream(data(event.toString()));
+    }
+
+    /** Sends an event of the Responses API, to which it adds the type and a sequence number. */
+    void sendEvent(String type, ObjectNode event) {
+        stream(named(type, event));
     }
 
     void endEvents() {
-        end("[DONE]");
+        if (namedEvents.get() == 0) {
+            events.add(data("[DONE]"));
+        }
+        events.end();
     }
 
     /** Once a stream has begun, the error is its last event. */
     void fail(Throwable failure) {
         ApiError error = ApiError.of(failure);
         if (!response.complete(error.toResponse())) {
-            end(error.toJson().toString());
+            events.add(errorEvent(error));
+            events.end();
         }
     }
 
-    private void end(String lastEvent) {
-        offer(lastEvent);
-        var unused = events.thenAccept(SourceQueueWithComplete::complete);
+    private void stream(ByteString event) {
+        if (!response.isDone()) {
+            var source = Source.<EventBuffers.Buffer, ByteString>unfoldAsync(
+                    events, buffer -> buffer.next().thenApply(next -> next.map(bytes -> Pair.create(buffer, bytes))));
+            response.complete(HttpResponse.create()
+                    .addHeader(RawHeader.create("Cache-Control", "no-cache"))
+                    .withEntity(HttpEntities.createChunked(MediaTypes.TEXT_EVENT_STREAM.toContentType(), source)));
+        }
+        if (isDisconnected() || !events.add(event)) {
+            throw ApiError.disconnected();
+        }
     }
 
-    private boolean offer(String data) {
-        var offered = events.thenCompose(queue -> queue.offer(ByteString.fromString("data: " + data + "\n\n")))
-                .handle((result, failure) -> QueueOfferResult.enqueued().equals(result));
-        while (!offered.isDone() && !isDisconnected()) {
-            offered.copy()
-                    .completeOnTimeout(false, POLL_MILLIS, TimeUnit.MILLISECONDS)
-                    .join();
-            if (!offered.isDone()) {
-                whenBehind.run();
-            }
-        }
-        return offered.getNow(false);
+    /** The Responses API has an error's fields in the event itself, but OpenAI's Python client raises only for the nested ones. */
+    private ByteString errorEvent(ApiError error) {
+        ObjectNode event = error.toJson();
+        return namedEvents.get() == 0
+                ? data(event.toString())
+                : named("error", event.setAll(event.withObjectProperty("error")));
+    }
+
+    private ByteString named(String type, ObjectNode event) {
+        event.put("type", type).put("sequence_number", namedEvents.getAndIncrement());
+        return ByteString.fromString("event: " + type + "\ndata: " + event + "\n\n");
+    }
+
+    private static ByteString data(String text) {
+        return ByteString.fromString("data: " + text + "\n\n");
     }
 }

@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
@@ -27,16 +28,21 @@ import org.apache.pekko.util.ByteString;
 final class ApiRoutes {
     static final String CHAT = "/v1/chat/completions";
     static final String COMPLETIONS = "/v1/completions";
+    static final String RESPONSES = "/v1/responses";
     static final String EMBEDDINGS = "/v1/embeddings";
     static final String PREDICT = "/v1/predict";
     static final int MAX_BODY_BYTES = 8 << 20;
 
     private static final String MODELS = "/v1/models";
-    private static final List<String> POST_PATHS = List.of(CHAT, COMPLETIONS, EMBEDDINGS, PREDICT);
+    private static final List<String> POST_PATHS = List.of(CHAT, COMPLETIONS, RESPONSES, EMBEDDINGS, PREDICT);
     private static final Pattern FILE_TYPE =
             Pattern.compile("image/.*|text/(csv|tab-separated-values)|application/(x-ndjson|jsonl)");
     private static final Duration BODY_TIMEOUT = Duration.ofMinutes(1);
 
+    /** Room for about 250,000 streamed tokens, or the largest echo. */
+    private static final long MAX_UNREAD_BYTES = 64 << 20;
+
+    private final EventBuffers unread = new EventBuffers(MAX_UNREAD_BYTES);
     private final List<ServedModel> models;
     private final ApiAccess access;
     private final RequestQueue queue;
@@ -93,8 +99,8 @@ final class ApiRoutes {
         if (request.entity().getContentLengthOption().orElse(0) > MAX_BODY_BYTES) {
             throw tooLarge();
         }
-        var responder = new ApiResponder(disconnected);
-        queue.submit(responder, () -> readBody(request), body -> handle(path, request, body, responder));
+        var responder = new ApiResponder(disconnected, unread);
+        queue.submit(responder, reserve -> readBody(request, reserve), body -> handle(path, request, body, responder));
         return responder.response();
     }
 
@@ -108,6 +114,7 @@ final class ApiRoutes {
         switch (path) {
             case PREDICT -> predictions(model, responder).answerJson(fields);
             case EMBEDDINGS -> EmbeddingEndpoint.answer(model, fields, responder);
+            case RESPONSES -> ResponsesEndpoint.answer(model, fields, responder);
             default -> CompletionEndpoint.answer(model, path.equals(CHAT), fields, responder);
         }
     }
@@ -163,13 +170,21 @@ final class ApiRoutes {
                 .completionTimeout(BODY_TIMEOUT);
     }
 
-    private CompletionStage<byte[]> readBody(HttpRequest request) {
+    private CompletionStage<byte[]> readBody(HttpRequest request, IntConsumer reserve) {
         var content = new ByteArrayOutputStream();
         return body(request, MAX_BODY_BYTES)
-                .runForeach(part -> content.writeBytes(part.toArray()), materializer)
+                .runForeach(
+                        part -> {
+                            reserve.accept(part.size());
+                            content.writeBytes(part.toArray());
+                        },
+                        materializer)
                 .handle((done, failure) -> {
                     if (failure == null) {
                         return content.toByteArray();
+                    }
+                    if (Causes.of(failure) instanceof ApiError refusal) {
+                        throw refusal;
                     }
                     throw Causes.of(failure) instanceof StreamLimitReachedException
                             ? tooLarge()

@@ -16,7 +16,7 @@ final class CompletionChoice {
     private final boolean chat;
     private final boolean logprobs;
     private final int index;
-    private final ToolCallParser parser;
+    private final ReplyParser parser;
     private boolean roleSent;
     private int textOffset;
 
@@ -24,9 +24,7 @@ final class CompletionChoice {
         this.chat = chat;
         this.logprobs = request.logprobs();
         this.index = index;
-        this.parser = request.tools()
-                .map(OfferedTools::newParser)
-                .orElseGet(() -> new ToolCallParser(Optional.empty(), Optional.empty()));
+        this.parser = request.newParser();
     }
 
     ObjectNode whole(Optional<CompletionModel.Echo> echo, CompletionModel.Result result) {
@@ -63,13 +61,13 @@ final class CompletionChoice {
     }
 
     private ObjectNode echoed(CompletionModel.Echo echo) {
-        ObjectNode choice = add(newChoice(), "", new ToolCallParser.Parts(echo.text(), List.of()), echo.tokens());
+        ObjectNode choice = add(newChoice(), "", new ReplyParser.Parts("", echo.text(), List.of()), echo.tokens());
         textOffset = echo.text().codePointCount(0, echo.text().length());
         return choice;
     }
 
     private ObjectNode add(
-            ObjectNode choice, String messageField, ToolCallParser.Parts parts, List<CompletionModel.Token> tokens) {
+            ObjectNode choice, String messageField, ReplyParser.Parts parts, List<CompletionModel.Token> tokens) {
         if (chat) {
             ObjectNode message = choice.putObject(messageField);
             if (!roleSent) {
@@ -77,6 +75,9 @@ final class CompletionChoice {
                 roleSent = true;
             }
             message.put("content", parts.content());
+            if (!parts.reasoning().isEmpty()) {
+                message.put(RequestMessages.REASONING, parts.reasoning());
+            }
             parts.calls().forEach(part -> addCall(message.withArrayProperty("tool_calls"), part));
         } else {
             choice.put("text", choice.path("text").asText() + parts.content());
@@ -92,15 +93,15 @@ final class CompletionChoice {
     private static void addCall(ArrayNode calls, ToolCallParser.CallPart part) {
         ObjectNode call = calls.addObject().put("index", part.index());
         part.name()
-                .ifPresent(name -> call.put("id", newCallId())
+                .ifPresent(name -> call.put("id", newId("call"))
                         .put("type", "function")
                         .putObject("function")
                         .put("name", name));
         call.withObjectProperty("function").put("arguments", part.arguments());
     }
 
-    private static String newCallId() {
-        return "call_" + UUID.randomUUID().toString().replace("-", "");
+    static String newId(String prefix) {
+        return prefix + "_" + UUID.randomUUID().toString().replace("-", "");
     }
 
     private static void addChatLogprob(ObjectNode listed, CompletionModel.Token token) {

@@ -36,20 +36,8 @@ final class CompletionEndpoint {
         try {
             new CompletionEndpoint(model, chat, fields, responder).run();
         } catch (GenerationException e) {
-            String message = e.problem() + "; " + e.remedy();
-            throw switch (e.reason()) {
-                case CONTEXT_EXCEEDED -> ApiError.contextExceeded(promptField(chat), message);
-                case MODEL_UNSUPPORTED -> new ApiError(400, "model_not_supported", "model", message);
-                case CACHE_FULL -> new ApiError(429, "rate_limit_exceeded", null, message);
-                // The request's reader has checked all other settings.
-                case SETTINGS_INVALID -> new ApiError(400, "invalid_value", "logit_bias", message);
-                case PROMPT_INVALID -> new ApiError(400, "invalid_value", promptField(chat), message);
-            };
+            throw ApiError.generation(chat ? "messages" : "prompt", e);
         }
-    }
-
-    private static String promptField(boolean chat) {
-        return chat ? "messages" : "prompt";
     }
 
     private void run() {

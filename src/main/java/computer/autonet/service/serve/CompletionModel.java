@@ -4,6 +4,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.language.OutputGrammar;
+import computer.autonet.port.language.SamplingControls;
 import computer.autonet.port.language.ToolChat;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,21 @@ interface CompletionModel extends AutoCloseable {
         Result generate(
                 GenerationSettings settings, boolean logprobs, BooleanSupplier cancelled, Consumer<Token> listener);
 
+        /** A view that generates only texts of this grammar. */
+        default Prompt restrictedTo(OutputGrammar grammar) {
+            throw needsLocalModel(ResponseFormat.FIELD);
+        }
+
+        /** Whether the prompt ends with the tag that opens reasoning, as DeepSeek-R1's does. */
+        default boolean opensReasoning() {
+            return false;
+        }
+
+        /** This prompt, followed by the end tag if it {@link #opensReasoning}. */
+        default Prompt withReasoningClosed() {
+            return this;
+        }
+
         /** Scores the tokens only if {@code logprobs}, and lists {@code top} alternatives for each. */
         default Echo echo(boolean logprobs, int top, BooleanSupplier cancelled) {
             throw needsLocalModel("echo");
@@ -62,9 +78,19 @@ interface CompletionModel extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** A view that generates only texts of this grammar. */
-    default CompletionModel restrictedTo(OutputGrammar grammar) {
-        throw needsLocalModel(ResponseFormat.FIELD);
+    /** What the model's makers recommend. */
+    default SamplingControls defaultControls() {
+        return SamplingControls.NONE;
+    }
+
+    /** Whether the chat template reads {@link ChatPrompt#THINKING}. */
+    default boolean switchesReasoning() {
+        return false;
+    }
+
+    /** Refuses a parameter unless the model runs in this process. */
+    default void requireLocal(String parameter) {
+        throw needsLocalModel(parameter);
     }
 
     static ApiError needsLocalModel(String parameter) {
@@ -73,7 +99,7 @@ interface CompletionModel extends AutoCloseable {
 
     Prompt chat(List<ChatTurn> turns);
 
-    /** Needs a {@link #toolFormat}. */
+    /** Tools and calls need a {@link #toolFormat}. */
     default Prompt chat(ToolChat chat) {
         throw needsLocalModel("tools");
     }

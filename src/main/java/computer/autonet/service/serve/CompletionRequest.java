@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.grammar.GrammarRule;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.language.LogitAdjustments;
+import computer.autonet.port.language.SamplingControls;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +25,7 @@ record CompletionRequest(
         boolean logprobs,
         boolean echo,
         boolean generates,
-        Optional<OfferedTools> tools,
+        Optional<ChatPrompt> chatPrompt,
         boolean stream,
         boolean streamUsage) {
     /** LangChain sends batches of 20 prompts. */
@@ -44,13 +45,10 @@ record CompletionRequest(
             int maxTokens,
             Optional<Integer> topLogprobs,
             boolean echo,
-            Optional<OfferedTools> tools) {}
+            Optional<ChatPrompt> chatPrompt) {}
 
     static CompletionRequest chat(RequestFields fields, CompletionModel model, boolean ignoreOptionalTools) {
-        Optional<GrammarRule> format = ResponseFormat.read(fields);
-        Optional<OfferedTools> tools = OfferedTools.read(fields, model, ignoreOptionalTools, format);
-        CompletionModel restricted =
-                tools.map(OfferedTools::grammar).map(model::restrictedTo).orElseGet(() -> restrict(model, format));
+        ChatPrompt chat = ChatPrompt.read(fields, model, ignoreOptionalTools);
         int top = fields.integer("top_logprobs", 0, GenerationSettings.MAX_TOP_LOGPROBS)
                 .orElse(0);
         boolean logprobs = fields.flag("logprobs");
@@ -63,15 +61,15 @@ record CompletionRequest(
                 fields,
                 model,
                 new Task(
-                        List.of(RequestMessages.prompt(fields, restricted, tools)),
+                        List.of(chat.prompt()),
                         maxTokens,
                         logprobs ? Optional.of(top) : Optional.empty(),
                         false,
-                        tools));
+                        Optional.of(chat)));
     }
 
     static CompletionRequest text(RequestFields fields, CompletionModel model) {
-        CompletionModel restricted = restrict(model, ResponseFormat.read(fields));
+        Optional<GrammarRule> format = ResponseFormat.read(fields);
         JsonNode prompt = fields.required("prompt");
         List<JsonNode> prompts = prompt.path(0).isNumber() ? List.of(prompt) : fields.list("prompt", MAX_CHOICES);
         boolean echo = fields.flag("echo");
@@ -79,7 +77,9 @@ record CompletionRequest(
                 fields,
                 model,
                 new Task(
-                        prompts.stream().map(each -> prompt(each, restricted)).toList(),
+                        prompts.stream()
+                                .map(each -> restrict(prompt(each, model), format))
+                                .toList(),
                         fields.integer("max_tokens", echo ? 0 : 1, Integer.MAX_VALUE)
                                 .orElse(DEFAULT_TEXT_TOKENS),
                         fields.integer("logprobs", 0, GenerationSettings.MAX_TOP_LOGPROBS),
@@ -87,8 +87,9 @@ record CompletionRequest(
                         Optional.empty()));
     }
 
-    private static CompletionModel restrict(CompletionModel model, Optional<GrammarRule> format) {
-        return format.map(rule -> model.restrictedTo(rule.toGrammar(List.of()))).orElse(model);
+    private static CompletionModel.Prompt restrict(CompletionModel.Prompt prompt, Optional<GrammarRule> format) {
+        return format.map(rule -> prompt.restrictedTo(rule.toGrammar(List.of())))
+                .orElse(prompt);
     }
 
     private static int tokenLimit(RequestFields fields, String name, int otherwise) {
@@ -96,9 +97,12 @@ record CompletionRequest(
     }
 
     private static CompletionRequest read(RequestFields fields, CompletionModel model, Task task) {
+        double temperature = fields.number("temperature", 0, 2).orElseGet(model::defaultTemperature);
+        // A repeatable request keeps its text across releases, and earlier ones did not apply these defaults.
+        boolean repeatable = temperature == 0 || fields.optional("seed").isPresent();
         var settings = new GenerationSettings(
                 Math.max(1, task.maxTokens()),
-                fields.number("temperature", 0, 2).orElseGet(model::defaultTemperature),
+                temperature,
                 fields.number("top_p", 0, 1).orElseGet(model::defaultTopP),
                 fields.int64("seed").orElseGet(() -> ThreadLocalRandom.current().nextLong()),
                 fields.optional("stop").map(CompletionRequest::stopStrings).orElse(List.of()),
@@ -108,7 +112,8 @@ record CompletionRequest(
                         penalty(fields, "presence_penalty"),
                         fields.optional("logit_bias")
                                 .map(CompletionRequest::biases)
-                                .orElse(Map.of())));
+                                .orElse(Map.of())),
+                controls(fields, repeatable ? SamplingControls.NONE : model.defaultControls()));
         var request = new CompletionRequest(
                 task.prompts(),
                 fields.integer("n", 1, MAX_CHOICES / task.prompts().size()).orElse(1),
@@ -116,14 +121,14 @@ record CompletionRequest(
                 task.topLogprobs().isPresent(),
                 task.echo(),
                 task.maxTokens() > 0,
-                task.tools(),
+                task.chatPrompt(),
                 fields.flag("stream"),
                 fields.optional("stream_options")
                         .map(options ->
                                 RequestFields.nested(options, "stream_options").flag("include_usage"))
                         .orElse(false));
-        fields.ignore(
-                "user", "metadata", "safety_identifier", "prompt_cache_key", "service_tier", "parallel_tool_calls");
+        fields.ignoreLabels();
+        fields.ignore("parallel_tool_calls");
         fields.ignoreIf(value -> value.isContainerNode() && value.isEmpty(), "tools");
         fields.ignoreIf(value -> value.isBoolean() && !value.asBoolean(), "echo", "store");
         fields.ignoreIf(value -> value.asText().matches("none|auto"), "tool_choice");
@@ -136,6 +141,15 @@ record CompletionRequest(
                             + " log probabilities");
         }
         return request;
+    }
+
+    /** Clients of vLLM turn top-k off with -1. */
+    private static SamplingControls controls(RequestFields fields, SamplingControls defaults) {
+        return new SamplingControls(
+                Math.max(0, fields.integer("top_k", -1, Integer.MAX_VALUE).orElse(defaults.topK())),
+                fields.number("min_p", 0, 1).orElse(defaults.minP()),
+                fields.number("repetition_penalty", SamplingControls.MIN_PENALTY, SamplingControls.MAX_PENALTY)
+                        .orElse(defaults.repetitionPenalty()));
     }
 
     private long echoedLogprobs() {
@@ -195,5 +209,11 @@ record CompletionRequest(
     /** Each further sample of a prompt takes the next seed. */
     GenerationSettings settingsOf(int sample) {
         return settings.withSeed(settings.seed() + sample);
+    }
+
+    ReplyParser newParser() {
+        return chatPrompt
+                .map(ChatPrompt::newParser)
+                .orElseGet(() -> new ReplyParser(ReasoningMode.NONE, ToolCallParser.withoutCalls()));
     }
 }

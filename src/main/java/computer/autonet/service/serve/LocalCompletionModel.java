@@ -4,21 +4,44 @@ import computer.autonet.base.Bytes;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.GeneratedText;
 import computer.autonet.port.language.GeneratedToken;
+import computer.autonet.port.language.GenerationException;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.language.OutputGrammar;
+import computer.autonet.port.language.SamplingControls;
 import computer.autonet.port.language.TextGenerator;
 import computer.autonet.port.language.ToolChat;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Generates text in this process. */
-record LocalCompletionModel(TextGenerator generator, Optional<ToolCallFormat> toolFormat) implements CompletionModel {
+record LocalCompletionModel(TextGenerator generator, Optional<ToolCallFormat> toolFormat, boolean switchesReasoning)
+        implements CompletionModel {
+    /** Enough for a start tag and the space after it, even with one token for each byte. */
+    private static final int TAG_TOKENS = 16;
+
     /** A server has at most one API key, so all its clients share one prefix cache. */
     LocalCompletionModel(TextGenerator generator) {
-        this(generator.withPrefixCache(""), ToolCallFormat.of(generator::renderChat));
+        this(generator.withPrefixCache(""), ToolCallFormat.of(generator::renderChat), readsThinkingVariable(generator));
+    }
+
+    private static boolean readsThinkingVariable(TextGenerator generator) {
+        try {
+            return !renderProbe(generator, true).equals(renderProbe(generator, false));
+        } catch (GenerationException noUsableTemplate) {
+            return false;
+        }
+    }
+
+    private static String renderProbe(TextGenerator generator, boolean thinking) {
+        return generator.renderChat(new ToolChat(
+                "[" + ToolCallFormat.PROBE_QUESTION + "]",
+                "[]",
+                "{\"" + ChatPrompt.THINKING + "\": " + thinking + "}"));
     }
 
     @Override
@@ -42,9 +65,12 @@ record LocalCompletionModel(TextGenerator generator, Optional<ToolCallFormat> to
     }
 
     @Override
-    public CompletionModel restrictedTo(OutputGrammar grammar) {
-        return new LocalCompletionModel(generator.restrictedTo(grammar), toolFormat);
+    public SamplingControls defaultControls() {
+        return generator.defaultControls();
     }
+
+    @Override
+    public void requireLocal(String parameter) {}
 
     @Override
     public Prompt chat(List<ChatTurn> turns) {
@@ -58,19 +84,21 @@ record LocalCompletionModel(TextGenerator generator, Optional<ToolCallFormat> to
 
     @Override
     public Prompt text(String text) {
-        return new LocalPrompt(generator.encode(text), Optional.of(text));
+        return new LocalPrompt(generator, generator.encode(text), Optional.of(text));
     }
 
     @Override
     public Prompt tokens(int[] ids) {
-        return new LocalPrompt(ids, Optional.empty());
+        return new LocalPrompt(generator, ids, Optional.empty());
     }
 
     private final class LocalPrompt implements Prompt {
+        private final TextGenerator view;
         private final int[] ids;
         private final Optional<String> text;
 
-        LocalPrompt(int[] ids, Optional<String> text) {
+        LocalPrompt(TextGenerator view, int[] ids, Optional<String> text) {
+            this.view = view;
             this.ids = ids;
             this.text = text;
             // A cancelled generation only checks its prompt. So a batch with a bad one fails before its stream begins.
@@ -81,13 +109,46 @@ record LocalCompletionModel(TextGenerator generator, Optional<ToolCallFormat> to
         public Result generate(
                 GenerationSettings settings, boolean logprobs, BooleanSupplier cancelled, Consumer<Token> listener) {
             List<Token> tokens = new ArrayList<>();
-            GeneratedText result = generator.generate(ids, settings, cancelled, generated -> {
+            GeneratedText result = view.generate(ids, settings, cancelled, generated -> {
                 Token token = token(generated);
                 tokens.add(token);
                 listener.accept(token);
             });
             return new Result(
                     result.text(), tokens, result.finish() == GeneratedText.Finish.LENGTH, ids.length, tokens.size());
+        }
+
+        @Override
+        public Prompt restrictedTo(OutputGrammar grammar) {
+            return new LocalPrompt(generator.restrictedTo(grammar), ids, text);
+        }
+
+        /** A tag before the last special token belongs to a message. */
+        @Override
+        public boolean opensReasoning() {
+            int from = ids.length;
+            while (from > Math.max(0, ids.length - TAG_TOKENS) && isText(ids[from - 1])) {
+                from--;
+            }
+            return generator
+                    .decode(Arrays.copyOfRange(ids, from, ids.length))
+                    .stripTrailing()
+                    .endsWith(ReasoningMode.START_TAG);
+        }
+
+        @Override
+        public Prompt withReasoningClosed() {
+            if (!opensReasoning()) {
+                return this;
+            }
+            IntStream end = IntStream.of(generator.encode("\n" + ReasoningMode.END_TAG + "\n\n"))
+                    .filter(this::isText);
+            return new LocalPrompt(
+                    view, IntStream.concat(IntStream.of(ids), end).toArray(), Optional.empty());
+        }
+
+        private boolean isText(int id) {
+            return generator.tokenBytes(id).length > 0;
         }
 
         @Override

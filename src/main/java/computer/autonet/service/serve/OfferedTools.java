@@ -48,7 +48,7 @@ record OfferedTools(
         }
         boolean required = mode.equals("required");
         if (fields.optional("tools")
-                .filter(tools -> !tools.isContainerNode() || !tools.isEmpty())
+                .filter(given -> !given.isContainerNode() || !given.isEmpty())
                 .isEmpty()) {
             if (required) {
                 throw ApiError.invalid("tool_choice", "auto or none when there are no 'tools'");
@@ -64,11 +64,12 @@ record OfferedTools(
                         "tools",
                         "they need a model that runs on this server and has tools in its chat template; leave them out"
                                 + (required ? "" : ", or start the server with --ignore-optional-tools")));
-        ArrayNode definitions = definitions(fields.list("tools", MAX_TOOLS));
+        List<JsonNode> tools = fields.list("tools", MAX_TOOLS);
+        ArrayNode definitions = definitions(tools);
         return Optional.of(new OfferedTools(
                 format,
                 definitions,
-                arguments(definitions, named),
+                arguments(tools, definitions, named),
                 required,
                 fields.optional("parallel_tool_calls").isEmpty() || fields.flag("parallel_tool_calls"),
                 content));
@@ -105,22 +106,27 @@ record OfferedTools(
                     .put("description", function.text("description").orElse(""));
             definition.putObject("parameters").put("type", "object").putObject("properties");
             function.optional("parameters").ifPresent(schema -> definition.set("parameters", schema));
-            // Arguments always follow their schema.
-            function.ignore("strict");
+            function.flag("strict");
             function.refuseUnread();
         }
         return definitions;
     }
 
-    private static Map<String, GrammarRule> arguments(ArrayNode definitions, Optional<String> named) {
-        var compiler = new SchemaCompiler();
+    private static Map<String, GrammarRule> arguments(
+            List<JsonNode> tools, ArrayNode definitions, Optional<String> named) {
+        var strict = new SchemaCompiler();
+        var lenient = SchemaCompiler.lenient();
         Map<String, GrammarRule> arguments = new LinkedHashMap<>();
         for (int i = 0; i < definitions.size(); i++) {
             JsonNode function = definitions.get(i).get("function");
             String name = function.get("name").asText();
+            JsonNode schema = function.get("parameters");
+            // The strict compiler also refuses what is no schema at all.
+            boolean isStrict =
+                    tools.get(i).at("/function/strict").asBoolean() || !(schema.isObject() || schema.isBoolean());
             try {
                 if (named.orElse(name).equals(name)) {
-                    arguments.put(name, compiler.arguments(function.get("parameters")));
+                    arguments.put(name, (isStrict ? strict : lenient).arguments(schema));
                 }
             } catch (SchemaException e) {
                 throw ApiError.schema("tools[" + i + "].function.parameters", e);

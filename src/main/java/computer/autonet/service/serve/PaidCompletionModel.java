@@ -6,6 +6,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.LogitAdjustments;
+import computer.autonet.port.language.SamplingControls;
 import computer.autonet.port.training.ExampleSchema;
 import java.util.Base64;
 import java.util.List;
@@ -46,7 +47,7 @@ record PaidCompletionModel(MarketBackend market) implements CompletionModel {
 
     private Prompt prompt(ObjectNode prompt) {
         return (settings, logprobs, cancelled, listener) -> {
-            refuse(settings.adjustments());
+            refuse(settings.adjustments(), settings.controls());
             ObjectNode request = prompt.deepCopy()
                     .put("max_tokens", settings.maxTokens())
                     .put("temperature", settings.temperature())
@@ -65,15 +66,18 @@ record PaidCompletionModel(MarketBackend market) implements CompletionModel {
     }
 
     /** A market's request has no field for these, so a provider would ignore them. */
-    private static void refuse(LogitAdjustments adjustments) {
-        if (adjustments.frequencyPenalty() != 0) {
-            throw CompletionModel.needsLocalModel("frequency_penalty");
-        }
-        if (adjustments.presencePenalty() != 0) {
-            throw CompletionModel.needsLocalModel("presence_penalty");
-        }
-        if (!adjustments.bias().isEmpty()) {
-            throw CompletionModel.needsLocalModel("logit_bias");
+    private static void refuse(LogitAdjustments adjustments, SamplingControls controls) {
+        refuseIf(adjustments.frequencyPenalty() != 0, "frequency_penalty");
+        refuseIf(adjustments.presencePenalty() != 0, "presence_penalty");
+        refuseIf(!adjustments.bias().isEmpty(), "logit_bias");
+        refuseIf(controls.topK() != 0, "top_k");
+        refuseIf(controls.minP() != 0, "min_p");
+        refuseIf(controls.repetitionPenalty() != 1, "repetition_penalty");
+    }
+
+    private static void refuseIf(boolean given, String parameter) {
+        if (given) {
+            throw CompletionModel.needsLocalModel(parameter);
         }
     }
 

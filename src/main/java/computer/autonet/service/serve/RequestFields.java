@@ -38,6 +38,10 @@ final class RequestFields {
         this.prefix = prefix;
     }
 
+    static RequestFields of(JsonNode request) {
+        return new RequestFields(request, "");
+    }
+
     static RequestFields parse(byte[] body) {
         try {
             return new RequestFields(JSON.readTree(JsonBody.text(body, ContentTypes.APPLICATION_JSON)), "");
@@ -89,8 +93,11 @@ final class RequestFields {
                 .orElse(false);
     }
 
-    Optional<Double> number(String name, int min, int max) {
-        return checked(name, value -> isBetween(value, min, max), "a number from " + min + " to " + max)
+    Optional<Double> number(String name, Number min, Number max) {
+        return checked(
+                        name,
+                        value -> isBetween(value, min.doubleValue(), max.doubleValue()),
+                        "a number from " + min + " to " + max)
                 .map(JsonNode::asDouble);
     }
 
@@ -107,7 +114,7 @@ final class RequestFields {
                 .map(JsonNode::asLong);
     }
 
-    private static boolean isBetween(JsonNode value, int min, int max) {
+    private static boolean isBetween(JsonNode value, double min, double max) {
         return value.isNumber() && value.asDouble() >= min && value.asDouble() <= max;
     }
 
@@ -126,6 +133,11 @@ final class RequestFields {
     /** Accepts fields that do not influence the answer. */
     void ignore(String... names) {
         read.addAll(List.of(names));
+    }
+
+    /** Accepts the fields with which clients label a generation. */
+    void ignoreLabels() {
+        ignore("user", "metadata", "safety_identifier", "prompt_cache_key", "service_tier");
     }
 
     /** Accepts unsupported fields at the value that turns them off, which many clients always send. */

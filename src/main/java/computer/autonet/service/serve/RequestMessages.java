@@ -17,7 +17,8 @@ import java.util.Optional;
 
 /** Checks a request's {@code messages}, and puts them into the form that the model's chat template reads. */
 final class RequestMessages {
-    private static final int MAX_MESSAGES = 2_048;
+    static final int MAX_MESSAGES = 2_048;
+    static final String REASONING = "reasoning_content";
 
     private final CompletionModel model;
     private final ArrayNode messages = JsonNodeFactory.instance.arrayNode();
@@ -29,10 +30,11 @@ final class RequestMessages {
         this.model = model;
     }
 
-    static CompletionModel.Prompt prompt(RequestFields fields, CompletionModel model, Optional<OfferedTools> tools) {
+    static CompletionModel.Prompt prompt(
+            RequestFields fields, CompletionModel model, Optional<OfferedTools> tools, ObjectNode variables) {
         var chat = new RequestMessages(model);
         fields.list("messages", MAX_MESSAGES).forEach(chat::add);
-        if (tools.isEmpty() && chat.callIds.isEmpty()) {
+        if (tools.isEmpty() && chat.callIds.isEmpty() && variables.isEmpty()) {
             return model.chat(chat.messages
                     .valueStream()
                     .map(message -> new ChatTurn(
@@ -41,7 +43,8 @@ final class RequestMessages {
         }
         return model.chat(new ToolChat(
                 chat.messages.toString(),
-                tools.map(offered -> offered.definitions().toString()).orElse("[]")));
+                tools.map(offered -> offered.definitions().toString()).orElse("[]"),
+                variables.toString()));
     }
 
     private void add(JsonNode given) {
@@ -60,8 +63,15 @@ final class RequestMessages {
         fields.ignore("content", "name", "annotations", "parsed");
         fields.ignoreIf(value -> calls || value.isEmpty(), "tool_calls");
         fields.ignoreIf(value -> result, "tool_call_id");
+        if (role.equals("assistant")) {
+            // Templates show earlier reasoning between the tool calls of one task. Some clients use the shorter name.
+            Optional<String> reasoning = fields.text("reasoning");
+            fields.text(REASONING).or(() -> reasoning).ifPresent(text -> message.put(REASONING, text));
+        }
         fields.refuseUnread();
-        message.put("content", calls && fields.optional("content").isEmpty() ? "" : content(fields, path));
+        message.put(
+                "content",
+                (calls || message.has(REASONING)) && fields.optional("content").isEmpty() ? "" : content(fields, path));
         if (calls) {
             List<JsonNode> list = fields.list("tool_calls", OfferedTools.MAX_TOOLS);
             for (int i = 0; i < list.size(); i++) {
@@ -94,13 +104,7 @@ final class RequestMessages {
         RequestFields call = RequestFields.nested(given, path);
         RequestFields function = RequestFields.nested(call.required("function"), path + ".function");
         String name = OfferedTools.name(function, path + ".function");
-        String arguments =
-                function.text("arguments").filter(text -> !text.isBlank()).orElse("{}");
-        try {
-            RequestFields.parse(arguments.getBytes(UTF_8));
-        } catch (ApiError e) {
-            throw ApiError.invalid(path + ".function.arguments", "the text of a JSON object");
-        }
+        String arguments = arguments(function, path + ".function");
         int number = callIds.size() + 1;
         String id = callIds.computeIfAbsent(
                 call.required("id").asText(), unused -> String.format(Locale.ROOT, "call%05d", number));
@@ -117,5 +121,17 @@ final class RequestMessages {
                     .put("name", name)
                     .put("arguments", arguments);
         }
+    }
+
+    /** The arguments of an earlier call. */
+    static String arguments(RequestFields function, String path) {
+        String arguments =
+                function.text("arguments").filter(text -> !text.isBlank()).orElse("{}");
+        try {
+            RequestFields.parse(arguments.getBytes(UTF_8));
+        } catch (ApiError e) {
+            throw ApiError.invalid(path + ".arguments", "the text of a JSON object");
+        }
+        return arguments;
     }
 }

@@ -6,22 +6,25 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
 
 /**
- * Runs a fixed number of requests at once, in order. A request takes its place before its body is read, which bounds memory.
- * One whose client reads too slowly keeps its place and its thread, but no longer counts as running.
+ * Runs a fixed number of requests at once, in order. A request holds a place from the end of its body to the end of its
+ * computation, so a client that sends or reads slowly holds none. All bodies share the memory of one largest body for each place.
  */
 public final class RequestQueue {
     private static final long SHUTDOWN_SECONDS = 10;
 
     private final Semaphore places;
+    private final AtomicLong freeBodyBytes;
     private final ThreadPoolExecutor workers;
 
     public RequestQueue(int parallel, int waiting) {
         places = new Semaphore(parallel + waiting);
+        freeBodyBytes = new AtomicLong((long) (parallel + waiting) * ApiRoutes.MAX_BODY_BYTES);
         workers = new ThreadPoolExecutor(
                 parallel,
                 parallel,
@@ -31,19 +34,30 @@ public final class RequestQueue {
                 DaemonThreads.named("autonet-serve"));
     }
 
-    /** Reads the body and queues {@code handler}, or throws status 429. */
-    void submit(ApiResponder responder, Supplier<CompletionStage<byte[]>> body, Consumer<byte[]> handler) {
+    /** Reads the body and queues {@code handler}, or refuses with status 429. {@code body} reports each part's size before keeping it. */
+    void submit(ApiResponder responder, Function<IntConsumer, CompletionStage<byte[]>> body, Consumer<byte[]> handler) {
         dropDisconnected();
-        if (!places.tryAcquire()) {
-            throw new ApiError(429, "rate_limit_exceeded", null, "the server's queue is full; try again shortly");
-        }
-        var unused = body.get()
-                .thenAccept(bytes -> workers.execute(new QueuedRequest(responder, () -> handler.accept(bytes))))
+        requireRoom(places.availablePermits() > 0);
+        var reserved = new AtomicLong();
+        var unused = body.apply(size -> {
+                    reserved.addAndGet(size);
+                    requireRoom(freeBodyBytes.addAndGet(-size) >= 0);
+                })
+                .thenAccept(bytes -> {
+                    requireRoom(places.tryAcquire());
+                    workers.execute(new QueuedRequest(responder, reserved.get(), () -> handler.accept(bytes)));
+                })
                 .exceptionally(failure -> {
-                    places.release();
+                    freeBodyBytes.addAndGet(reserved.get());
                     responder.fail(failure);
                     return null;
                 });
+    }
+
+    private static void requireRoom(boolean room) {
+        if (!room) {
+            throw new ApiError(429, "rate_limit_exceeded", null, "the server's queue is full; try again shortly");
+        }
     }
 
     private void dropDisconnected() {
@@ -51,7 +65,7 @@ public final class RequestQueue {
             if (waiting instanceof QueuedRequest request
                     && request.responder.isDisconnected()
                     && workers.remove(request)) {
-                places.release();
+                request.release();
                 request.responder.fail(ApiError.disconnected());
             }
         }
@@ -74,20 +88,13 @@ public final class RequestQueue {
         }
     }
 
-    private synchronized void addThreads(int change) {
-        int threads = workers.getCorePoolSize() + change;
-        // The core size must never exceed the maximum.
-        workers.setMaximumPoolSize(Math.max(threads, workers.getCorePoolSize()));
-        workers.setCorePoolSize(threads);
-        workers.setMaximumPoolSize(threads);
-    }
-
     private final class QueuedRequest implements Runnable {
         private final ApiResponder responder;
         private final Runnable handler;
-        private final AtomicBoolean replaced = new AtomicBoolean();
+        private final long bodyBytes;
 
-        QueuedRequest(ApiResponder responder, Runnable handler) {
+        QueuedRequest(ApiResponder responder, long bodyBytes, Runnable handler) {
+            this.bodyBytes = bodyBytes;
             this.responder = responder;
             this.handler = handler;
         }
@@ -95,23 +102,18 @@ public final class RequestQueue {
         @Override
         public void run() {
             try {
-                responder.whenBehind(this::replaceThread);
                 responder.requireConnected();
                 handler.run();
             } catch (RuntimeException | LinkageError | VirtualMachineError e) {
                 responder.fail(e);
             } finally {
-                if (replaced.getAndSet(true)) {
-                    addThreads(-1);
-                }
-                places.release();
+                release();
             }
         }
 
-        private void replaceThread() {
-            if (!replaced.getAndSet(true)) {
-                addThreads(1);
-            }
+        void release() {
+            freeBodyBytes.addAndGet(bodyBytes);
+            places.release();
         }
     }
 }

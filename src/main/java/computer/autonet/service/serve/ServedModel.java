@@ -41,6 +41,7 @@ public record ServedModel(
         return Stream.of(
                         generator.filter(CompletionModel::hasChatTemplate).map(any -> ApiRoutes.CHAT),
                         generator.map(any -> ApiRoutes.COMPLETIONS),
+                        generator.filter(CompletionModel::hasChatTemplate).map(any -> ApiRoutes.RESPONSES),
                         embeddings.map(any -> ApiRoutes.EMBEDDINGS),
                         predictions.map(any -> ApiRoutes.PREDICT))
                 .flatMap(Optional::stream)

@@ -37,7 +37,7 @@ enum ToolCallFormat {
     private static final String PROBE_TOOLS = """
             [{"type": "function", "function": {"name": "probe_tool", "description": "Probes.", "parameters":
               {"type": "object", "properties": {"key": {"type": "string", "description": "A key."}}}}}]""";
-    private static final String PROBE_QUESTION = "{\"role\": \"user\", \"content\": \"Hello\"}";
+    static final String PROBE_QUESTION = "{\"role\": \"user\", \"content\": \"Hello\"}";
     private static final String PROBE_CALL = """
             {"role": "assistant", "content": "", "tool_calls": [{"id": "probe0001", "type": "function",
               "function": {"name": "probe_tool", "arguments": "{\\"key\\": \\"probe_value\\"}"}}]},

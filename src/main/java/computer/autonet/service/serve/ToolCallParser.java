@@ -35,6 +35,10 @@ final class ToolCallParser {
         this.start = start;
     }
 
+    static ToolCallParser withoutCalls() {
+        return new ToolCallParser(Optional.empty(), Optional.empty());
+    }
+
     /** The {@code last} piece releases all content. */
     Parts read(String piece, boolean last) {
         if (inCalls) {
@@ -50,7 +54,11 @@ final class ToolCallParser {
             return new Parts(text.substring(0, found).stripTrailing(), readCalls(text.substring(found)));
         }
         start = start.filter(prefix -> prefix.startsWith(text));
-        int end = last ? text.length() : start.isPresent() ? 0 : finalLength(text);
+        int end = last
+                ? text.length()
+                : start.isPresent()
+                        ? 0
+                        : marker.map(awaited -> lengthBefore(awaited, text)).orElse(text.length());
         held = text.substring(end);
         return new Parts(text.substring(0, end), List.of());
     }
@@ -60,15 +68,13 @@ final class ToolCallParser {
         return calls > 0 && !inArguments;
     }
 
-    private int finalLength(String text) {
-        return marker.map(awaited -> {
-                    int possible = IntStream.rangeClosed(Math.max(0, text.length() - awaited.length()), text.length())
-                            .filter(at -> awaited.regionMatches(0, text, at, text.length() - at))
-                            .findFirst()
-                            .orElseThrow();
-                    return text.substring(0, possible).stripTrailing().length();
-                })
-                .orElse(text.length());
+    /** The length of a text without an ending that may become this marker, and without the space before that. */
+    static int lengthBefore(String marker, String text) {
+        int possible = IntStream.rangeClosed(Math.max(0, text.length() - marker.length()), text.length())
+                .filter(at -> marker.regionMatches(0, text, at, text.length() - at))
+                .findFirst()
+                .orElseThrow();
+        return text.substring(0, possible).stripTrailing().length();
     }
 
     private List<CallPart> readCalls(String text) {

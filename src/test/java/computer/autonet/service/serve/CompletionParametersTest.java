@@ -119,6 +119,28 @@ class CompletionParametersTest {
     }
 
     @Test
+    void topKMinPAndTheRepetitionPenaltyApplyAndTheModelRecommendsThem() throws IOException {
+        String greedy = text("'prompt':'a','temperature':0");
+        String seeded = "'prompt':'a','seed':1,'temperature':2";
+        assertThat(text(seeded + ",'top_k':1"))
+                .isEqualTo(text(seeded + ",'min_p':1"))
+                .isEqualTo(greedy);
+        assertThat(text(seeded + ",'top_k':-1,'min_p':0,'repetition_penalty':1"))
+                .isEqualTo(text(seeded))
+                .isNotEqualTo(greedy);
+
+        Path model = TinyLlama.write(folder.resolve("narrow"));
+        Files.writeString(model.resolve("generation_config.json"), "{\"top_k\": 1, \"repetition_penalty\": 5}");
+        try (var narrow = ServerUnderTest.start(model)) {
+            assertThat(narrow.answer("/completions", "{'prompt':'a'}")
+                            .at("/choices/0/text")
+                            .asText())
+                    .isEqualTo(text("'prompt':'a','temperature':0,'repetition_penalty':5"))
+                    .isNotEqualTo(greedy);
+        }
+    }
+
+    @Test
     void jsonModeWritesObjectsForABatchOfTwentyPrompts() throws IOException {
         List<String> texts = server.answer(
                         "/completions",
@@ -169,6 +191,9 @@ class CompletionParametersTest {
             'logit_bias':{'1':101} | invalid_value logit_bias
             'logit_bias':[1] | invalid_value logit_bias
             'presence_penalty':2.5 | invalid_value presence_penalty
+            'top_k':1.5 | invalid_value top_k
+            'min_p':2 | invalid_value min_p
+            'repetition_penalty':0 | invalid_value repetition_penalty
             'n':33 | invalid_value n
             'response_format':{'type':'xml'} | unsupported_parameter response_format
             'response_format':{'type':'json_schema'} | invalid_value response_format.json_schema.schema

@@ -11,8 +11,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.http.HttpRequest;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -42,8 +42,8 @@ class ModelServerTest {
                     Patience.await("a cancellation", 30, cancelled);
                     cancellations.incrementAndGet();
                 } else if (text.equals("flooding")) {
-                    // The listener throws when the client has gone.
-                    for (int i = 0; i < 10_000; i++) {
+                    // More than the sockets' buffers hold.
+                    for (int i = 0; i < 200; i++) {
                         listener.accept(new Token("a".repeat(50_000), Bytes.EMPTY, 0, List.of()));
                     }
                 } else if (text.equals("failing")) {
@@ -65,7 +65,7 @@ class ModelServerTest {
 
         @Override
         public Prompt chat(List<ChatTurn> turns) {
-            throw new UnsupportedOperationException();
+            return text(turns.get(0).content());
         }
 
         @Override
@@ -106,14 +106,49 @@ class ModelServerTest {
     }
 
     @Test
-    void aClientThatDoesNotReadHoldsUpNoOther() throws IOException {
-        Socket slow = send("localhost", "keep-alive", "flooding", true);
-        Patience.await("the generation", 20, () -> started.get() == 1);
-        var request = server.request("/completions")
-                .timeout(Duration.ofSeconds(30))
-                .POST(HttpRequest.BodyPublishers.ofString("{\"prompt\":\"short\"}"));
-        assertThat(ServerUnderTest.send(request).statusCode()).isEqualTo(200);
-        slow.close();
+    void clientsThatDoNotReadHoldNoPlaceAndLaterGetEverything() throws IOException {
+        List<Socket> slow = new ArrayList<>();
+        while (slow.size() < 3) {
+            slow.add(send("localhost", "close", "flooding", true));
+            Patience.await("the generation", 20, () -> started.get() == slow.size());
+        }
+        server.answer("/completions", "{'prompt':'short'}");
+        for (Socket client : slow) {
+            try (client) {
+                String stream = new String(client.getInputStream().readAllBytes(), UTF_8);
+                assertThat(stream.lines()
+                                .filter(line -> line.startsWith("data: "))
+                                .count())
+                        .isEqualTo(203);
+            }
+        }
+    }
+
+    @Test
+    void clientsThatWithholdTheirBodiesHoldNoPlace() throws IOException {
+        List<Socket> slow = new ArrayList<>();
+        while (slow.size() < 3) {
+            var client =
+                    new Socket(InetAddress.getLoopbackAddress(), server.url().getPort());
+            slow.add(client);
+            client.setSoTimeout(60_000);
+            client.getOutputStream()
+                    .write(
+                            "POST /v1/completions HTTP/1.1\r\nHost: localhost\r\nExpect: 100-continue\r\nContent-Length: 9\r\n\r\n"
+                                    .getBytes(UTF_8));
+            assertThat(client.getInputStream().readNBytes(12)).asString(UTF_8).isEqualTo("HTTP/1.1 100");
+        }
+        server.answer("/completions", "{'prompt':'short'}");
+        for (Socket client : slow) {
+            client.close();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"io.tcp.register-timeout", "stream.materializer.subscription-timeout.timeout", "logger-startup-timeout"
+    })
+    void node18AFreshServerHasAMinuteToLoadItsClasses(String timeout) {
+        assertThat(ModelServer.config().getDuration("pekko." + timeout)).isEqualTo(Duration.ofMinutes(1));
     }
 
     @Test
@@ -150,5 +185,9 @@ class ModelServerTest {
                         .body())
                 .contains("\"text\":\"a\"")
                 .endsWith("\"code\":\"unavailable\"}}\n\n");
+        assertThat(server.post("/responses", "{'input':'failing','stream':true}")
+                        .body())
+                .contains("event: error\ndata: {\"error\":{")
+                .endsWith("\"type\":\"error\",\"param\":null,\"code\":\"unavailable\",\"sequence_number\":5}\n\n");
     }
 }

@@ -262,7 +262,7 @@ class ServeCommandTest {
             /predict | {'model':'penguins','input':[{'wings':2}]} | 400 invalid_value input
             /predict | {'model':'colours','input':['AAAA']} | 400 invalid_value input
             /predict | {'model':'colours','input':['photo.png']} | 400 invalid_value input
-            /responses | {} | 404 unknown_url null
+            /assistants | {} | 404 unknown_url null
             """)
     void badRequestsGetOpenAiErrors(String path, String body, String expected) throws IOException {
         var response = server.post(path, body.replace("LONG", "a".repeat(256)));

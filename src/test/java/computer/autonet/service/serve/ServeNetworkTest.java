@@ -100,10 +100,21 @@ class ServeNetworkTest {
                             .get(0)
                             .at("/choices/0/delta"))
                     .isEqualTo(expected.at("/choices/0/message"));
+            assertThat(paid.answer(
+                                    "/responses",
+                                    chat.replace("messages", "input").replace("max_tokens", "max_output_tokens")
+                                            + "'store':false}")
+                            .at("/output/0/content/0/text"))
+                    .isEqualTo(expected.at("/choices/0/message/content"));
             for (String field : List.of(
                     "'frequency_penalty':1",
                     "'presence_penalty':1",
                     "'logit_bias':{'1':1}",
+                    "'top_k':1",
+                    "'min_p':0.1",
+                    "'repetition_penalty':2",
+                    "'reasoning_effort':'none'",
+                    "'chat_template_kwargs':{'enable_thinking':false}",
                     "'tools':[{}]",
                     "'response_format':{'type':'json_object'}")) {
                 assertThat(error(paid.post("/chat/completions", chat + field + "}")))

@@ -159,7 +159,7 @@ class ToolCallsTest {
             hermes | "" | TOOLS,'tool_choice':{'type':'function','function':{'name':'x'}} | invalid_value tool_choice.function.name
             hermes | "" | 'tools':[{'type':'web_search'}] | invalid_value tools[0].type
             hermes | "" | 'tools':[{'type':'function','function':{'name':'a b'}}] | invalid_value tools[0].function.name
-            hermes | "" | 'tools':[{'type':'function','function':{'name':'a','parameters':{'type':'string'}}}] | unsupported_parameter tools[0].function.parameters
+            hermes | "" | 'tools':[{'type':'function','function':{'name':'a','strict':true,'parameters':{'type':'string'}}}] | unsupported_parameter tools[0].function.parameters
             hermes | ,{'role':'tool','tool_call_id':'x','content':''} | TOOLS | invalid_value messages[1].tool_call_id
             hermes | ,{'role':'assistant','tool_calls':[{'id':'x','function':{'name':'now','arguments':'{'}}]} | TOOLS | invalid_value messages[1].tool_calls[0].function.arguments
             plain  | ,{'role':'assistant','tool_calls':[{'id':'x','function':{'name':'now'}}]} | 'n':1 | unsupported_parameter messages[1].tool_calls

@@ -40,7 +40,16 @@ public final class ChatTemplate {
 
     /** Takes both arrays as transformers does: a call's {@code arguments} are an object. {@code tools} may be empty or missing. */
     public String render(JsonNode messages, JsonNode tools, boolean generationPrompt) {
-        var scope = new TemplateScope(BASE_BUDGET + budget(messages, 0) + budget(tools, 0));
+        return render(messages, tools, JSON.missingNode(), generationPrompt);
+    }
+
+    /** With an object of further variables, which cannot replace the standard ones. */
+    public String render(JsonNode messages, JsonNode tools, JsonNode variables, boolean generationPrompt) {
+        var scope = new TemplateScope(BASE_BUDGET
+                + budget(messages, 0)
+                + budget(tools, 0)
+                + (variables.isEmpty() ? 0 : budget(variables, 0)));
+        variables.forEachEntry((name, variable) -> scope.set(name, value(variable)));
         specialTokens.forEach(scope::set);
         scope.set("messages", value(messages));
         scope.set("add_generation_prompt", generationPrompt);
@@ -66,7 +75,8 @@ public final class ChatTemplate {
         if (depth > TemplateValues.MAX_DEPTH) {
             throw new GenerationException(
                     GenerationException.Reason.PROMPT_INVALID,
-                    "a tool or its arguments are nested more than " + TemplateValues.MAX_DEPTH + " levels deep",
+                    "a tool, its arguments or the template's variables are nested more than " + TemplateValues.MAX_DEPTH
+                            + " levels deep",
                     "flatten them");
         }
         long budget = depth == 1 ? BUDGET_PER_MESSAGE : 0;

@@ -132,15 +132,24 @@ public final class ChatTokenizer implements AutoCloseable {
 
     /** The prompt for the assistant's next message. */
     public int[] encodeChat(ToolChat chat) {
-        return encodeChat(ChatMessages.parse(chat.messages()), ChatMessages.parse(chat.tools()), true);
+        return encodeChat(
+                ChatMessages.parse(chat.messages()),
+                ChatMessages.parse(chat.tools()),
+                ChatMessages.parse(chat.variables()),
+                true);
     }
 
     /** Takes arrays in the form of OpenAI's API. A special token in any of their strings stays text. */
     public int[] encodeChat(JsonNode messages, JsonNode tools, boolean generationPrompt) {
+        return encodeChat(messages, tools, JSON.missingNode(), generationPrompt);
+    }
+
+    private int[] encodeChat(JsonNode messages, JsonNode tools, JsonNode variables, boolean generationPrompt) {
         String text = template(tools)
                 .render(
                         ChatMessages.mapStrings(ChatMessages.forTemplate(messages), this::cutSpecials),
                         ChatMessages.mapStrings(tools, this::cutSpecials),
+                        ChatMessages.mapStrings(variables, this::cutSpecials),
                         generationPrompt);
         return Stream.of(text.split(CUT, -1))
                 .flatMapToInt(piece -> Arrays.stream(encode(piece, false)))
@@ -154,7 +163,13 @@ public final class ChatTokenizer implements AutoCloseable {
 
     /** The text that {@link #encodeChat(ToolChat)} tokenizes. */
     public String renderChat(ToolChat chat) {
-        return renderChat(ChatMessages.parse(chat.messages()), ChatMessages.parse(chat.tools()), true);
+        JsonNode tools = ChatMessages.parse(chat.tools());
+        return template(tools)
+                .render(
+                        ChatMessages.forTemplate(ChatMessages.parse(chat.messages())),
+                        tools,
+                        ChatMessages.parse(chat.variables()),
+                        true);
     }
 
     /** The text that {@link #encodeChat(JsonNode, JsonNode, boolean)} tokenizes. */
