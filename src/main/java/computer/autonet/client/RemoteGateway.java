@@ -74,6 +74,7 @@ import computer.autonet.v1.WatchResponse;
 import io.grpc.Channel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.Status;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse;
 import io.grpc.okhttp.OkHttpChannelBuilder;
@@ -82,6 +83,7 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow.Publisher;
 import java.util.concurrent.TimeUnit;
@@ -194,7 +196,11 @@ public final class RemoteGateway implements GatewayApi, AutoCloseable {
 
     @Override
     public CompletionStage<Boolean> serves() {
-        return serves(calls, headers -> {});
+        // A reverse proxy may forward only the gateway's own service, and a worker would then never act.
+        return serves(calls, headers -> {})
+                .exceptionallyCompose(failure -> Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED
+                        ? getNetwork(GetNetworkRequest.getDefaultInstance()).thenApply(answered -> true)
+                        : CompletableFuture.failedFuture(failure));
     }
 
     static CompletionStage<Optional<String>> servingInstance(Channel channel) {

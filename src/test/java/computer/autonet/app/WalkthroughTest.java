@@ -76,7 +76,7 @@ class WalkthroughTest {
         owner.configuration = blocks.remove();
         owner.typeBlock();
         owner.configuration = blocks.remove();
-        assertThat(owner.typeBlock()).doesNotContain("warning");
+        assertThat(owner.typeBlock()).containsPattern("tls +true").doesNotContain("warning");
 
         site.startProxy();
         owner.send("bob.invite", bob);
@@ -87,7 +87,7 @@ class WalkthroughTest {
         federate(owner, List.of(alice, bob, carol));
 
         assertThat(blocks).isEmpty();
-        assertThat(site.log("access")).contains("/Submit", "/PutBlob", "/GetBlob");
+        assertThat(site.log("access")).contains("/Submit", "/PutBlob", "/GetBlob", "Health/Check HTTP/2.0\" 200");
     }
 
     private void train(Machine owner, Machine worker) throws Exception {

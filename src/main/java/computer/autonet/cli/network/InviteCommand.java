@@ -307,7 +307,10 @@ public final class InviteCommand implements Callable<Integer> {
                 .with("file", out)
                 .with("network", invitation.network())
                 .with("gateways", GatewayAddress.format(invitation.gateways()))
-                .with("tls", invitation.authority().isPresent())
+                .with(
+                        "tls",
+                        invitation.authority().isPresent()
+                                || invitation.gateways().stream().allMatch(HostPort::https))
                 .with("checkpoint", invitation.checkpoint())
                 .with("grant", invitation.grant())
                 .with("reserved", false)

@@ -143,7 +143,10 @@ public final class ProfileCommands implements Runnable {
                 .with("profile", profile.name())
                 .with("current", store.current().equals(Optional.of(profile.name())))
                 .with("gateways", GatewayAddress.format(profile.gateways()))
-                .with("tls", profile.authority().isPresent())
+                .with(
+                        "tls",
+                        profile.authority().isPresent()
+                                || profile.gateways().stream().allMatch(HostPort::https))
                 .with("identity", profile.identity())
                 .with("keystore", profile.keystore());
     }

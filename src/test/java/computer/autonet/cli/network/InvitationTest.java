@@ -9,7 +9,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
+import computer.autonet.base.HostPort;
 import computer.autonet.base.Identity;
+import computer.autonet.client.RemoteGateway;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.terminal.AddressFile;
 import computer.autonet.terminal.GatewayAddress;
@@ -309,5 +311,12 @@ class InvitationTest {
                 .isEqualTo(2);
         assertThat(refused(inviter, "network", "invite", "--list", "--grant=5")).startsWith("FLAG_INVALID");
         assertThat(refused(inviter, "network", "invite")).contains("--out");
+    }
+
+    @Test
+    void aGatewayWithoutTheHealthServiceCountsAsServingIfItAnswers() {
+        try (var gateway = RemoteGateway.at(HostPort.parse(network.gateway), Duration.ofMinutes(1))) {
+            assertThat(gateway.serves().toCompletableFuture().join()).isTrue();
+        }
     }
 }
