@@ -60,7 +60,7 @@ def _machine_cas() -> bytes:
     """gRPC's own roots, the system's, and those that the variables name. A missing file adds none."""
     found = [ssl.DER_cert_to_PEM_cert(der).encode() for der in ssl.create_default_context().get_ca_certs(True)]
     for name in (
-        Path(grpc.__file__).parent / "_cython/_credentials/roots.pem",
+        str(Path(grpc.__file__).parent / "_cython/_credentials/roots.pem"),
         ssl.get_default_verify_paths().openssl_cafile,
         *map(_variable, ("SSL_CERT_FILE", "REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE")),
     ):

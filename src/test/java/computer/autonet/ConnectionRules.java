@@ -25,8 +25,8 @@ final class ConnectionRules {
             "(ProxySelector|SSLContext|Authenticator)\\.setDefault"));
 
     private static final Map<String, Set<String>> ALLOWED = Map.of(
-            "it follows Outbound",
-            Set.of("OutboundHttp", "ChainConnection", "GrpcConnector", "RemoteGateway", "Redialling"),
+            "it follows Egress",
+            Set.of("EgressHttp", "ChainConnection", "GrpcConnector", "RemoteGateway", "Redialling"),
             "it stays on this machine",
             Set.of("CassandraServer", "JsonRpc", "Listeners", "LocalCloud", "RemoteOperator", "ServerProcess"),
             "it stays in the cluster, which has its own routes and CAs",
@@ -41,7 +41,7 @@ final class ConnectionRules {
                         .filter(type -> type.getAccessesFromSelf().stream().anyMatch(ConnectionRules::opens))
                         .map(type -> type.getName().replaceAll(".*\\.|\\$.*", ""))
                         .distinct())
-                .as("classes that open connections: use support.net.OutboundHttp or RemoteGateway, or give the reason"
+                .as("classes that open connections: use support.net.EgressHttp or RemoteGateway, or give the reason"
                         + " in ConnectionRules.ALLOWED")
                 .containsExactlyInAnyOrderElementsOf(
                         ALLOWED.values().stream().flatMap(Set::stream).toList());

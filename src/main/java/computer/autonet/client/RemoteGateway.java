@@ -3,8 +3,8 @@ package computer.autonet.client;
 import com.google.protobuf.Message;
 import computer.autonet.base.HostPort;
 import computer.autonet.support.net.ConnectionProblem;
+import computer.autonet.support.net.Egress;
 import computer.autonet.support.net.HttpProxy;
-import computer.autonet.support.net.Outbound;
 import computer.autonet.v1.FindIdentityRequest;
 import computer.autonet.v1.FindIdentityResponse;
 import computer.autonet.v1.GetAccountRequest;
@@ -131,19 +131,19 @@ public final class RemoteGateway implements GatewayApi, AutoCloseable {
      * @param patience how long one answer may take. Logs and blobs, which come in pieces, may take longer
      */
     public static RemoteGateway at(HostPort address, Duration patience) {
-        return at(address, Optional.empty(), Outbound.SYSTEM, patience);
+        return at(address, Optional.empty(), Egress.SYSTEM, patience);
     }
 
     /** The same over TLS, with a certificate for this address that the context trusts. */
     public static RemoteGateway at(HostPort address, SSLContext tls, Duration patience) {
-        return at(address, Optional.of(tls), Outbound.SYSTEM, patience);
+        return at(address, Optional.of(tls), Egress.SYSTEM, patience);
     }
 
     /** The same with other proxies and CAs than this process's environment names. */
-    public static RemoteGateway at(HostPort address, Optional<SSLContext> tls, Outbound outbound, Duration patience) {
-        OkHttpChannelBuilder channel = routed(address, outbound).proxyDetector(target -> null);
+    public static RemoteGateway at(HostPort address, Optional<SSLContext> tls, Egress egress, Duration patience) {
+        OkHttpChannelBuilder channel = routed(address, egress).proxyDetector(target -> null);
         if (tls.isPresent() || address.https()) {
-            channel.sslSocketFactory(tls.orElseGet(outbound::tls).getSocketFactory());
+            channel.sslSocketFactory(tls.orElseGet(egress::tls).getSocketFactory());
         } else {
             channel.usePlaintext();
         }
@@ -157,10 +157,10 @@ public final class RemoteGateway implements GatewayApi, AutoCloseable {
     }
 
     /** gRPC's own tunnel is not used, because it copies the proxy's error page, which may hold the login, into its status. */
-    private static OkHttpChannelBuilder routed(HostPort address, Outbound outbound) {
+    private static OkHttpChannelBuilder routed(HostPort address, Egress egress) {
         Optional<HttpProxy> proxy;
         try {
-            proxy = outbound.proxyFor(address);
+            proxy = egress.proxyFor(address);
         } catch (ConnectionProblem e) {
             throw new UnreachableException(e.problem() + "; " + e.remedy(), e);
         }

@@ -6,7 +6,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.Trust;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.file.IoFailure;
-import computer.autonet.support.net.Outbound;
+import computer.autonet.support.net.Egress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -108,10 +108,10 @@ public final class GatewayAddress {
      * @throws CliException if a file has no certificate or key
      */
     public Optional<SSLContext> tls() {
-        return tls(Outbound.SYSTEM);
+        return tls(Egress.SYSTEM);
     }
 
-    Optional<SSLContext> tls(Outbound outbound) {
+    Optional<SSLContext> tls(Egress egress) {
         Optional<Path> own = certificateFolder();
         if (authority.isEmpty() && !address().https()) {
             if (own.isPresent()) {
@@ -122,8 +122,8 @@ public final class GatewayAddress {
             }
             return Optional.empty();
         }
-        SSLContext trusting = authority.isEmpty() ? outbound.tls() : pinned();
-        return Optional.of(own.isPresent() ? mutual(own.get(), outbound) : trusting);
+        SSLContext trusting = authority.isEmpty() ? egress.tls() : pinned();
+        return Optional.of(own.isPresent() ? mutual(own.get(), egress) : trusting);
     }
 
     private SSLContext pinned() {
@@ -138,13 +138,13 @@ public final class GatewayAddress {
         }
     }
 
-    private SSLContext mutual(Path own, Outbound outbound) {
+    private SSLContext mutual(Path own, Egress egress) {
         try {
             for (String name : List.of("tls.key", "tls.crt")) {
                 BoundedInput.requireSize(own.resolve(name), MAX_PEM_BYTES, "a PEM file");
             }
             return authority.isEmpty()
-                    ? outbound.tls(Trust.keyManagers(own))
+                    ? egress.tls(Trust.keyManagers(own))
                     : Trust.in(Path.of(authority), Optional.of(own));
         } catch (IOException e) {
             throw CliException.users(

@@ -3,8 +3,8 @@ package computer.autonet.terminal;
 import computer.autonet.base.HostPort;
 import computer.autonet.client.RemoteGateway;
 import computer.autonet.support.net.ConnectionProblem;
+import computer.autonet.support.net.Egress;
 import computer.autonet.support.net.HttpProxy;
-import computer.autonet.support.net.Outbound;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -45,11 +45,11 @@ public final class GrpcConnector implements Connector {
      * @throws CliException if nobody does
      */
     public static RemoteGateway open(GatewayAddress place, Duration patience) {
-        return open(place, Outbound.SYSTEM, patience);
+        return open(place, Egress.SYSTEM, patience);
     }
 
     /** The same by other routes than this process's environment names. */
-    public static RemoteGateway open(GatewayAddress place, Outbound routes, Duration patience) {
+    public static RemoteGateway open(GatewayAddress place, Egress routes, Duration patience) {
         TLS_PROVIDERS.setLevel(Level.SEVERE);
         while (true) {
             Optional<SSLContext> tls = place.tls(routes);
@@ -79,7 +79,7 @@ public final class GrpcConnector implements Connector {
     }
 
     /** Tried first, because a channel would retry instead of reporting why it cannot connect. */
-    private static void tryToConnect(HostPort address, Outbound routes, int millis) {
+    private static void tryToConnect(HostPort address, Egress routes, int millis) {
         try (var socket = new Socket()) {
             Optional<HttpProxy> proxy = routes.proxyFor(address);
             if (proxy.isPresent()) {

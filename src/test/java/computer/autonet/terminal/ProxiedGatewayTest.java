@@ -12,7 +12,7 @@ import computer.autonet.gateway.LiveNode;
 import computer.autonet.gateway.Settlers;
 import computer.autonet.gateway.TransportSettings;
 import computer.autonet.gateway.grpc.GrpcBinding;
-import computer.autonet.support.net.Outbound;
+import computer.autonet.support.net.Egress;
 import computer.autonet.testkit.NginxFront;
 import computer.autonet.testkit.TunnelProxy;
 import java.io.IOException;
@@ -74,7 +74,7 @@ class ProxiedGatewayTest {
 
     /** @param pinned the name of a CA, or empty */
     private static Session connect(String gateway, String pinned) {
-        var outbound = new Outbound(Map.of(
+        var egress = new Egress(Map.of(
                 "HTTPS_PROXY",
                 proxy.url(),
                 "SSL_CERT_FILE",
@@ -83,7 +83,7 @@ class ProxiedGatewayTest {
         var place = GatewayAddress.of(
                 address,
                 pinned.isEmpty() ? "" : folder.resolve(pinned + "/ca.crt").toString());
-        RemoteGateway remote = GrpcConnector.open(place, outbound, PATIENCE);
+        RemoteGateway remote = GrpcConnector.open(place, egress, PATIENCE);
         return new Session(remote, address, PATIENCE, remote::close);
     }
 

@@ -3,8 +3,8 @@ package computer.autonet.adapter.chain;
 import computer.autonet.port.ChainException;
 import computer.autonet.port.ChainException.Reason;
 import computer.autonet.port.EvmChain;
-import computer.autonet.support.net.Outbound;
-import computer.autonet.support.net.OutboundHttp;
+import computer.autonet.support.net.Egress;
+import computer.autonet.support.net.EgressHttp;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.net.URI;
@@ -70,11 +70,11 @@ public final class ChainConnection implements EvmChain {
      * @throws ChainException with {@link Reason#UNREACHABLE} or {@link Reason#CHAIN_MISMATCH}
      */
     public static ChainConnection open(URI url, OptionalLong chainId, Duration timeout) {
-        return open(url, chainId, timeout, Outbound.SYSTEM);
+        return open(url, chainId, timeout, Egress.SYSTEM);
     }
 
-    static ChainConnection open(URI url, OptionalLong chainId, Duration timeout, Outbound outbound) {
-        var http = new OutboundHttp(outbound)
+    static ChainConnection open(URI url, OptionalLong chainId, Duration timeout, Egress egress) {
+        var http = new EgressHttp(egress)
                 .builder()
                 .connectTimeout(timeout)
                 .readTimeout(timeout)

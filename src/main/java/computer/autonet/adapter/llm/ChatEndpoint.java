@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.port.llm.EvidenceImage;
 import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.JudgeException.Reason;
-import computer.autonet.support.net.Outbound;
+import computer.autonet.support.net.Egress;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -104,7 +104,7 @@ public final class ChatEndpoint {
 
     private ChatEndpoint(URI base, String model, Optional<String> key, Duration patience, DailyTokens tokens) {
         this(
-                new ChatTransport(base, key, patience, Outbound.SYSTEM, InstantSource.system(), Thread::sleep),
+                new ChatTransport(base, key, patience, Egress.SYSTEM, InstantSource.system(), Thread::sleep),
                 model,
                 tokens);
     }

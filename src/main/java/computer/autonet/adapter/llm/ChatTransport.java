@@ -6,8 +6,8 @@ import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.JudgeException.Reason;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.net.ConnectionProblem;
-import computer.autonet.support.net.Outbound;
-import computer.autonet.support.net.OutboundHttp;
+import computer.autonet.support.net.Egress;
+import computer.autonet.support.net.EgressHttp;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -62,12 +62,7 @@ final class ChatTransport {
     private volatile long notBeforeMillis;
 
     ChatTransport(
-            URI base,
-            Optional<String> key,
-            Duration patience,
-            Outbound outbound,
-            InstantSource clock,
-            Sleeper sleeper) {
+            URI base, Optional<String> key, Duration patience, Egress egress, InstantSource clock, Sleeper sleeper) {
         if (base.getHost() == null || HttpUrl.get(base) == null) {
             throw new JudgeException(
                     Reason.UNREACHABLE, "the endpoint is not an HTTP URL", "write it like http://127.0.0.1:8080/v1");
@@ -79,7 +74,7 @@ final class ChatTransport {
         this.address = URI.create(base.getScheme() + "://" + base.getRawAuthority()
                 + base.getRawPath().replaceFirst("(/chat/completions)?/*$", "/chat/completions")
                 + (base.getRawQuery() == null ? "" : "?" + base.getRawQuery()));
-        this.http = new OutboundHttp(outbound)
+        this.http = new EgressHttp(egress)
                 .builder()
                 .protocols(List.of(Protocol.HTTP_1_1))
                 .followRedirects(false)

@@ -267,8 +267,7 @@ public final class InviteCommand implements Callable<Integer> {
         if (invitation.gateways().stream().allMatch(HostPort::isLoopback)) {
             output.progress("warning: " + GatewayAddress.format(invitation.gateways())
                     + " can be reached only from this machine; for another, give --address HOST:PORT");
-        } else if (invitation.authority().isEmpty()
-                && !invitation.gateways().stream().allMatch(HostPort::https)) {
+        } else if (!invitation.hasTls()) {
             output.progress("warning: the gateways have no TLS, so the newcomer cannot authenticate them");
         }
         if (address != null) {
@@ -307,10 +306,7 @@ public final class InviteCommand implements Callable<Integer> {
                 .with("file", out)
                 .with("network", invitation.network())
                 .with("gateways", GatewayAddress.format(invitation.gateways()))
-                .with(
-                        "tls",
-                        invitation.authority().isPresent()
-                                || invitation.gateways().stream().allMatch(HostPort::https))
+                .with("tls", invitation.hasTls())
                 .with("checkpoint", invitation.checkpoint())
                 .with("grant", invitation.grant())
                 .with("reserved", false)

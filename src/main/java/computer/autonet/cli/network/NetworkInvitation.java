@@ -55,6 +55,10 @@ record NetworkInvitation(
         return Ed25519Key.ofSeed(Hash.digest("autonet/invitation/1" + toJson()).toArray());
     }
 
+    boolean hasTls() {
+        return authority.isPresent() || gateways.stream().allMatch(HostPort::https);
+    }
+
     Mandate mandate() {
         return new Mandate(
                 key().identity(),

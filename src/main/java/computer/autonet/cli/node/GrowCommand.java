@@ -16,7 +16,7 @@ import computer.autonet.service.node.Listeners;
 import computer.autonet.service.settings.LocalPaths;
 import computer.autonet.service.settings.Settings;
 import computer.autonet.support.UserError;
-import computer.autonet.support.net.Outbound;
+import computer.autonet.support.net.Egress;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.GatewayLogSource;
@@ -209,7 +209,7 @@ public final class GrowCommand implements Callable<Integer> {
         for (HostPort seed : all) {
             output.progress("fetching from " + seed);
             try (RemoteGateway gateway =
-                    GrpcConnector.open(GatewayAddress.of(seed, authority), Outbound.DIRECT, PATIENCE)) {
+                    GrpcConnector.open(GatewayAddress.of(seed, authority), Egress.DIRECT, PATIENCE)) {
                 spore.fetch(GatewayLogSource.of(gateway));
                 return;
             } catch (ExportException | CliException | RefusedException | UnreachableException e) {

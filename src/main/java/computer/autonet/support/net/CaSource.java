@@ -51,11 +51,11 @@ final class CaSource {
     }
 
     /** In the order in which they are asked. A trust store given to Java replaces the system's. */
-    static List<CaSource> all(Outbound outbound) {
+    static List<CaSource> all(Egress egress) {
         List<CaSource> all = new ArrayList<>();
         all.add(new CaSource("Java's trust store", () -> CaBundle.managerOf(null)));
         for (String variable : VARIABLES) {
-            String value = outbound.variable(variable);
+            String value = egress.variable(variable);
             if (!value.isEmpty()) {
                 List<String> paths =
                         variable.endsWith("_DIR") ? List.of(value.split(File.pathSeparator, -1)) : List.of(value);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import computer.autonet.port.ChainException;
-import computer.autonet.support.net.Outbound;
+import computer.autonet.support.net.Egress;
 import computer.autonet.testkit.TunnelProxy;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -62,12 +62,12 @@ class RpcFailuresTest {
     @Test
     void net03AProxysRefusalIsNamedAndNotRetried() throws IOException {
         try (var proxy = new TunnelProxy()) {
-            var outbound = new Outbound(Map.of("HTTPS_PROXY", proxy.url()));
+            var egress = new Egress(Map.of("HTTPS_PROXY", proxy.url()));
             assertThatThrownBy(() -> ChainConnection.open(
                             URI.create("https://407.test/v3/secret"),
                             OptionalLong.empty(),
                             Duration.ofMinutes(1),
-                            outbound))
+                            egress))
                     .hasMessageContaining("rejected the login")
                     .hasMessageNotContaining("secret");
             assertThat(proxy.targets()).containsExactly("407.test:443");

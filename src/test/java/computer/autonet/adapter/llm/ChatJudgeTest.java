@@ -11,7 +11,7 @@ import com.sun.net.httpserver.HttpServer;
 import computer.autonet.port.llm.Judge;
 import computer.autonet.port.llm.JudgeException;
 import computer.autonet.port.llm.JudgeException.Reason;
-import computer.autonet.support.net.Outbound;
+import computer.autonet.support.net.Egress;
 import computer.autonet.testkit.Injection;
 import computer.autonet.testkit.TunnelProxy;
 import java.io.IOException;
@@ -85,7 +85,7 @@ class ChatJudgeTest {
                 address,
                 Optional.of("secret"),
                 Duration.ofSeconds(2),
-                Outbound.DIRECT,
+                Egress.DIRECT,
                 clock,
                 millis -> nowMillis += millis);
         return new ChatEndpoint(transport, "small", new DailyTokens(tokens, clock));
@@ -501,7 +501,7 @@ class ChatJudgeTest {
                     URI.create("https://407.test/v1"),
                     Optional.empty(),
                     Duration.ofMinutes(1),
-                    new Outbound(Map.of("HTTPS_PROXY", proxy.url())),
+                    new Egress(Map.of("HTTPS_PROXY", proxy.url())),
                     InstantSource.system(),
                     millis -> {});
             assertThatThrownBy(() -> transport.post("{}"))

@@ -101,6 +101,19 @@ class InvitationTest {
     }
 
     @Test
+    void anHttpsAddressKeepsItsSchemeAndCountsAsTls() throws IOException {
+        String url = "https://" + network.gateway;
+        assertThat(network.invite(file, "--address", url).get("tls").asBoolean())
+                .isTrue();
+        assertThat(InvitationFile.read(file).gateways()).singleElement().hasToString(url);
+        assertJoinRefused("CONNECTION_INSECURE");
+        assertThat(ok(home, "network", "profile", "save", "public", "--gateway", url)
+                        .get("tls")
+                        .asBoolean())
+                .isTrue();
+    }
+
+    @Test
     void invite04AUsedInvitationIsRefusedEverywhere() {
         network.invite(file);
         Identity carol = join();

@@ -2,8 +2,8 @@ package computer.autonet.ml.data.hub;
 
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.DataException;
+import computer.autonet.support.net.EgressHttp;
 import computer.autonet.support.net.HttpProxy;
-import computer.autonet.support.net.OutboundHttp;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.net.URI;
@@ -74,7 +74,7 @@ final class HubClient {
 
     private final URI endpoint;
     private final Optional<String> token;
-    private final OutboundHttp routes;
+    private final EgressHttp routes;
     private final OkHttpClient http;
     private Optional<HttpProxy> proxy = Optional.empty();
     private URI latest;
@@ -87,7 +87,7 @@ final class HubClient {
                         "HF_ENDPOINT is not an http or https URL",
                         "correct or unset it"));
         this.token = environment.token();
-        this.routes = new OutboundHttp(environment.outbound());
+        this.routes = new EgressHttp(environment.egress());
         this.http = routes.builder()
                 .protocols(List.of(Protocol.HTTP_1_1))
                 .followRedirects(false)

@@ -4,7 +4,7 @@ import computer.autonet.ml.data.DataException;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.support.OperatingSystem;
-import computer.autonet.support.net.Outbound;
+import computer.autonet.support.net.Egress;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,8 +25,8 @@ final class HubEnvironment {
         this.variables = Map.copyOf(variables);
     }
 
-    Outbound outbound() {
-        return new Outbound(variables);
+    Egress egress() {
+        return new Egress(variables);
     }
 
     /** The first of these variables that is set and not blank. */

@@ -13,18 +13,18 @@ import javax.net.ssl.X509TrustManager;
 
 /**
  * Decides the route (NET-01) and the trusted CAs (NET-02) of connections to gateways, the Hub, judges' endpoints and chains.
- * A cluster's own connections, and those to addresses that strangers publish, do not use it.
+ * A cluster's own connections, and those to addresses that strangers publish, do not use it (NET-05).
  */
-public final class Outbound {
+public final class Egress {
     /** By this process's environment. */
-    public static final Outbound SYSTEM = new Outbound(System.getenv());
+    public static final Egress SYSTEM = new Egress(System.getenv());
 
     /** Uses no proxy. */
-    public static final Outbound DIRECT = new Outbound(Map.of("no_proxy", "*"));
+    public static final Egress DIRECT = new Egress(Map.of("no_proxy", "*"));
 
     private final Map<String, String> environment;
 
-    public Outbound(Map<String, String> environment) {
+    public Egress(Map<String, String> environment) {
         this.environment = environment;
     }
 

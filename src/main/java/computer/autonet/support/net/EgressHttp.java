@@ -22,22 +22,22 @@ import okhttp3.Request;
 import okhttp3.Response;
 
 /**
- * Builds HTTP clients that follow {@link Outbound}, and throw a {@link ConnectionProblem} where one applies. They use OkHttp, because
+ * Builds HTTP clients that follow {@link Egress}, and throw a {@link ConnectionProblem} where one applies. They use OkHttp, because
  * the JDK's clients send a password for a tunnel only if a system property was set before their first use.
  */
-public final class OutboundHttp {
+public final class EgressHttp {
     /** OkHttp reports this status only as text. */
     private static final Pattern REFUSED_TUNNEL = Pattern.compile("Unexpected response code for CONNECT: (\\d{3})");
 
-    private final Outbound outbound;
+    private final Egress egress;
 
-    public OutboundHttp(Outbound outbound) {
-        this.outbound = outbound;
+    public EgressHttp(Egress egress) {
+        this.egress = egress;
     }
 
     public OkHttpClient.Builder builder() {
         return new OkHttpClient.Builder()
-                .sslSocketFactory(outbound.tls().getSocketFactory(), outbound.trust())
+                .sslSocketFactory(egress.tls().getSocketFactory(), egress.trust())
                 .proxySelector(new Routes())
                 .proxyAuthenticator((route, challenge) -> logIn(challenge))
                 .addInterceptor(this::explainFailure)
@@ -45,7 +45,7 @@ public final class OutboundHttp {
     }
 
     public Optional<HttpProxy> proxyFor(HttpUrl url) throws ConnectionProblem {
-        return outbound.proxyFor(url.scheme(), url.host(), url.port());
+        return egress.proxyFor(url.scheme(), url.host(), url.port());
     }
 
     /** OkHttp asks with a challenge of its own before each CONNECT. A real one means that the proxy has refused. */
@@ -109,7 +109,7 @@ public final class OutboundHttp {
         @Override
         public List<Proxy> select(URI target) {
             HttpUrl url = HttpUrl.get(target.toString());
-            if (outbound.isExempt(url.host(), url.port())) {
+            if (egress.isExempt(url.host(), url.port())) {
                 return List.of(Proxy.NO_PROXY);
             }
             try {

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(120)
-class OutboundTest {
+class EgressTest {
     private static final HostPort GATEWAY = new HostPort("gateway.test", 443);
 
     @TempDir
@@ -51,7 +51,7 @@ class OutboundTest {
     private static int get(String host, String certificate, Map<String, String> environment) throws IOException {
         HttpsServer server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         server.setHttpsConfigurator(
-                new HttpsConfigurator(Outbound.DIRECT.tls(Trust.keyManagers(folder.resolve(certificate)))));
+                new HttpsConfigurator(Egress.DIRECT.tls(Trust.keyManagers(folder.resolve(certificate)))));
         server.createContext(
                 "/",
                 exchange -> exchange.sendResponseHeaders(
@@ -60,7 +60,7 @@ class OutboundTest {
         Request request = new Request.Builder()
                 .url("https://" + host + ":" + server.getAddress().getPort())
                 .build();
-        try (var response = new OutboundHttp(new Outbound(environment))
+        try (var response = new EgressHttp(new Egress(environment))
                 .builder()
                 .readTimeout(Duration.ofMinutes(1))
                 .build()
@@ -77,8 +77,8 @@ class OutboundTest {
         List<String> rows = Files.readAllLines(Path.of("src/test/resources/no-proxy.tsv"));
         for (String row : rows.subList(1, rows.size())) {
             String[] cells = row.split("\t", -1);
-            var outbound = new Outbound(Map.of("HTTPS_PROXY", "proxy.test", "NO_PROXY", cells[0]));
-            assertThat(outbound.proxyFor(new HostPort(cells[1], 443)).isEmpty())
+            var egress = new Egress(Map.of("HTTPS_PROXY", "proxy.test", "NO_PROXY", cells[0]));
+            assertThat(egress.proxyFor(new HostPort(cells[1], 443)).isEmpty())
                     .as(row)
                     .hasToString(cells[2]);
         }
@@ -95,7 +95,7 @@ class OutboundTest {
     })
     void net01AProxyIsReadAsPeopleWriteItAndLowerCaseWins(String value, String address, String login)
             throws IOException {
-        HttpProxy proxy = new Outbound(Map.of("https_proxy", value, "HTTPS_PROXY", "other"))
+        HttpProxy proxy = new Egress(Map.of("https_proxy", value, "HTTPS_PROXY", "other"))
                 .proxyFor(GATEWAY)
                 .orElseThrow();
         assertThat(proxy).hasToString("the proxy " + address);
@@ -114,7 +114,7 @@ class OutboundTest {
                 "p:1@secret!"
             })
     void net03AnInvalidProxyIsNotQuoted(String value) {
-        assertThatThrownBy(() -> new Outbound(Map.of("HTTPS_PROXY", value)).proxyFor(GATEWAY))
+        assertThatThrownBy(() -> new Egress(Map.of("HTTPS_PROXY", value)).proxyFor(GATEWAY))
                 .hasMessageStartingWith("HTTPS_PROXY is not the address")
                 .hasMessageNotContaining("secret")
                 .hasNoCause();
@@ -143,7 +143,7 @@ class OutboundTest {
     void net02TheSystemsBundleIsTheLastSource() throws IOException {
         Path bundle = Path.of("/etc/ssl/certs/ca-certificates.crt");
         assumeTrue(Files.exists(bundle), "left out: this system has no " + bundle);
-        List<CaSource> sources = CaSource.all(new Outbound(Map.of()));
+        List<CaSource> sources = CaSource.all(new Egress(Map.of()));
         assertThat(sources).hasSize(2);
         assertThat(CaBundle.read(bundle))
                 .isSubsetOf(sources.get(1).manager().orElseThrow().getAcceptedIssuers());
