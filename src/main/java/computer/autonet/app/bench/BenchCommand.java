@@ -3,6 +3,7 @@ package computer.autonet.app.bench;
 import static computer.autonet.support.JsonMappers.PRETTY_JSON;
 
 import computer.autonet.protocol.law.Unit;
+import computer.autonet.support.OperatingSystem;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.TimeConverters;
@@ -49,6 +50,7 @@ import picocli.CommandLine.Parameters;
             "study        a federation's MLP and trees on six tables beside pooled LightGBM;",
             "             needs a checkout and the data, so only if named",
             "python       predict and cross_val_score from Python; needs a checkout, so only if named",
+            "install      pip and a first model beside LightGBM's; needs a checkout, so only if named",
             "history      restart, joining, checkpoint, train and backup after 50 and 500 simulated projects;",
             "             needs a checkout, so only if named",
             "scale        simulated speedup of 4 to 16 solvers and of a search; 4 minutes, so only if named",
@@ -94,6 +96,7 @@ public final class BenchCommand implements Callable<Integer> {
                 new SettlementBenchmark(),
                 new ServingBenchmark(),
                 new PythonBenchmark(Optional.ofNullable(baseline)),
+                new InstallBenchmark(),
                 CampaignBenchmark.HISTORY,
                 CampaignBenchmark.STUDY,
                 new Overhead(phase()),
@@ -114,7 +117,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "NAME",
             arity = "0..*",
             description =
-                    "What to measure; default: all but cloud, federation, history, python, scale, serve, settle and study.")
+                    "What to measure; default: all but cloud, federation, history, install, python, scale, serve, settle and study.")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -160,6 +163,9 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        if (OperatingSystem.isWindows()) {
+            OperatingSystem.CURRENT.requireLinux("bench");
+        }
         if (seconds < 1 || seconds > 120) {
             throw new UserError("FLAG_INVALID", "--seconds " + seconds, "ask for 1 to 120");
         }
@@ -235,6 +241,7 @@ public final class BenchCommand implements Callable<Integer> {
                             || benchmark instanceof FederationBenchmark
                             || benchmark instanceof CampaignBenchmark
                             || benchmark instanceof PythonBenchmark
+                            || benchmark instanceof InstallBenchmark
                             || benchmark instanceof ServingBenchmark
                             || benchmark instanceof SettlementBenchmark))
                     .toList();

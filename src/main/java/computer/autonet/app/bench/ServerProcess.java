@@ -25,10 +25,8 @@ record ServerProcess(Process process, String url) implements AutoCloseable {
     record Answer(String text, double firstTokenSeconds, int promptTokens, int completionTokens) {}
 
     static ServerProcess start(Path model, Path scratch) throws IOException {
-        Path launcher =
-                Path.of(System.getProperty("autonet.home", "."), "autonet").toAbsolutePath();
         Path errors = scratch.resolve("serve.log");
-        var builder = new ProcessBuilder(launcher.toString(), "serve", model.toString(), "--port=0")
+        var builder = new ProcessBuilder(CheckoutScript.launcher(), "serve", model.toString(), "--port=0")
                 .redirectError(errors.toFile());
         builder.environment().remove("AUTONET_API_KEY");
         Process process = builder.start();

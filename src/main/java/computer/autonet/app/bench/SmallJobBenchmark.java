@@ -15,8 +15,8 @@ final class SmallJobBenchmark {
 
     /** Without Python's packages, the figures that compare with them are left out. */
     static SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException {
-        Path home = Path.of(System.getProperty("autonet.home", "")).toAbsolutePath();
-        String launcher = home.resolve("autonet").toString();
+        Path home = CheckoutScript.home();
+        String launcher = CheckoutScript.launcher();
         Path penguins = home.resolve("examples/penguins.csv");
         var figures = new TreeMap<String, Object>();
         if (!Files.exists(penguins)) {

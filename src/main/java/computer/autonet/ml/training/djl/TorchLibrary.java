@@ -67,8 +67,11 @@ public final class TorchLibrary {
                             cache.resolve("load.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                     FileLock lock = channel.lock()) {
                 assert lock.isValid();
+                PackedTorch.unpack(TorchLibrary.class.getClassLoader(), cache);
                 return Engine.getEngine("PyTorch");
             }
+        } catch (TrainingException e) {
+            throw e;
         } catch (IOException | RuntimeException | LinkageError e) {
             TorchPlatform.requireSupported(System.getProperty("os.name"), System.getProperty("os.arch"));
             var failure = NativeLoadFailure.of(
