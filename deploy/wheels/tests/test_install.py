@@ -48,9 +48,11 @@ class Installed(unittest.TestCase):
 
     @classmethod
     def user(cls, *command, succeeds=True, **variables):
-        environment = {"HOME": cls.home, "PATH": cls.home / "env/bin", "JAVA_HOME": "/nowhere", "LC_ALL": "C"}
+        environment = {"HOME": cls.home, "PATH": f"{cls.home}/env/bin", "JAVA_HOME": "/nowhere", "LC_ALL": "C"}
         environment |= {"AUTONET_CLASS_ARCHIVE": "off", **variables}
-        done = subprocess.run(command, cwd=cls.home, env=environment, capture_output=True, encoding="utf-8", check=False, **AS_USER)
+        done = subprocess.run(
+            command, cwd=cls.home, env=environment, capture_output=True, encoding="utf-8", check=False, **AS_USER
+        )
         assert (done.returncode == 0) == succeeds, done.stdout + done.stderr
         return done.stdout + done.stderr
 
@@ -93,7 +95,9 @@ class Installed(unittest.TestCase):
                 rows = list(csv.reader(io.StringIO(wheel.read(info + "RECORD").decode())))
                 self.assertEqual([row[0] for row in rows], wheel.namelist())
                 for name, digest, _ in rows[:-1]:
-                    self.assertEqual(base64.urlsafe_b64decode(digest[7:] + "="), hashlib.sha256(wheel.read(name)).digest())
+                    self.assertEqual(
+                        base64.urlsafe_b64decode(digest[7:] + "="), hashlib.sha256(wheel.read(name)).digest()
+                    )
 
     def test_the_runtime_has_its_licence_and_every_native_library_is_for_this_machine(self):
         runtime = next(self.home.glob("env/lib/*/site-packages/autonet_runtime"))

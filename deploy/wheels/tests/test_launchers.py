@@ -46,7 +46,15 @@ class Launchers(unittest.TestCase):
     def setUp(self):
         self.root = Path(self.enterContext(tempfile.TemporaryDirectory(suffix=" é"))).resolve()
         self.home = shutil.copytree(CHECKOUT / "deploy/wheels/autonet_runtime", self.root / "autonet_runtime")
-        for name in ("autonet", "bcprov-1", "bcutil-1", "bcpkix-1", "picocli-1", "protobuf-java-3", "protobuf-java-util"):
+        for name in (
+            "autonet",
+            "bcprov-1",
+            "bcutil-1",
+            "bcpkix-1",
+            "picocli-1",
+            "protobuf-java-3",
+            "protobuf-java-util",
+        ):
             self.write(f"lib/{name}.jar", "")
         self.write("jre/lib/modules", "")
         self.write("jre/bin/java", JAVA)
@@ -114,7 +122,9 @@ class Launchers(unittest.TestCase):
             self.assertIn("-XX:MaxRAMPercentage=75", options.Options(TABLE.read_text(), ["train"], 17, {}).flags)
 
     def test_a_missing_wheel_or_plugin_folder_is_named(self):
-        self.assertRegex(self.start(*self.python, status=2, AUTONET_PLUGINS="nowhere")[0], "^PLUGINS_UNUSABLE: .*nowhere")
+        self.assertRegex(
+            self.start(*self.python, status=2, AUTONET_PLUGINS="nowhere")[0], "^PLUGINS_UNUSABLE: .*nowhere"
+        )
         self.use_java(17, autonet_java="1")
         self.assertRegex(self.start(*self.python, status=2)[0], "^INSTALL_INCOMPLETE: the wheel autonet_java-1")
 

@@ -489,7 +489,8 @@ class ArchitectureTest {
     static final ArchRule work = only("adapter.work", "port", "base");
 
     @ArchTest
-    static final ArchRule training = only("ml.training", "port", "base", ROOT + "ml.tensor", "ai.djl");
+    static final ArchRule training =
+            only("ml.training", "port", "base", ROOT + "ml.tensor", "ai.djl", "org.tukaani.xz");
 
     @ArchTest
     static final ArchRule tensor = only("ml.tensor", "jdk.incubator.vector", "com.sun.management");

@@ -88,7 +88,8 @@ class SpecificationTest {
     @Test
     void theGuideToTroubleExplainsOnlyCodesThatTheProgramHas() throws IOException {
         String cells = String.join("\n", found(FIRST_COLUMN, Files.readString(Path.of("docs/trouble.md"))));
-        String program = text(".java", "src/main/java") + Files.readString(Path.of("autonet"));
+        String program =
+                text(".java", "src/main/java") + text(".py", "deploy/wheels") + Files.readString(Path.of("autonet"));
         assertThat(found(Pattern.compile("`([A-Z]{2,}(?:_[A-Z]+)*)[`:]"), cells))
                 .contains("UNAVAILABLE", "PASSWORD_WRONG", "NETWORK_DIFFERS")
                 .filteredOn(code -> !program.contains(code))

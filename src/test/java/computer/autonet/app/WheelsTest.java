@@ -16,7 +16,8 @@ class WheelsTest {
     private static void passes(String script) throws IOException, InterruptedException {
         var probe = new ProcessBuilder("env", "python3", "-c", "import sys; sys.exit(sys.version_info < (3, 11))");
         assumeTrue(
-                OperatingSystem.CURRENT == OperatingSystem.LINUX && probe.start().waitFor() == 0,
+                OperatingSystem.CURRENT == OperatingSystem.LINUX
+                        && probe.start().waitFor() == 0,
                 "left out: the tests of the wheels need Linux and Python 3.11");
         Subprocess.output(List.of("env", "-u", "PYTHONPATH", "python3", "-B", "deploy/wheels/tests/" + script));
     }
