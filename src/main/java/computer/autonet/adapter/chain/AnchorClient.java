@@ -22,6 +22,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Checkpoints, seats and disputes on an EVM chain. Closing it closes its connection. */
 public final class AnchorClient implements BridgeChain {
@@ -37,6 +40,7 @@ public final class AnchorClient implements BridgeChain {
     private final BridgeConnection link;
     private final AnchorBridge anchor;
     private final AnchorEvents events;
+    private @Nullable List<ChainEvent> snapshot;
 
     public AnchorClient(BridgeConnection link, int confirmations) {
         this(link, new AnchorEvents(link, confirmations, OptionalInt.empty(), Optional.empty()));
@@ -76,7 +80,22 @@ public final class AnchorClient implements BridgeChain {
 
     @Override
     public List<ChainEvent> events() {
-        return events.read();
+        return snapshot != null ? snapshot : events.read();
+    }
+
+    /** Reads the events once for all of {@code work}, which therefore cannot see a checkpoint and then miss an earlier deposit. */
+    public <T> T withOneRead(Supplier<T> work) {
+        snapshot = events.read();
+        try {
+            return work.get();
+        } finally {
+            snapshot = null;
+        }
+    }
+
+    /** The newest block's number on the local chain, where one block can skip days; empty elsewhere, without a request. */
+    public OptionalLong localHeight() {
+        return link.isLocal() ? OptionalLong.of(link.chain.height()) : OptionalLong.empty();
     }
 
     @Override

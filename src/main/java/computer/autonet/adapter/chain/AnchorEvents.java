@@ -26,7 +26,7 @@ import org.web3j.abi.EventEncoder;
 import org.web3j.abi.datatypes.Event;
 import org.web3j.protocol.core.methods.response.Log;
 
-/** Reads the events of {@code AnchorBridge}: finalized ones once, and newer ones at each read, because they can still change. */
+/** Reads the events of {@code AnchorBridge}: old finalized ones once, and newer ones at each read, because they can still change. */
 final class AnchorEvents {
     /** Blocks per step, so that a failed request does not lose a long scan. */
     private static final long STEP = 100_000;
@@ -91,6 +91,37 @@ final class AnchorEvents {
     List<ChainEvent> read() {
         long finalized = chain.finalizedHeight(confirmations);
         AnchorCounters counters = AnchorCounters.read(link);
+        var lag = new LagRetries(link);
+        // The counters are not read again, or the logs of a busy contract would never catch up with them.
+        while (true) {
+            Scanned history = scan(finalized, counters);
+            Optional<String> missing = counters.missingFrom(history.all(), parents);
+            if (missing.isEmpty()) {
+                save();
+                // The process does not follow the others, such as the finality of epoch 0.
+                return history.all().stream()
+                        .limit(history.visible())
+                        .filter(ChainEvent::isWellFormed)
+                        .toList();
+            }
+            if (history.isPruned() || !lag.pause()) {
+                restore();
+                throw incomplete(missing.get());
+            }
+        }
+    }
+
+    /** @param visible how many of the events are deep enough to be returned */
+    private record Scanned(List<ChainEvent> all, int visible) {
+        /** Whether it lacks the seating of the deployment, which no lag explains. */
+        boolean isPruned() {
+            return all.stream()
+                    .noneMatch(event -> event instanceof ChainEvent.Seated seated
+                            && seated.signers().number() == 0);
+        }
+    }
+
+    private Scanned scan(long finalized, AnchorCounters counters) {
         ChainConnection.Head head = chain.head();
         // A recent block may predate the state: a restart of the local chain forgets the time that it has skipped.
         if (head.timestampSeconds() < counters.activeSeconds() && head.isOlderThan(AnchorClient.MAX_BLOCK_AGE)) {
@@ -100,20 +131,18 @@ final class AnchorEvents {
             deployedSeconds = counters.deployedSeconds();
             restore();
         }
-        scanTo(finalized);
+        // BRIDGE-20: no counter would show a claim or challenge that a lagging node left out.
+        scanTo(Math.min(finalized, head.number() - LogPager.MAX_LAG_BLOCKS));
         long visible = depth.isPresent() ? head.number() - depth.getAsInt() + 1 : finalized;
         List<ChainEvent> all = new ArrayList<>(events);
         int returned = all.size();
-        for (Log log : fetch(nextBlock, head.number())) {
+        for (Log log : chain.logsToHead(EvmWords.hex(contracts.anchor()), nextBlock, head.number())) {
             decode(log).ifPresent(all::add);
             if (log.getBlockNumber().longValueExact() <= visible) {
                 returned = all.size();
             }
         }
-        requireComplete(counters, all);
-        save();
-        // The process does not follow the others, such as the finality of epoch 0.
-        return all.stream().limit(returned).filter(ChainEvent::isWellFormed).toList();
+        return new Scanned(all, returned);
     }
 
     /** BRIDGE-18. */
@@ -132,12 +161,8 @@ final class AnchorEvents {
         }
         while (nextBlock <= height) {
             long last = Math.min(height, nextBlock + STEP);
-            append(fetch(nextBlock, last), last + 1);
+            append(chain.logs(EvmWords.hex(contracts.anchor()), nextBlock, last), last + 1);
         }
-    }
-
-    private List<Log> fetch(long fromBlock, long toBlock) {
-        return chain.logs(EvmWords.hex(contracts.anchor()), fromBlock, toBlock);
     }
 
     private void append(List<Log> added, long next) {
@@ -147,18 +172,14 @@ final class AnchorEvents {
     }
 
     /** BRIDGE-17: some nodes answer for pruned blocks with an empty list instead of an error. */
-    private void requireComplete(AnchorCounters counters, List<ChainEvent> all) {
-        Optional<String> missing = counters.missingFrom(all, parents);
-        if (missing.isPresent()) {
-            restore();
-            throw new ChainException(
-                    ChainException.Reason.HISTORY_INCOMPLETE,
-                    "the contract has " + missing.get() + ", but the endpoint does not serve its event",
-                    "use a synced RPC endpoint that keeps all logs from block " + nextBlock
-                            + archive.filter(any -> savedLogs > 0)
-                                    .map(kept -> ", and if that fails too, move " + kept.file() + " away")
-                                    .orElse(""));
-        }
+    private ChainException incomplete(String missing) {
+        return new ChainException(
+                ChainException.Reason.HISTORY_INCOMPLETE,
+                "the contract has " + missing + ", but the endpoint does not serve its event",
+                "use a synced RPC endpoint that keeps all logs from block " + nextBlock
+                        + archive.filter(any -> savedLogs > 0)
+                                .map(kept -> ", and if that fails too, move " + kept.file() + " away")
+                                .orElse(""));
     }
 
     /** Forgets all but the archive, which has only histories that were found complete. */

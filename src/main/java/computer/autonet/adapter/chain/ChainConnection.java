@@ -190,6 +190,11 @@ public final class ChainConnection implements EvmChain {
         return LogPager.read(this, url, contract, fromBlock, toBlock);
     }
 
+    /** See {@link LogPager#readToHead}. The caller must read the last {@link LogPager#MAX_LAG_BLOCKS} again later. */
+    List<Log> logsToHead(String contract, long fromBlock, long head) {
+        return LogPager.readToHead(this, url, contract, fromBlock, head);
+    }
+
     /** What the newest block burns for each unit of gas. */
     BigInteger baseFeeWei() {
         return block(DefaultBlockParameterName.LATEST, block -> {

@@ -69,10 +69,10 @@ public final class InferenceContract {
         long height = link.chain.height();
         if (height >= nextBlock) {
             String topic = EventEncoder.encode(Project.INFERENCEREQUESTED_EVENT);
-            link.chain.logs(project.getContractAddress(), nextBlock, height).stream()
+            link.chain.logsToHead(project.getContractAddress(), nextBlock, height).stream()
                     .filter(log -> log.getTopics().indexOf(topic) == 0)
                     .forEach(log -> unsettled.add(Project.getInferenceRequestedEventFromLog(log).requestId));
-            nextBlock = height + 1;
+            nextBlock = Math.max(nextBlock, height + 1 - LogPager.MAX_LAG_BLOCKS);
         }
         BigInteger now = BigInteger.valueOf(link.chain.timestampSeconds());
         List<ChainRequest> open = new ArrayList<>();

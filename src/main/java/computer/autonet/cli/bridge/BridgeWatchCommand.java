@@ -11,11 +11,10 @@ import computer.autonet.engine.bridge.BridgeLoop;
 import computer.autonet.engine.bridge.BridgeReferee;
 import computer.autonet.engine.bridge.BridgeVoter;
 import computer.autonet.engine.bridge.BridgeWatcher;
-import computer.autonet.engine.bridge.ConfirmedEvents;
 import computer.autonet.protocol.bridge.EvmWords;
-import computer.autonet.protocol.bridge.RefereeVerdict;
 import computer.autonet.protocol.crypto.Secp256k1Key;
 import computer.autonet.service.bridge.BridgeService;
+import computer.autonet.service.bridge.WatcherDuty;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GivenFlags;
@@ -29,8 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -134,43 +131,26 @@ final class BridgeWatchCommand implements Callable<Integer> {
             }
             var watcher = new BridgeWatcher(contract, new CheckpointAuditor(log, contract), challenges, this::say);
             Optional<BridgeReferee> judge = referee ? Optional.of(referee(log, contract, network)) : Optional.empty();
-            Supplier<List<BridgeWatcher.Assessment>> turn = () -> {
-                link.finishPending();
-                List<BridgeWatcher.Assessment> results = watcher.turn();
-                judge.ifPresent(seat -> seat.turn(results));
-                // Last, so that neither a wrong clock nor signers that report false events can prevent a challenge.
-                requireCurrent(log, contract);
-                return results;
-            };
+            var duty = new WatcherDuty(
+                    log, link, contract, Optional.ofNullable(maxBlockAge).map(Duration::ofSeconds), () -> {
+                        List<BridgeWatcher.Assessment> results = watcher.turn();
+                        judge.ifPresent(seat -> seat.turn(results));
+                        return results;
+                    });
             common.output.progress("watching " + log.id()
                     + (referee ? " as a referee" : challenges ? "" : " without a wallet, so nothing is challenged"));
             if (once) {
-                List<BridgeWatcher.Assessment> results = turn.get();
-                common.output.progress("pending checkpoints checked: " + results.size());
-                return allTrue(results) ? 0 : CliException.OURS;
+                common.output.progress("pending checkpoints checked: " + duty.turn());
+                return duty.isSound() ? 0 : CliException.OURS;
             }
-            var sound = new AtomicBoolean();
             try (WatcherMetrics unused = metricsPort == null
                     ? null
-                    : WatcherMetrics.serve(metricsHost, metricsPort, () -> sound.get() && loop.isHealthy())) {
-                loop.repeat(BridgeService.pause(log.last()), () -> sound.set(allTrue(turn.get())));
+                    : WatcherMetrics.serve(metricsHost, metricsPort, () -> duty.isSound() && loop.isHealthy())) {
+                loop.repeat(BridgeService.pause(log.last()), duty::tick);
                 new CountDownLatch(1).await();
                 return 0;
             }
         }
-    }
-
-    private static boolean allTrue(List<BridgeWatcher.Assessment> results) {
-        return results.stream().allMatch(result -> result.verdict() == RefereeVerdict.TRUE);
-    }
-
-    private void requireCurrent(BridgeLog log, AnchorClient contract) {
-        if (maxBlockAge == null) {
-            contract.requireRecentBlock();
-        } else {
-            contract.requireRecentBlock(Duration.ofSeconds(maxBlockAge));
-        }
-        var unused = ConfirmedEvents.require(log.read(), contract);
     }
 
     private BridgeReferee referee(BridgeLog log, AnchorClient contract, Optional<NetworkClient> network) {

@@ -13,6 +13,12 @@ public final class ConfirmedEvents {
     /** Returns the chain's events, which must be at least as many as the process has applied. */
     public static List<ChainEvent> require(BridgeState state, BridgeChain chain) {
         List<ChainEvent> events = chain.events();
+        requireIn(state, events);
+        return events;
+    }
+
+    /** The same check for events that were read already. */
+    public static void requireIn(BridgeState state, List<ChainEvent> events) {
         if (events.size() < state.nextEvent()) {
             throw new ChainException(
                     ChainException.Reason.CHAIN_STALE,
@@ -21,6 +27,5 @@ public final class ConfirmedEvents {
                     "compare with another RPC endpoint: this one is behind, or the signers reported a false event;"
                             + " if it has all logs, move events-*.json out of the bridge folder and restart");
         }
-        return events;
     }
 }

@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.net.URI;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.web3j.abi.EventEncoder;
 import org.web3j.abi.datatypes.Event;
@@ -29,6 +31,37 @@ public final class BlindEndpoint implements AutoCloseable {
 
     public URI url() {
         return proxy.url();
+    }
+
+    public static void mine(URI chain, int blocks) {
+        new JsonRpc(chain).call("anvil_mine", List.of(blocks), LocalChain.TIMEOUT);
+    }
+
+    public int requests() {
+        return proxy.requests();
+    }
+
+    /**
+     * Serves logs from a node with its own newest block, which is asked for at each request.
+     *
+     * @param refuses whether a range beyond that block is an error, or is cut silently
+     */
+    public void serveLogsUpTo(LongSupplier newest, boolean refuses) {
+        proxy.on("eth_getLogs", call -> {
+            long head = newest.getAsLong();
+            var filter = (ObjectNode) call.parameter();
+            String end = filter.get("toBlock").asText();
+            long to = end.equals("latest") ? head : Long.decode(end);
+            long from = Long.decode(filter.get("fromBlock").asText());
+            if (refuses && Math.max(from, to) > head) {
+                call.error(-32602, "block range extends beyond current head block");
+            } else if (from > head) {
+                call.answer(Map.of("result", List.of()));
+            } else {
+                filter.put("toBlock", "0x" + Long.toHexString(Math.min(to, head)));
+                call.pass();
+            }
+        });
     }
 
     public void pruneUpTo(long block) {

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A JSON-RPC proxy on loopback before a test's own chain, whose handling of each method the test can replace. */
 final class FaultyRpcProxy implements AutoCloseable {
@@ -28,6 +29,7 @@ final class FaultyRpcProxy implements AutoCloseable {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final Map<String, Fault> faults = new ConcurrentHashMap<>();
+    private final AtomicInteger requests = new AtomicInteger();
     private final HttpServer server;
     private final URI chain;
 
@@ -101,6 +103,7 @@ final class FaultyRpcProxy implements AutoCloseable {
         server.setExecutor(threads);
         server.createContext("/", exchange -> {
             try (exchange) {
+                requests.incrementAndGet();
                 var call = new Call(exchange);
                 faults.getOrDefault(call.request.path("method").asText(), faults.getOrDefault(ANY_METHOD, Call::pass))
                         .handle(call);
@@ -113,6 +116,10 @@ final class FaultyRpcProxy implements AutoCloseable {
 
     URI url() {
         return URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/v3/" + API_KEY);
+    }
+
+    int requests() {
+        return requests.get();
     }
 
     void on(String method, Fault fault) {

@@ -277,6 +277,18 @@ class PublicChainFaultsTest {
                 .extracting(log -> log.getBlockNumber().intValueExact())
                 .containsExactly(1, 2, 3, 4, 5, 6, 7);
         assertThatThrownBy(() -> chain.logs(TO, 0, 80)).hasMessageContaining("does not have block 80");
+        proxy.on("eth_getLogs", call -> {
+            if (call.parameter().get("toBlock").asText().matches("0x[0-4]")) {
+                call.pass();
+            } else {
+                call.error(-32602, "invalid block range");
+            }
+        });
+        assertThat(chain.logsToHead(TO, 0, 7))
+                .as("from a node that is three blocks behind")
+                .hasSize(4);
+        assertThatThrownBy(() -> chain.logsToHead(TO, 0, 21)).hasMessageContaining("invalid block range");
+        assertThatThrownBy(() -> chain.logs(TO, 0, 7)).hasMessageContaining("invalid block range");
         List<Consumer<ArrayNode>> lies = List.of(
                 logs -> logs.add(logs.get(0)),
                 logs -> ((ObjectNode) logs.get(0)).put("address", key.getAddress()),

@@ -10,7 +10,6 @@ import computer.autonet.adapter.chain.BridgeConnection;
 import computer.autonet.adapter.chain.contract.AnchorBridge;
 import computer.autonet.cli.Shell;
 import computer.autonet.port.BridgeChain;
-import computer.autonet.protocol.bridge.BridgeContracts;
 import computer.autonet.protocol.bridge.ChainEvent;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.testkit.Local;
@@ -188,7 +187,7 @@ class BlindEndpointTest {
     @Test
     void bridge17SavedEventsOutliveTheirPruningAndADamagedFileIsNotBelieved(@TempDir Path folder) throws IOException {
         long finalized = height();
-        network.terminal.local.anvil().passTime(1);
+        BlindEndpoint.mine(network.terminal.local.anvil().rpc(), 16);
         endpoint.asPublicChain(PUBLIC_CHAIN, finalized);
         try (AnchorClient first = AnchorClient.forSigner(publicLink(), 2, folder)) {
             assertThat(first.events()).isEqualTo(network.chain.events());
@@ -209,7 +208,7 @@ class BlindEndpointTest {
     @Test
     void bridge17EventsThatWereSavedBeforeAChainWasResetAreNotBelieved(@TempDir Path folder) throws IOException {
         long finalized = height();
-        network.terminal.local.anvil().passTime(1);
+        BlindEndpoint.mine(network.terminal.local.anvil().rpc(), 16);
         endpoint.asPublicChain(PUBLIC_CHAIN, finalized);
         try (AnchorClient first = AnchorClient.forSigner(publicLink(), 2, folder)) {
             assertThat(first.events()).isNotEmpty();
@@ -225,19 +224,7 @@ class BlindEndpointTest {
     }
 
     private BridgeConnection publicLink() {
-        BridgeContracts at = network.log.last().contracts();
-        return BridgeConnection.open(
-                endpoint.url(),
-                new BridgeContracts(
-                        PUBLIC_CHAIN,
-                        at.firstBlock(),
-                        at.anchor(),
-                        at.token(),
-                        at.rounds(),
-                        at.shards(),
-                        at.tasks(),
-                        at.rewards()),
-                Optional.empty());
+        return network.asChain(PUBLIC_CHAIN, endpoint.url());
     }
 
     @Test

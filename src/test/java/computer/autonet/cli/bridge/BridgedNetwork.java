@@ -24,6 +24,7 @@ import computer.autonet.port.BridgeChain;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.bridge.AnchorRoots;
 import computer.autonet.protocol.bridge.AnchorStatus;
+import computer.autonet.protocol.bridge.BridgeContracts;
 import computer.autonet.protocol.bridge.BridgeState;
 import computer.autonet.protocol.committee.Certificate;
 import computer.autonet.protocol.committee.Certification;
@@ -33,10 +34,12 @@ import computer.autonet.terminal.Session;
 import computer.autonet.testkit.InMemoryNetwork;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.TestSystems;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -85,6 +88,23 @@ final class BridgedNetwork implements AutoCloseable {
         Stream.concat(LocalBridge.SIGNERS.stream(), Stream.of(LocalBridge.STANDBY))
                 .forEach(name -> duties.add(signer(name, chain)::turn));
         duties.add(new BridgeRelayer(log, chain, 0)::turn);
+    }
+
+    /** A reading connection through an endpoint that answers as another chain. */
+    BridgeConnection asChain(long chainId, URI endpoint) {
+        BridgeContracts at = log.last().contracts();
+        return BridgeConnection.open(
+                endpoint,
+                new BridgeContracts(
+                        chainId,
+                        at.firstBlock(),
+                        at.anchor(),
+                        at.token(),
+                        at.rounds(),
+                        at.shards(),
+                        at.tasks(),
+                        at.rewards()),
+                Optional.empty());
     }
 
     BridgeVoter voter(String name) {
