@@ -5,6 +5,7 @@ import static computer.autonet.api.AutonetException.guard;
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.dataset.LearningTask;
 import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.folder.MergedFolder;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.port.language.GeneratedText;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -145,6 +147,22 @@ public final class Model implements AutoCloseable {
             Cancellation.check();
             return new Generation(text, ids.length);
         }));
+    }
+
+    /** Writes a language model into a new or empty folder in Hugging Face's format, with the adapter merged into its weights. */
+    public void exportMerged(Path folder, Consumer<Progress> progress) {
+        export(folder, Optional.empty(), progress);
+    }
+
+    /** Also keeps the whole context length and the tokenizer.model of {@code base}, the name or folder of the base model. */
+    public void exportMerged(Path folder, String base, Consumer<Progress> progress) {
+        export(folder, Optional.of(base), progress);
+    }
+
+    private void export(Path folder, Optional<String> base, Consumer<Progress> progress) {
+        try (var scope = phases(progress)) {
+            guard(Executors.callable(() -> MergedFolder.write(shared.saved(), folder, base, lines(progress))));
+        }
     }
 
     private static ProgressScope phases(Consumer<Progress> progress) {

@@ -39,12 +39,12 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code autonet model}: lists and downloads published models, and checks ONNX files. */
+/** {@code autonet model}: lists and downloads published models, checks ONNX files, and exports language models. */
 @Command(
         name = "model",
         addMethodSubcommands = false,
         mixinStandardHelpOptions = true,
-        description = "List and fetch published models, and check your own.")
+        description = "List and fetch published models, and check or export your own.")
 public final class ModelCommands implements Runnable {
     private final CliContext equipment;
 
@@ -58,7 +58,7 @@ public final class ModelCommands implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "give a command: list, get or check");
+        throw new ParameterException(spec.commandLine(), "give a command: list, get, check or export");
     }
 
     @Command(
@@ -107,6 +107,16 @@ public final class ModelCommands implements Runnable {
             footer = "Example: autonet model check resnet18.onnx --train 'fc.*'")
     int check(@Mixin OutputOptions output, @Mixin GraphCheckOptions options) {
         output.print(options.check(output.json()));
+        return 0;
+    }
+
+    @Command(
+            name = "export",
+            mixinStandardHelpOptions = true,
+            description = "Write a tuned language model as a Hugging Face folder, for transformers and Ollama.",
+            footer = "Example: autonet model export tuned --merged")
+    int export(@Mixin OutputOptions output, @Mixin ModelExportOptions options) {
+        output.print(options.export(output::progress));
         return 0;
     }
 

@@ -255,9 +255,7 @@ public final class Safetensors {
         List<SafetensorsHeader.Entry> entries = new ArrayList<>();
         long size = 0;
         for (Item tensor : tensors) {
-            ObjectNode fields = JSON.createObjectNode()
-                    .put("dtype", tensor.values().encoding().name());
-            Arrays.stream(tensor.shape()).forEach(fields.putArray("shape")::add);
+            ObjectNode fields = fields(tensor.values().encoding(), tensor.shape());
             long end = size + tensor.values().bytes().limit();
             entries.add(new SafetensorsHeader.Entry(tensor.name(), fields, size, end));
             size = end;
@@ -268,6 +266,25 @@ public final class Safetensors {
                 ByteBuffer.allocate(Math.toIntExact(header.length + size)).put(header);
         tensors.forEach(tensor -> file.put(tensor.values().bytes().duplicate()));
         return file.array();
+    }
+
+    /** The start of a PyTorch checkpoint of any size, which the F32 values of these tensors must follow in order. */
+    public static byte[] header(Map<String, int[]> shapes) {
+        List<SafetensorsHeader.Entry> entries = new ArrayList<>();
+        long size = 0;
+        for (var tensor : shapes.entrySet()) {
+            long end = size + Arrays.stream(tensor.getValue()).asLongStream().reduce(Float.BYTES, Math::multiplyExact);
+            entries.add(new SafetensorsHeader.Entry(
+                    tensor.getKey(), fields(StoredTensor.Encoding.F32, tensor.getValue()), size, end));
+            size = end;
+        }
+        return new SafetensorsHeader(entries, JSON.createObjectNode().put("format", "pt")).toBytes();
+    }
+
+    private static ObjectNode fields(StoredTensor.Encoding encoding, int[] shape) {
+        ObjectNode fields = JSON.createObjectNode().put("dtype", encoding.name());
+        Arrays.stream(shape).forEach(fields.putArray("shape")::add);
+        return fields;
     }
 
     /** Text from a model's files, shortened and without control characters, for an error message. */

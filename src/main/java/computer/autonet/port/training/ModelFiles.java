@@ -71,6 +71,9 @@ public interface ModelFiles {
     /** Checks an ONNX model without running it; throws RECIPE_INVALID at the first part that is not supported. */
     GraphReport checkGraph(Path file, GraphReport.Intent intent);
 
+    /** Writes the language model of a model folder as a Hugging Face folder, optionally with the config of its base (LLAMA-12). */
+    void exportMerged(Path folder, Path out, Optional<String> base, Consumer<String> progress);
+
     /** The trainable tensors in the safetensors format. */
     byte[] safetensors(SavedModel model);
 

@@ -64,6 +64,14 @@ public final class SharedModel implements AutoCloseable {
         }
     }
 
+    /** The model as it was read; throws once this is closed. */
+    public SavedModel saved() {
+        return Cancellation.locked(lock, () -> {
+            requireOpen();
+            return saved;
+        });
+    }
+
     private void requireOpen() {
         if (closed) {
             throw new IllegalStateException("the model is closed");

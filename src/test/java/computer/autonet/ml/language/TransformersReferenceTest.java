@@ -2,16 +2,10 @@ package computer.autonet.ml.language;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.ml.data.folder.ModelCard;
+import computer.autonet.ml.data.folder.MergedFolder;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
-import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.model.llama.DecoderCheckpoint;
-import computer.autonet.ml.model.llama.LlamaFamily;
-import computer.autonet.ml.tensor.FloatMatrix;
-import computer.autonet.port.training.ModelFamily;
-import computer.autonet.port.training.SavedModel;
-import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.testkit.LanguageReference;
 import computer.autonet.testkit.PythonPeer;
 import computer.autonet.testkit.TinyLlama;
@@ -21,14 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** LLAMA-01, LLAMA-02 against checkpoints that transformers wrote, and against peft with the adapters that Autonet writes. */
+/** LLAMA-01, LLAMA-02, LLAMA-12 against checkpoints that transformers wrote, and against peft with the adapters that Autonet writes. */
 @Tag("models")
 class TransformersReferenceTest {
     /** The LoRA targets to try, by {@code model_type}. */
@@ -51,8 +44,19 @@ class TransformersReferenceTest {
         }
         PythonPeer.run(LanguageReference.SCRIPT, "variants", folder.toString());
         List<Path> models = new ArrayList<>();
-        VARIANTS.forEach((name, targets) ->
-                models.addAll(List.of(folder.resolve(name), randomAdapter(folder.resolve(name), targets, 0.2))));
+        VARIANTS.forEach((name, targets) -> {
+            Path base = folder.resolve(name);
+            Path adapter = randomAdapter(base, targets, 0.2);
+            Path merged = folder.resolve("merged-" + name);
+            // The llama has unusual rope scaling.
+            MergedFolder.write(
+                    ModelFolder.read(adapter),
+                    merged,
+                    Optional.of(base.toString()).filter(any -> name.equals("llama")),
+                    note -> {});
+            LanguageReference.assertSameModel(adapter, merged);
+            models.addAll(List.of(base, adapter, merged));
+        });
 
         assertThat(folder.resolve("llama").resolve(DecoderCheckpoint.INDEX)).exists();
         LanguageReference.assertSameLogits(folder, models.toArray(Path[]::new));
@@ -74,22 +78,6 @@ class TransformersReferenceTest {
     }
 
     private Path randomAdapter(Path base, List<String> targets, double bound) {
-        SavedModel plain = LanguageModels.load(base.toString(), note -> {});
-        ModelFamily.Design design = new LlamaFamily()
-                .design(new ModelFamily.Request(
-                        plain.manifest().preprocessing(),
-                        RandomExamples.of(plain.manifest().schema(), 1, 1),
-                        1,
-                        Optional.of(base),
-                        3,
-                        targets));
-        float[] parameters = FloatMatrix.uniform(1, design.manifest().parameterCount(), bound, new SplittableRandom(1))
-                .values();
-        Path adapter = folder.resolve("adapter-" + base.getFileName());
-        ModelFolder.write(
-                adapter,
-                new SavedModel(design.manifest(), design.frozen(), plain.preprocessing(), Parameters.of(parameters)),
-                new ModelCard("", List.of(), Map.of(), List.of(), "", List.of(), ""));
-        return adapter;
+        return LanguageReference.randomAdapter(base, targets, bound, folder.resolve("adapter-" + base.getFileName()));
     }
 }

@@ -103,6 +103,11 @@ public final class LocalModelFiles implements ModelFiles {
     }
 
     @Override
+    public void exportMerged(Path folder, Path out, Optional<String> base, Consumer<String> progress) {
+        MergedFolder.write(ModelFolder.read(folder), out, base, progress);
+    }
+
+    @Override
     public byte[] safetensors(SavedModel model) {
         return ModelWeights.write(model, model.outline().tensors());
     }

@@ -97,8 +97,12 @@ public final class ModelFolder {
      * from rewards is saved without its environment (GRPO-03).
      */
     public static void write(Path folder, SavedModel trained, ModelCard card) {
+        write(folder, trained, card, new ModelHub(System.getenv(), note -> {}));
+    }
+
+    static void write(Path folder, SavedModel trained, ModelCard card, ModelHub hub) {
         requireWritable(folder);
-        Map<String, Supplier<byte[]>> sources = sources(trained, card);
+        Map<String, Supplier<byte[]>> sources = sources(trained, card, PeftAdapter.baseRevision(trained, hub));
         if (report(folder).isPresent() || !Files.exists(folder.resolve(REPORT), LinkOption.NOFOLLOW_LINKS)) {
             card.html()
                     .ifPresent(
@@ -140,22 +144,24 @@ public final class ModelFolder {
         }
     }
 
-    /** The files that {@link #write} would write, without the report. Frozen weights are read on access. */
+    /** The files that {@link #write} would write, without the report and the base's revision. Frozen weights are read on access. */
     static Map<String, byte[]> files(SavedModel trained, ModelCard card) {
-        return LazyBlobs.of(sources(trained, card));
+        return LazyBlobs.of(sources(trained, card, Optional.empty()));
     }
 
-    private static Map<String, Supplier<byte[]>> sources(SavedModel trained, ModelCard card) {
+    private static Map<String, Supplier<byte[]>> sources(
+            SavedModel trained, ModelCard card, Optional<String> baseRevision) {
         SavedModel model = GrpoFamily.withoutEnvironment(trained);
         Map<String, Supplier<byte[]>> sources = new HashMap<>();
-        contents(model, card.render(trained)).forEach((name, content) -> sources.put(name, () -> content));
+        contents(model, card.render(trained), baseRevision)
+                .forEach((name, content) -> sources.put(name, () -> content));
         Map<String, byte[]> frozen = model.frozen();
         frozen.keySet().forEach(name -> sources.put(BASE + "/" + name, () -> Objects.requireNonNull(frozen.get(name))));
         return sources;
     }
 
     /** All files but the frozen weights. */
-    private static Map<String, byte[]> contents(SavedModel model, String card) {
+    private static Map<String, byte[]> contents(SavedModel model, String card, Optional<String> baseRevision) {
         TrainableModel opened = model.outline();
         Map<String, byte[]> files = new LinkedHashMap<>();
         files.put(CONFIG, ModelConfig.of(model).toJson().getBytes(StandardCharsets.UTF_8));
@@ -164,7 +170,7 @@ public final class ModelFolder {
         TEXT_FILES.forEach(
                 name -> Optional.ofNullable(model.preprocessing().get(name)).ifPresent(json -> files.put(name, json)));
         byte[] weights = ModelWeights.write(model, opened.tensors());
-        files.putAll(PeftAdapter.files(model, weights));
+        files.putAll(PeftAdapter.files(model, weights, baseRevision));
         files.put(WEIGHTS, weights);
         return files;
     }
@@ -333,7 +339,7 @@ public final class ModelFolder {
                 Reason.MODEL_MALFORMED, file + " " + problem, "use the whole folder as train wrote it");
     }
 
-    private static DataException notWritten(String problem) {
+    static DataException notWritten(String problem) {
         return new DataException(Reason.FILE_NOT_WRITTEN, problem, "choose another --out");
     }
 }

@@ -2,15 +2,23 @@ package computer.autonet.ml.data.folder;
 
 import static computer.autonet.support.JsonMappers.JSON;
 
+import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.text.ChatTokenizer;
+import computer.autonet.ml.model.llama.DecoderCheckpoint;
 import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.ml.model.llama.LoraAdapter;
+import computer.autonet.ml.model.llama.grpo.GrpoFamily;
 import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.TrainingException;
 import computer.autonet.support.JsonMappers;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The files that make a language model's folder an adapter for Hugging Face's {@code peft}. */
 final class PeftAdapter {
@@ -21,8 +29,27 @@ final class PeftAdapter {
 
     private PeftAdapter() {}
 
+    /**
+     * The commit of the cached base model, if it has exactly this model's frozen weights. The commit is no part of a model's hashes:
+     * members of a federation, and a resumed run, may get the same weights from different commits.
+     */
+    static Optional<String> baseRevision(SavedModel trained, ModelHub hub) {
+        if (!(Preprocessing.from(trained.preprocessing()).input() instanceof Preprocessing.CorpusInput input)
+                || input.baseModel().isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return hub.cachedCommit(
+                    input.baseModel(),
+                    folder -> DecoderCheckpoint.isBaseOf(
+                            GrpoFamily.withoutEnvironment(trained).manifest(), folder));
+        } catch (IOException | UncheckedIOException | DataException | TrainingException unusableCache) {
+            return Optional.empty();
+        }
+    }
+
     /** The files by name; none for other families. The tensors in {@code weights} have PEFT's names already. */
-    static Map<String, byte[]> files(SavedModel model, byte[] weights) {
+    static Map<String, byte[]> files(SavedModel model, byte[] weights, Optional<String> baseRevision) {
         if (!(Preprocessing.from(model.preprocessing()).input() instanceof Preprocessing.CorpusInput input)) {
             return Map.of();
         }
@@ -31,6 +58,7 @@ final class PeftAdapter {
                 .put("peft_type", "LORA")
                 .put("task_type", "CAUSAL_LM")
                 .put("base_model_name_or_path", input.baseModel().isEmpty() ? null : input.baseModel())
+                .put("revision", baseRevision.orElse(null))
                 .put("r", lora.rank())
                 .put("lora_alpha", LlamaFamily.LORA_SCALE * lora.rank())
                 .put("fan_in_fan_out", lora.fanInFanOut())

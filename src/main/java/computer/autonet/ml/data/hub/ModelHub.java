@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -129,6 +130,12 @@ public final class ModelHub {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** The commit of a model's cached files, if it is known and their folder passes the test. Never asks the Hub. */
+    public Optional<String> cachedCommit(String model, Predicate<Path> test) throws IOException {
+        HubCache cache = cache(model);
+        return cache.commit().filter(commit -> test.test(cache.snapshot().orElse(cache.folder())));
     }
 
     /** Names come from a model's own files, and must not lead out of its folder. */

@@ -102,7 +102,20 @@ public final class ChatTokenizer implements AutoCloseable {
 
     /** The tokenizer's own end token, which need not be the one in the model's config. */
     public Optional<Integer> endToken() {
-        return Optional.ofNullable(vocabulary.specials().get(namedTokens.getOrDefault("eos_token", "")));
+        return namedToken("eos_token");
+    }
+
+    /** The id of the special token that the config names under this key, such as {@code bos_token}. */
+    public Optional<Integer> namedToken(String key) {
+        return Optional.ofNullable(vocabulary.specials().get(namedTokens.getOrDefault(key, "")));
+    }
+
+    /** The text of the {@code bos_token}, if tokenizer.json adds it to raw text. */
+    public Optional<String> addedStartToken() {
+        int[] added = encode("", true);
+        return namedToken("bos_token")
+                .filter(id -> added.length > 0 && added[0] == id)
+                .map(id -> namedTokens.get("bos_token"));
     }
 
     /** Tokenizes raw text; {@code atStart} adds the start token of a model that has one. */

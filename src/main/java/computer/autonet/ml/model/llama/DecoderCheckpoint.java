@@ -5,6 +5,7 @@ import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.ml.weights.StoredTensor;
 import computer.autonet.port.file.IoFailure;
+import computer.autonet.port.training.ModelManifest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,6 +56,15 @@ public final class DecoderCheckpoint implements TensorSource {
                     index, "does not list 1 to " + MAX_SHARDS + " safetensors files of its own folder");
         }
         return names;
+    }
+
+    /** Whether the folder has exactly the frozen weights of this model. It reads all of them. */
+    public static boolean isBaseOf(ModelManifest manifest, Path folder) {
+        var checkpoint = new DecoderCheckpoint(folder);
+        return checkpoint.shape().equals(DecoderShape.of(manifest))
+                && DecoderBlobs.encode(checkpoint.shape(), checkpoint)
+                        .references()
+                        .equals(manifest.frozen());
     }
 
     DecoderShape shape() {

@@ -112,7 +112,7 @@ final class DecoderWeights {
     }
 
     /** Reads blobs in the order of their names, only as far as needed, and drops each with its last part. */
-    private static final class PartStream {
+    static final class PartStream {
         private record Blob(Safetensors file, int size) {}
 
         private final Map<String, byte[]> blobs;

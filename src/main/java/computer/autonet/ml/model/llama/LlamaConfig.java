@@ -24,7 +24,10 @@ public record LlamaConfig(DecoderShape shape, float[] frequencies, StoredTensor.
 
     /** Throws RECIPE_INVALID, naming the key, for anything that this family would compute differently from transformers. */
     public static LlamaConfig read(Path file) {
-        JsonNode config = ConfigFile.read(file);
+        return parse(ConfigFile.read(file));
+    }
+
+    static LlamaConfig parse(JsonNode config) {
         String type = config.path("model_type").asText();
         if (!TYPES.contains(type)) {
             throw unsupported("architecture " + Safetensors.quote(type) + " is not a supported language model");
