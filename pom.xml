@@ -55,6 +55,8 @@
     <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
     <netty.version>4.1.140.Final</netty.version>
     <micrometer.version>1.15.5</micrometer.version>
+    <!-- 2.2 needs Jackson 2.22 and a release candidate of Reactor. -->
+    <mcp.version>2.0.1</mcp.version>
     <picocli.version>4.7.7</picocli.version>
     <!-- The last for Java 17. -->
     <web3j.version>4.13.0</web3j.version>
@@ -363,6 +365,18 @@
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
       <version>${micrometer.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>io.modelcontextprotocol.sdk</groupId>
+      <artifactId>mcp-json-jackson2</artifactId>
+      <version>${mcp.version}</version>
+      <exclusions>
+        <exclusion>
+          <!-- The tools' schemas are JSON. -->
+          <groupId>com.fasterxml.jackson.dataformat</groupId>
+          <artifactId>jackson-dataformat-yaml</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

@@ -659,6 +659,14 @@ class ArchitectureTest {
             .resideInAPackage(ROOT + "app..");
 
     @ArchTest
+    static final ArchRule theMcpSdkStaysInItsCommand = noClasses()
+            .that()
+            .resideOutsideOfPackage(ROOT + "cli.mcp..")
+            .should()
+            .dependOnClassesThat()
+            .resideInAnyPackage("io.modelcontextprotocol..", "reactor..");
+
+    @ArchTest
     static final ArchRule web3jStaysInItsAdapter = noClasses()
             .that()
             .resideOutsideOfPackage(ROOT + "adapter.chain..")

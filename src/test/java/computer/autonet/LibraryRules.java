@@ -48,6 +48,7 @@ final class LibraryRules {
     static final ArchRule NO_PRINTING = noClasses()
             .that()
             .resideInAnyPackage(packages(
+                    "agent",
                     "api",
                     "service.train",
                     "service.local",

@@ -16,7 +16,7 @@ final class CommandGroups {
     }
 
     private static final List<Group> GROUPS = List.of(
-            new Group("Train and use models", "train", "predict", "serve", "data", "demo"),
+            new Group("Train and use models", "train", "predict", "serve", "mcp", "data", "demo"),
             new Group("Run a project on a network", "project", "task", "model", "infer", "market"),
             new Group("Earn with your machine", "worker", "provider", "watchdog", "judge", "committee"),
             new Group("Manage keys and money", "key", "account", "mandate", "id", "bridge"),

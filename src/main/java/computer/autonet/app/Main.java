@@ -13,6 +13,7 @@ import computer.autonet.cli.cloud.CloudCommands;
 import computer.autonet.cli.identity.IdCommands;
 import computer.autonet.cli.market.MarketCommands;
 import computer.autonet.cli.market.MarketInferOptions;
+import computer.autonet.cli.mcp.McpCommand;
 import computer.autonet.cli.node.CassandraCommand;
 import computer.autonet.cli.node.ChainCommand;
 import computer.autonet.cli.node.ChallengeCommand;
@@ -166,6 +167,7 @@ public final class Main implements Runnable {
         commands.put("migrate", MigrateCommand::new);
         commands.put("completion", CompletionCommand::new);
         CliContext context = context();
+        commands.put("mcp", () -> new McpCommand(context));
         commands.put("id", () -> new IdCommands(context));
         commands.put("cloud", () -> new CloudCommands(context));
         commands.put("bridge", () -> new BridgeCommands(context));

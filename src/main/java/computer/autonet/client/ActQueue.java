@@ -19,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** The acts of one sender for one process, sent one after the other, because nonces leave no gaps. */
@@ -95,6 +96,10 @@ final class ActQueue {
 
     /** WORK-01: a failed transport is answered with the same bytes, so that nothing is applied twice. */
     private CompletionStage<Receipt> send(Message message, Command command, int signing) {
+        Consumer<Message> log = network.beforeSending;
+        if (log != null) {
+            log.accept(message);
+        }
         var request = SubmitRequest.newBuilder()
                 .setMessage(UnsafeByteOperations.unsafeWrap(message.raw().toArray()))
                 .build();
@@ -135,6 +140,11 @@ final class ActQueue {
         }
         if (clockWrong) {
             network.forgetClock();
+        }
+        // The write-ahead log's owner looks these bytes up, which may have been applied before they expired.
+        if (doubtful && clockWrong && network.beforeSending != null) {
+            return CompletableFuture.failedFuture(
+                    new UnreachableException("submitting " + message + " got no answer before it expired", refused));
         }
         return (nonceTaken || clockWrong) && signing < MAX_SIGNINGS
                 ? sign(command, signing + 1)

@@ -93,6 +93,7 @@ public final class NetworkClient {
     private volatile long blobRetentionMillis;
     private volatile @Nullable LawInForce law;
     private volatile @Nullable Genesis genesis;
+    volatile @Nullable Consumer<computer.autonet.protocol.message.Message> beforeSending;
 
     public NetworkClient(GatewayApi gateway) {
         this(gateway, Witness.NONE);
@@ -209,6 +210,11 @@ public final class NetworkClient {
      */
     public CompletionStage<Receipt> submit(SigningKey key, ProcessId target, Command command) {
         return queue(key, target).submit(command);
+    }
+
+    /** Passes each signed command to a write-ahead log. If that throws, the command is not sent. */
+    public void beforeSending(Consumer<computer.autonet.protocol.message.Message> log) {
+        beforeSending = log;
     }
 
     /** Hands in a data item of another protocol; it can be sent again, since it counts once. */

@@ -6,17 +6,23 @@ import computer.autonet.client.RefusedException;
 import computer.autonet.client.Replica;
 import computer.autonet.client.identity.IdDirectory;
 import computer.autonet.codec.KindCodec;
+import computer.autonet.protocol.account.Grant;
 import computer.autonet.protocol.autoid.AutoId;
+import computer.autonet.protocol.autoid.AutoidEvent;
 import computer.autonet.protocol.autoid.AutoidRules;
 import computer.autonet.protocol.autoid.AutoidState;
+import computer.autonet.protocol.autoid.IdAllowance;
 import computer.autonet.protocol.autoid.IdLineage;
 import computer.autonet.protocol.autoid.IdRow;
 import computer.autonet.protocol.autoid.IdStatus;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.RulesFeature;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Resolves Auto IDs as users type them: a tree's id or short id, then the labels below its root. */
@@ -35,6 +41,10 @@ public final class IdLookup {
     /** Tells an Auto ID from an address or a keystore name. */
     public static boolean isId(String text) {
         return text.startsWith("autoid:") || text.startsWith("spiffe://") || text.matches("[0-9a-f]{8,64}/.+");
+    }
+
+    public static boolean isAddress(String text) {
+        return text.matches("\\p{XDigit}{64}");
     }
 
     public IdDirectory directory() {
@@ -140,6 +150,49 @@ public final class IdLookup {
             throw CliException.users(status.name(), id + " " + status.cause(), status.remedy());
         }
         return lineage.row();
+    }
+
+    /** The ids whose current key this is. It asks every tree. */
+    public List<AutoId> heldBy(Identity key) {
+        return trees().stream()
+                .flatMap(tree -> directory.byKey(tree, key).stream())
+                .filter(id -> lineage(id).row().holder().equals(key))
+                .toList();
+    }
+
+    /** The mandate behind an allowance, unless it was revoked. */
+    public Optional<Grant> grant(IdAllowance allowance) {
+        return Optional.ofNullable(
+                session.await(session.client().account(allowance.payer().address()))
+                        .state()
+                        .mandates()
+                        .get(allowance.mandate()));
+    }
+
+    /** Waits until the payer's account has sent the money, or returns why the payment ended without. */
+    public Optional<RefusedException> awaitPayment(ProcessId tree, long number) {
+        return Optional.of(awaitEvent(tree, number, AutoidEvent.PaymentEnded.class, event -> event.number() == number))
+                .filter(end -> !end.code().isEmpty())
+                .map(end -> new RefusedException(end.code(), end.detail(), end.remedy()));
+    }
+
+    /** Waits for the result of the command at a slot. */
+    public <E> E awaitEvent(ProcessId process, long slot, Class<E> type, Predicate<E> wanted) {
+        Function<Draft, Optional<E>> result = entry -> entry.events().stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .filter(wanted)
+                .findFirst();
+        try {
+            return result.apply(session.awaitEntry(
+                            process, slot, entry -> result.apply(entry).isPresent()))
+                    .orElseThrow();
+        } catch (CliException e) {
+            throw CliException.ours(
+                    "OUTCOME_UNKNOWN",
+                    "entry " + slot + " of " + process + " has no result yet",
+                    "check id show before retrying, because a retry is a second command");
+        }
     }
 
     /** A process's state with all rows, replayed from its log. */

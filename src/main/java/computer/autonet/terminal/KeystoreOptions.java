@@ -103,6 +103,16 @@ public final class KeystoreOptions {
                 keystore, Password.find(passwordFile, PASSWORD, "the keystore's", "Password of " + keystore + ": "));
     }
 
+    /** Drops the opened keystore, so that a long-running command keeps only the keys that it took. */
+    public void forgetKeys() {
+        opened = null;
+    }
+
+    /** The keystore, and its password's file if there is one. */
+    public List<Path> files() {
+        return passwordFile == null ? List.of(keystore) : List.of(keystore, passwordFile);
+    }
+
     /** Opens the keystore, or makes one. */
     public KeyFiles.Store openOrCreate(KeyFiles files) throws IOException {
         requireHome();

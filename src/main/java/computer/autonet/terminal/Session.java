@@ -10,6 +10,7 @@ import computer.autonet.client.Folded;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Subscription;
 import computer.autonet.client.Timer;
 import computer.autonet.client.UnreachableException;
 import computer.autonet.codec.EntryCodec;
@@ -20,6 +21,7 @@ import computer.autonet.port.file.IoFailure;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
+import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Existence;
 import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.process.RulesFeature;
@@ -292,6 +294,18 @@ public final class Session implements AutoCloseable {
     /** To the signer's own account. */
     public Receipt submit(SigningKey key, Command command) {
         return submit(key, account(key.identity().address()), command);
+    }
+
+    /** Waits for the first matching entry from a slot on. */
+    public Draft awaitEntry(ProcessId process, long fromSlot, Predicate<Draft> wanted) {
+        var found = new CompletableFuture<Draft>();
+        try (Subscription watch = client.watch(process, fromSlot, entry -> {
+            if (wanted.test(entry.draft())) {
+                found.complete(entry.draft());
+            }
+        })) {
+            return await(found);
+        }
     }
 
     /** The entries of a process that stand now, from a slot on; their hashes are checked. */

@@ -60,6 +60,8 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = "Create, discuss and vote on an organisation's proposals.")
 public final class ProposalCommands implements Runnable {
+    public static final String VOTE_SYNTAX = "^(yes|no|abstain|[0-9](,[0-9])*)$";
+
     private static final long LOOK_AGAIN_MILLIS = 1_000;
 
     /** Rows in one message, each of less than a kilobyte. */
@@ -141,7 +143,7 @@ public final class ProposalCommands implements Runnable {
         return 0;
     }
 
-    static ProposalState.Put read(Session session, ProcessId proposal) {
+    public static ProposalState.Put read(Session session, ProcessId proposal) {
         return session.created(proposal, ProposalState.Put.class)
                 .orElseThrow(() -> CliException.users(
                         "NO_SUCH_PROCESS",
@@ -167,17 +169,18 @@ public final class ProposalCommands implements Runnable {
             @Parameters(paramLabel = "ID", description = "The organisation.") String dao) {
         Optional<Identity> who = voter.voter(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
-            ProcessId id = session.process(DaoRules.KIND, dao);
-            DaoState.Founded state = DaoCommands.founded(session, id);
-            output.print(new Report()
-                    .with(
-                            "proposals",
-                            who.map(member -> OpenVote.of(session, state, member).stream()
-                                            .map(OpenVote::report)
-                                            .toList())
-                                    .orElseGet(() -> DaoCommands.proposals(state))));
+            output.print(new Report().with("proposals", proposals(session, dao, who)));
         }
         return 0;
+    }
+
+    /** All proposals of an organisation, or those that await a voter. */
+    public static List<Report> proposals(Session session, String dao, Optional<Identity> voter) {
+        DaoState.Founded state = DaoCommands.founded(session, session.process(DaoRules.KIND, dao));
+        return voter.map(member -> OpenVote.of(session, state, member).stream()
+                        .map(OpenVote::report)
+                        .toList())
+                .orElseGet(() -> DaoCommands.proposals(state));
     }
 
     @Command(
@@ -190,11 +193,15 @@ public final class ProposalCommands implements Runnable {
             @Mixin GatewayOptions gateway,
             @Parameters(paramLabel = "ID", description = "The proposal.") String proposal) {
         try (Session session = gateway.open(equipment.connector())) {
-            ProcessId id = session.process(ProposalRules.KIND, proposal);
-            ProposalState.Put put = read(session, id);
-            output.print(new MemberIds(session).withVoters(ProposalReport.of(id, put), id));
+            output.print(describe(session, proposal));
         }
         return 0;
+    }
+
+    /** A proposal with its discussion and voters. */
+    public static Report describe(Session session, String proposal) {
+        ProcessId id = session.process(ProposalRules.KIND, proposal);
+        return new MemberIds(session).withVoters(ProposalReport.of(id, read(session, id)), id);
     }
 
     @Command(
@@ -381,41 +388,41 @@ public final class ProposalCommands implements Runnable {
                                     "yes, no or abstain; or a ranking of alternatives by number, best first, where 0 "
                                             + "means none of them.")
                     String vote) {
-        List<Integer> ranking = ranked(vote);
+        if (!vote.matches(VOTE_SYNTAX)) {
+            throw new ParameterException(
+                    spec.commandLine(), "the vote is '" + vote + "': write yes, no, abstain or numbers as in 2,1");
+        }
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(ProposalRules.KIND, proposal);
-            Motion motion = read(session, id).motion();
-            if (motion.charter().procedure() instanceof Procedure.Signatures) {
-                throw CliException.users(
-                        "NOT_A_VOTE",
-                        "members sign what " + motion.dao().brief() + " does",
-                        "see " + Program.called() + " circle");
-            }
-            RollBook book = book(session, motion);
-            RollEntry entry = book.ballot(key.identity()).orElseGet(() -> entry(book, key));
-            Receipt receipt = session.submit(key, id, new ProposalCommand.Vote(ranking, entry));
-            int others = represent(session, key, id, book.chains(key.identity()));
-            output.print(Reports.applied(receipt).with("vote", vote).with("also for", Report.count(others, "member")));
+            output.print(cast(session, key, id, vote));
         }
         return 0;
     }
 
-    private List<Integer> ranked(String vote) {
+    /** Votes for the key and its delegators. The vote must match {@link #VOTE_SYNTAX}. */
+    public static Report cast(Session session, SigningKey key, ProcessId id, String vote) {
+        Motion motion = read(session, id).motion();
+        if (motion.charter().procedure() instanceof Procedure.Signatures) {
+            throw CliException.users(
+                    "NOT_A_VOTE",
+                    "members sign what " + motion.dao().brief() + " does",
+                    "see " + Program.called() + " circle");
+        }
+        RollBook book = book(session, motion);
+        RollEntry entry = book.ballot(key.identity()).orElseGet(() -> entry(book, key));
+        Receipt receipt = session.submit(key, id, new ProposalCommand.Vote(ranked(vote), entry));
+        int others = represent(session, key, id, book.chains(key.identity()));
+        return Reports.applied(receipt).with("vote", vote).with("also for", Report.count(others, "member"));
+    }
+
+    private static List<Integer> ranked(String vote) {
         return switch (vote) {
             case "yes" -> List.of(1);
             case "no" -> List.of(0);
             case "abstain" -> List.of();
-            default -> numbers(vote);
+            default -> Arrays.stream(vote.split(",", -1)).map(Integer::valueOf).toList();
         };
-    }
-
-    private List<Integer> numbers(String vote) {
-        if (!vote.matches("[0-9](,[0-9])*")) {
-            throw new ParameterException(
-                    spec.commandLine(), "the vote is '" + vote + "': write yes, no, abstain or numbers as in 2,1");
-        }
-        return Arrays.stream(vote.split(",", -1)).map(Integer::valueOf).toList();
     }
 
     /** Shows who has delegated to the signer, in as many messages as that takes. */

@@ -24,7 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads and writes certificate chains. Written files have the names that a Kubernetes TLS secret uses. */
-final class ChainFiles {
+public final class ChainFiles {
     private static final int MAX_BYTES = 1 << 20;
     private static final String BEGIN = "-----BEGIN CERTIFICATE-----";
     private static final Pattern BLOCK = Pattern.compile(BEGIN + "([^-]*+)(-----END CERTIFICATE-----)?");
@@ -32,7 +32,7 @@ final class ChainFiles {
     private ChainFiles() {}
 
     /** Reads concatenated DER, or PEM with any text around its blocks. */
-    static List<X509Certificate> read(Path file) throws IOException {
+    public static List<X509Certificate> read(Path file) throws IOException {
         byte[] content = BoundedInput.read(file, MAX_BYTES, "a certificate chain");
         // PEM is ASCII, so without its zero bytes UTF-16 reads the same.
         Matcher block = BLOCK.matcher(new String(content, StandardCharsets.ISO_8859_1).replace("\0", ""));

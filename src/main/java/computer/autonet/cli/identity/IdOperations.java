@@ -7,7 +7,6 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.client.RefusedException;
-import computer.autonet.client.Subscription;
 import computer.autonet.client.identity.IdChainVerifier;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
@@ -15,7 +14,6 @@ import computer.autonet.protocol.account.Mandate;
 import computer.autonet.protocol.account.Right;
 import computer.autonet.protocol.autoid.AutoId;
 import computer.autonet.protocol.autoid.AutoidCommand;
-import computer.autonet.protocol.autoid.AutoidEvent;
 import computer.autonet.protocol.autoid.AutoidState;
 import computer.autonet.protocol.autoid.IdAllowance;
 import computer.autonet.protocol.autoid.IdLineage;
@@ -34,8 +32,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 
 /** The operations on an Auto ID that take several messages. */
 record IdOperations(Session session, IdLookup ids, AutoId id, SigningKey signer) {
@@ -158,7 +154,8 @@ record IdOperations(Session session, IdLookup ids, AutoId id, SigningKey signer)
                 0,
                 Asset.ATN);
         Receipt granted = session.submit(signer, new AccountCommand.GrantMandate(mandate, 0));
-        long number = awaitEvent(granted, AccountEvent.MandateGranted.class, event -> true)
+        long number = ids.awaitEvent(
+                        granted.process(), granted.slot(), AccountEvent.MandateGranted.class, event -> true)
                 .number();
         try {
             submit(new AutoidCommand.Allow(id.path(), number, scope));
@@ -166,41 +163,17 @@ record IdOperations(Session session, IdLookup ids, AutoId id, SigningKey signer)
             session.submit(signer, new AccountCommand.RevokeMandate(number));
             throw e;
         }
-        previous.filter(old -> old.payer().equals(signer.identity())
-                        && IdReport.grant(session, old).isPresent())
+        previous.filter(old ->
+                        old.payer().equals(signer.identity()) && ids.grant(old).isPresent())
                 .ifPresent(old -> session.submit(signer, new AccountCommand.RevokeMandate(old.mandate())));
     }
 
     /** Returns once the payer's account has sent the money. */
     Receipt pay(AutoidCommand command) {
         Receipt receipt = submit(command);
-        var end = awaitEvent(receipt, AutoidEvent.PaymentEnded.class, event -> event.number() == receipt.slot());
-        if (!end.code().isEmpty()) {
-            throw new RefusedException(end.code(), end.detail(), end.remedy());
-        }
+        ids.awaitPayment(id.tree(), receipt.slot()).ifPresent(refusal -> {
+            throw refusal;
+        });
         return receipt;
-    }
-
-    private <E> E awaitEvent(Receipt from, Class<E> type, Predicate<E> wanted) {
-        var found = new CompletableFuture<E>();
-        Subscription watch = session.client()
-                .watch(
-                        from.process(),
-                        from.slot(),
-                        entry -> entry.draft().events().stream()
-                                .filter(type::isInstance)
-                                .map(type::cast)
-                                .filter(wanted)
-                                .forEach(found::complete));
-        try {
-            return session.await(found);
-        } catch (CliException e) {
-            throw CliException.ours(
-                    "OUTCOME_UNKNOWN",
-                    "entry " + from.slot() + " of " + from.process() + " has no result yet",
-                    "check id show before retrying, because a retry is a second command");
-        } finally {
-            watch.close();
-        }
     }
 }

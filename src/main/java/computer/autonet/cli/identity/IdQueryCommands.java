@@ -29,7 +29,7 @@ final class IdQueryCommands {
     @Command(
             name = "show",
             mixinStandardHelpOptions = true,
-            description = "Show an id, its allowance and authorisations, and the ids below it.",
+            description = "Show an id, its allowance, payments and authorisations, and the ids below it.",
             footer = "Example: autonet id show acme")
     static final class Show implements Callable<Integer> {
         private final CliContext context;
@@ -52,7 +52,7 @@ final class IdQueryCommands {
             try (Session session = gateway.open(context.connector())) {
                 var ids = new IdLookup(session);
                 AutoId id = ids.resolve(text, tree -> true);
-                Report report = IdReport.of(session, id);
+                Report report = IdReport.withSpending(session, id);
                 if (ids.lineage(id).row().issuer()) {
                     AutoidState state = ids.wholeState(id.tree(), AutoidState.class);
                     long now = session.nowMillis();

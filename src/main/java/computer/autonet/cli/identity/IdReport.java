@@ -1,21 +1,26 @@
 package computer.autonet.cli.identity;
 
 import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
-import computer.autonet.protocol.account.Grant;
+import computer.autonet.client.NetworkInfo;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.identity.IdChainVerifier;
 import computer.autonet.protocol.autoid.AutoId;
-import computer.autonet.protocol.autoid.IdAllowance;
 import computer.autonet.protocol.autoid.IdLineage;
 import computer.autonet.protocol.autoid.IdRow;
 import computer.autonet.terminal.IdLookup;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
+import java.security.cert.X509Certificate;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
 /** Formats Auto IDs for display. */
-final class IdReport {
+public final class IdReport {
     private IdReport() {}
 
     static Report summary(Hash network, AutoId id, IdLineage lineage, long nowMillis) {
@@ -39,9 +44,10 @@ final class IdReport {
             report.with("next", "its issuer certifies the key: id renew " + id + " --key " + row.holder());
         }
         row.allowance()
-                .ifPresent(allowance -> grant(session, allowance)
+                .ifPresent(allowance -> ids.grant(allowance)
                         .ifPresent(grant -> report.with(
                                         "allowance left", grant.mandate().cap().minus(grant.spent()))
+                                .with("allowance spent", grant.spent())
                                 .with(
                                         "allowance until",
                                         Instant.ofEpochMilli(grant.mandate().untilMillis()))
@@ -67,12 +73,51 @@ final class IdReport {
                         .toList());
     }
 
-    static Optional<Grant> grant(Session session, IdAllowance allowance) {
-        return Optional.ofNullable(
-                session.await(session.client().account(allowance.payer().address()))
-                        .state()
-                        .mandates()
-                        .get(allowance.mandate()));
+    /** The same with its latest payments, unless it is a root, which has no allowance. */
+    public static Report withSpending(Session session, AutoId id) {
+        Report report = of(session, id);
+        return id.path().isEmpty() ? report : IdSpending.addTo(report, session, id);
+    }
+
+    /** The holder of a valid chain. */
+    public static Report verified(Session session, List<X509Certificate> chain) {
+        NetworkInfo network = session.await(session.client().network());
+        var verified = new IdLookup(session).directory().verify(chain);
+        return summary(network.id(), verified.id(), verified.lineage(), network.nowMillis());
+    }
+
+    /** An Auto ID, or the ids of an address, by their recorded chains. Fails unless at least one is valid. */
+    public static List<Report> verified(Session session, String peer) {
+        var ids = new IdLookup(session);
+        List<Report> valid = new ArrayList<>();
+        RefusedException refusal =
+                new RefusedException("NOT_IN_LOG", peer + " is the key of no Auto ID", "treat it as anonymous");
+        for (AutoId id :
+                IdLookup.isAddress(peer) ? ids.heldBy(new Identity(Hash.ofHex(peer))) : List.of(ids.exact(peer))) {
+            try {
+                valid.add(verified(
+                        session,
+                        id,
+                        ids.directory()
+                                .verify(List.of(
+                                        IdChainVerifier.recorded(ids.lineage(id).row())))));
+            } catch (RefusedException e) {
+                refusal = e;
+            }
+        }
+        if (valid.isEmpty()) {
+            throw refusal;
+        }
+        return valid;
+    }
+
+    /** Recorded certificates are opaque (AUTOID-04), so an issuer can record somebody else's. */
+    private static Report verified(Session session, AutoId id, IdChainVerifier.Verified chain) {
+        if (!chain.id().equals(id)) {
+            throw new RefusedException(
+                    "CHAIN_INVALID", id + " has recorded the certificate of another id", "do not trust it");
+        }
+        return summary(session.await(session.client().network()).id(), id, chain.lineage(), session.nowMillis());
     }
 
     static Report line(ProcessId tree, IdLineage lineage, long nowMillis) {

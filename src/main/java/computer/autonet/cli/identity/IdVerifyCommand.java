@@ -6,7 +6,6 @@ import computer.autonet.audit.LogSource;
 import computer.autonet.audit.Verifier;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.Replica;
 import computer.autonet.client.identity.IdChainVerifier;
 import computer.autonet.codec.EntryCodec;
@@ -16,7 +15,6 @@ import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayOptions;
-import computer.autonet.terminal.IdLookup;
 import computer.autonet.terminal.LocalByDefault;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
@@ -74,10 +72,7 @@ final class IdVerifyCommand implements Callable<Integer>, LocalByDefault {
 
     private Report online(List<X509Certificate> chain) {
         try (Session session = gateway.open(context.connector())) {
-            NetworkInfo network = session.await(session.client().network());
-            var verified = new IdLookup(session).directory().verify(chain);
-            return IdReport.summary(network.id(), verified.id(), verified.lineage(), network.nowMillis())
-                    .with("checked against", "the network");
+            return IdReport.verified(session, chain).with("checked against", "the network");
         }
     }
 

@@ -103,15 +103,7 @@ public final class MarketCommands implements Runnable {
             footer = "Example: autonet market list")
     int list(@Mixin OutputOptions output, @Mixin GatewayOptions gateway) {
         try (Session session = gateway.open(context.connector())) {
-            output.print(new Report()
-                    .with(
-                            "markets",
-                            session.await(session.client().processes(MarketRules.KIND)).stream()
-                                    .flatMap(id -> session
-                                            .created(id, MarketState.class)
-                                            .flatMap(state -> MarketReport.row(id, state))
-                                            .stream())
-                                    .toList()));
+            output.print(MarketReport.all(session));
         }
         return 0;
     }

@@ -38,6 +38,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -52,10 +53,6 @@ import picocli.CommandLine.ParameterException;
 /** The flags and the work of {@code infer --market}. */
 @Topic("Market")
 public final class MarketInferOptions implements InferenceSource {
-    /** Tokens that a chat template may add to the request's bytes. */
-    private static final int TEMPLATE_TOKENS = 256;
-
-    private static final int DEFAULT_MAX_TOKENS = 128;
 
     private final CliContext context;
 
@@ -110,7 +107,7 @@ public final class MarketInferOptions implements InferenceSource {
             names = "--max-tokens",
             paramLabel = "N",
             description = "With --prompt: the longest reply (default: ${DEFAULT-VALUE}).")
-    int maxTokens = DEFAULT_MAX_TOKENS;
+    int maxTokens = MarketRequests.DEFAULT_MAX_TOKENS;
 
     @Option(
             names = "--request",
@@ -202,11 +199,7 @@ public final class MarketInferOptions implements InferenceSource {
 
     private JsonNode request() {
         if (requestFile == null) {
-            return MarketJson.object()
-                    .put("max_tokens", maxTokens)
-                    .putPOJO(
-                            "messages",
-                            List.of(MarketJson.object().put("role", "user").put("content", prompt)));
+            return MarketRequests.chat(Objects.requireNonNull(prompt), maxTokens);
         }
         try {
             JsonNode request = MarketJson.read(
@@ -224,30 +217,10 @@ public final class MarketInferOptions implements InferenceSource {
         }
     }
 
-    /** An upper bound: a token has at least one byte. */
-    private static int units(JsonNode request) {
-        if (request.has("prompt") || request.has("messages")) {
-            return MarketJson.write(request).size()
-                    + TEMPLATE_TOKENS
-                    + Math.max(
-                            0,
-                            Math.min(
-                                    ExampleSchema.MAX_TOKENS,
-                                    request.path("max_tokens").asInt(DEFAULT_MAX_TOKENS)));
-        }
-        return Math.max(
-                1,
-                request.properties().stream()
-                        .mapToInt(field -> field.getValue().size())
-                        .sum());
-    }
-
     private void print(CheckedPurchases purchases, JsonNode request, Report report, OutputOptions output) {
-        PaidAnswer paid = purchases.ask(MarketJson.write(request).toArray(), units(request));
-        JsonNode answer = MarketJson.read(paid.output());
-        if (!answer.path("text").isTextual() && !answer.path("predictions").isArray()) {
-            throw purchases.buyer().reject(paid.provider(), paid.request());
-        }
+        PaidAnswer paid = purchases.ask(MarketJson.write(request).toArray(), MarketRequests.maxUnits(request));
+        JsonNode answer = MarketRequests.answer(paid)
+                .orElseThrow(() -> purchases.buyer().reject(paid.provider(), paid.request()));
         if (output.json()) {
             var whole = (ObjectNode) MarketJson.read(Bytes.of(report.json().getBytes(UTF_8)));
             output.raw(TerminalText.escape(whole.set("answer", answer).toString()) + "\n");

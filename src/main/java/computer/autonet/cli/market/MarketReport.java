@@ -7,11 +7,13 @@ import computer.autonet.protocol.bridge.EvmWords;
 import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.market.ChainBeneficiary;
 import computer.autonet.protocol.market.MarketProvider;
+import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.market.ProviderHistory;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.terminal.Report;
+import computer.autonet.terminal.Session;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,10 +21,23 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /** Formats a market for display. Prices are text, because tables round amounts. */
-final class MarketReport {
+public final class MarketReport {
     private MarketReport() {}
 
-    static Optional<Report> row(ProcessId id, MarketState state) {
+    public static Report all(Session session) {
+        return new Report()
+                .with(
+                        "markets",
+                        session.await(session.client().processes(MarketRules.KIND)).stream()
+                                .flatMap(id ->
+                                        session
+                                                .created(id, MarketState.class)
+                                                .flatMap(state -> row(id, state))
+                                                .stream())
+                                .toList());
+    }
+
+    private static Optional<Report> row(ProcessId id, MarketState state) {
         return state.terms()
                 .map(terms -> new Report()
                         .with("market", id)
@@ -36,8 +51,12 @@ final class MarketReport {
                                                 row.getValue().offer().price().toString())));
     }
 
-    static Report of(MarketClient market) {
-        MarketState state = market.state();
+    /** The terms and providers. */
+    public static Report offers(MarketClient market) {
+        return offers(market, market.state());
+    }
+
+    private static Report offers(MarketClient market, MarketState state) {
         MarketTerms terms = state.terms().orElseThrow();
         return new Report()
                 .with("market", market.id())
@@ -67,7 +86,12 @@ final class MarketReport {
                         terms.requiredStake(market.await(market.client().law())))
                 .with("answer time", Unit.TIME.write(terms.answerMillis()))
                 .with("window", Unit.TIME.write(terms.windowMillis()))
-                .with("providers", rows(state.providers(), MarketReport::provider))
+                .with("providers", rows(state.providers(), MarketReport::provider));
+    }
+
+    static Report of(MarketClient market) {
+        MarketState state = market.state();
+        return offers(market, state)
                 .with(
                         "tabs",
                         rows(

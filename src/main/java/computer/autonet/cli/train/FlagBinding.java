@@ -154,7 +154,7 @@ final class FlagBinding {
         }
     }
 
-    private record FlagNetwork(GatewayOptions flags) implements RemoteNetwork {
+    record FlagNetwork(GatewayOptions flags) implements RemoteNetwork {
         @Override
         public RemoteGateway connect() {
             return GrpcConnector.forSession(flags.gateway, timeout());

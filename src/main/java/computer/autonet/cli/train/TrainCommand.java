@@ -2,6 +2,7 @@ package computer.autonet.cli.train;
 
 import computer.autonet.api.Autonet;
 import computer.autonet.api.Progress;
+import computer.autonet.api.RemoteNetwork;
 import computer.autonet.api.TrainOptions;
 import computer.autonet.cli.progress.TrainingScreen;
 import computer.autonet.service.train.TrainOption;
@@ -132,6 +133,11 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
     /** The options that the parsed flags stand for. */
     public TrainOptions options() {
         return FlagBinding.of(this);
+    }
+
+    /** The network that these flags name. */
+    public static RemoteNetwork network(GatewayOptions flags) {
+        return new FlagBinding.FlagNetwork(flags);
     }
 
     /** Runs the parsed command without printing, and returns its JSON result. An interrupt cancels it. */

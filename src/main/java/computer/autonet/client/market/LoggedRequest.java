@@ -9,6 +9,7 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.MarketEvent;
 import computer.autonet.protocol.market.MarketRequest;
+import computer.autonet.protocol.market.RequestSecret;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Event;
@@ -58,7 +59,26 @@ public record LoggedRequest(
 
     /** Prepares a challenge of its answer. The secret follows from the key that asked, so buyers store nothing. */
     public MarketCommand.ChallengeAnswer challenge(MarketClient market, SigningKey key) {
-        Bytes salt = ask.map(sent -> {
+        Bytes salt = salt(market, key);
+        Draft outcome = outcome(market);
+        if (MarketClient.event(outcome, MarketEvent.Answered.class).isEmpty()) {
+            throw new RefusedException(
+                    Code.WRONG_PHASE.name(), "request " + number + " was not answered", "nothing was charged for it");
+        }
+        return new MarketCommand.ChallengeAnswer(number, outcome.slot(), salt, Optional.empty());
+    }
+
+    /** Waits for the outcome of an encrypted request of this key. Empty if it was declined or missed, which costs nothing. */
+    public Optional<PaidAnswer> answer(MarketClient market, SigningKey key) {
+        var secret = new RequestSecret(Salt.of(salt(market, key).toArray()));
+        return MarketClient.event(outcome(market), MarketEvent.Answered.class)
+                .filter(answer -> answer.request() == number)
+                .map(answer -> PaidAnswer.open(state, answer, secret)
+                        .orElseThrow(() -> market.malformed(state.provider(), number)));
+    }
+
+    private Bytes salt(MarketClient market, SigningKey key) {
+        return ask.map(sent -> {
                     byte[] masked = sent.hint().toArray();
                     byte[] secret = mask(key, market.id(), sent.saltHash(), Arrays.copyOf(masked, Salt.SIZE));
                     if (!Hash.digest(secret).equals(sent.saltHash())) {
@@ -70,15 +90,13 @@ public record LoggedRequest(
                     return Bytes.of(secret);
                 })
                 .orElse(Bytes.EMPTY);
-        Draft outcome = market.awaitEntry(
+    }
+
+    private Draft outcome(MarketClient market) {
+        return market.awaitEntry(
                 number,
                 market.terms().answerMillis() + MarketClient.PATIENCE_MILLIS,
                 entry -> entry.events().stream().anyMatch(event -> endedBy(event) == number));
-        if (MarketClient.event(outcome, MarketEvent.Answered.class).isEmpty()) {
-            throw new RefusedException(
-                    Code.WRONG_PHASE.name(), "request " + number + " was not answered", "nothing was charged for it");
-        }
-        return new MarketCommand.ChallengeAnswer(number, outcome.slot(), salt, Optional.empty());
     }
 
     /** Turns a salt into its hint and back, with a one-time pad that follows from the key. */

@@ -260,24 +260,13 @@ public final class MarketBuyer implements AutoCloseable {
     }
 
     private PaidAnswer decrypt(MarketRequest request, MarketEvent.Answered answer, RequestSecret secret) {
-        Bytes output = secret.open(RequestSecret.Part.OUTPUT, answer.output())
-                .orElseThrow(() -> reject(request.provider(), answer.request()));
-        return new PaidAnswer(
-                answer.request(),
-                request.provider(),
-                request.round(),
-                answer.units(),
-                request.price().share(answer.units(), 1),
-                output);
+        return PaidAnswer.open(request, answer, secret).orElseThrow(() -> reject(request.provider(), answer.request()));
     }
 
     /** Avoids a provider whose answer cannot be read, and returns the error that says how to be refunded. */
     public RefusedException reject(Hash provider, long request) {
         avoid(provider);
-        return new RefusedException(
-                "ANSWER_INVALID",
-                "the answer of " + provider.brief() + " is malformed",
-                "get a refund with market challenge " + market.id().brief() + " " + request);
+        return market.malformed(provider, request);
     }
 
     private static RefusedException reason(Hash provider, Event outcome, RequestSecret secret) {

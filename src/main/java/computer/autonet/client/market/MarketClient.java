@@ -173,14 +173,27 @@ public record MarketClient(NetworkClient client, ProcessId id) {
     public long lock(SigningKey key, Hash owner, AccountCommand lock) {
         long from = observe(1).nextSlot();
         Receipt locked = await(client.submit(key, await(client.network()).owned(Kind.ACCOUNT, owner), lock));
-        Draft entry = awaitEntry(
-                from,
-                PATIENCE_MILLIS,
-                draft -> draft.input() instanceof Input.FromProcess message
-                        && message.source().equals(locked.process())
-                        && message.slot() == locked.slot());
+        Draft entry = awaitLock(from, locked.process(), locked.slot());
         requireNone(entry.bounced());
         return entry.slot();
+    }
+
+    /** Waits for the entry in which the market accepts or bounces the lock that an account made at a slot. */
+    public Draft awaitLock(long fromSlot, ProcessId account, long slot) {
+        return awaitEntry(
+                fromSlot,
+                PATIENCE_MILLIS,
+                draft -> draft.input() instanceof Input.FromProcess message
+                        && message.source().equals(account)
+                        && message.slot() == slot);
+    }
+
+    /** The error for an answer that cannot be read, which says how to be refunded. */
+    public RefusedException malformed(Hash provider, long request) {
+        return new RefusedException(
+                "ANSWER_INVALID",
+                "the answer of " + provider.brief() + " is malformed",
+                "get a refund with market challenge " + id.brief() + " " + request);
     }
 
     /** Closes a tab, and returns the unspent budget. */

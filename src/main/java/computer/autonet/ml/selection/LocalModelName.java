@@ -24,9 +24,13 @@ public final class LocalModelName {
     /** Replaces a keyword with a path if {@code directory} has such a model. Data or a training's result of that name is no such model. */
     public static ModelDesigner.Choice resolve(ModelDesigner.Choice choice, Path directory) {
         return choice.withModel(choice.model()
-                .map(name -> KEYWORDS.contains(name) && holdsModel(directory.resolve(name))
-                        ? directory.resolve(name).toString()
-                        : name));
+                .map(name ->
+                        isShadowed(name, directory) ? directory.resolve(name).toString() : name));
+    }
+
+    /** Whether {@link #resolve} replaces this keyword. */
+    public static boolean isShadowed(String name, Path directory) {
+        return KEYWORDS.contains(name) && holdsModel(directory.resolve(name));
     }
 
     private static boolean holdsModel(Path path) {

@@ -1,0 +1,210 @@
+package computer.autonet.cli.mcp;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.Shell;
+import computer.autonet.client.GatewayApi;
+import computer.autonet.client.RefusedException;
+import computer.autonet.protocol.proposal.ProposalState;
+import computer.autonet.terminal.Session;
+import computer.autonet.testkit.Local;
+import computer.autonet.testkit.Patience;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Payments and purchases on a real node, through servers that are cut off and started again. */
+class PaidToolsTest {
+    @TempDir
+    static Path folder;
+
+    private static AgentMarket market;
+
+    @BeforeAll
+    static void start() throws IOException {
+        market = new AgentMarket(folder);
+    }
+
+    @AfterAll
+    static void stop() {
+        market.close();
+    }
+
+    private static McpExchange server(List<String> flags) {
+        return failing(flags, 0, false);
+    }
+
+    /** Its messages from the nth on get these failures, before or after the node has applied them. */
+    private static McpExchange failing(List<String> flags, int nth, boolean applied, RuntimeException... failures) {
+        GatewayApi real = market.network.node().api();
+        var sent = new AtomicInteger();
+        var gateway = (GatewayApi) Proxy.newProxyInstance(
+                GatewayApi.class.getClassLoader(), new Class<?>[] {GatewayApi.class}, (proxy, method, arguments) -> {
+                    int index = method.getName().equals("submit") ? sent.incrementAndGet() - nth : -1;
+                    if (index < 0 || index >= failures.length) {
+                        return method.invoke(real, arguments);
+                    }
+                    RuntimeException failure = failures[index];
+                    return applied
+                            ? ((CompletionStage<?>) method.invoke(real, arguments))
+                                    .thenCompose(receipt -> CompletableFuture.failedFuture(failure))
+                            : CompletableFuture.failedFuture(failure);
+                });
+        return new McpExchange((place, timeout) -> new Session(gateway, Shell.NOWHERE, timeout, () -> {}), flags);
+    }
+
+    private static void cutOff(List<String> flags, int nth, boolean applied, String tool, String arguments)
+            throws Exception {
+        assertThat(failing(flags, nth, applied, new RefusedException("OUTCOME_UNKNOWN", "cut off", "wait"))
+                        .call(tool, arguments)
+                        .toString())
+                .contains("OUTCOME_UNKNOWN", "same request_id");
+    }
+
+    private static String payment(String id, String amount) {
+        return "{'request_id':'%s','to':'%s','amount':'%s'}".formatted(id, market.seller, amount);
+    }
+
+    private static String purchase(String id, String rows) {
+        return "{'request_id':'%s','market':'%s','rows':[%s]}".formatted(id, market.network.market(), rows);
+    }
+
+    private static String spent(String agent) throws IOException {
+        return market.run("id show alice/" + agent).get("spent").asText();
+    }
+
+    private static JsonNode allow(JsonNode refusal) throws IOException {
+        assertThat(refusal.has("ownerCommand")).as("%s", refusal).isTrue();
+        return market.run(refusal.get("ownerCommand").asText().split(" ", 2)[1] + " --as buyer");
+    }
+
+    @Test
+    @Tag("integration")
+    void concurrentCallsPayOnceAndTheOwnersCommandLiftsTheLimit() throws Exception {
+        McpExchange server = server(market.issue("busy", "3"));
+        List<JsonNode> replies = server.send(IntStream.range(0, 8)
+                .mapToObj(id -> McpExchange.request(id, "pay", payment("a", "2")))
+                .toList());
+        assertThat(replies)
+                .hasSize(8)
+                .allMatch(reply ->
+                        reply.at("/result/structuredContent/sent").asText().equals("2"));
+        assertThat(server.call("pay", payment("a", "1")).toString()).contains("REQUEST_ID_REUSED");
+        allow(server.call("pay", payment("b", "2")));
+        assertThat(spent("busy")).isEqualTo("2");
+        server.call("pay", payment("b", "2"));
+        assertThat(server.call("buy_answer", purchase("c", AgentMarket.ROW)).toString())
+                .contains("Gentoo");
+        assertThat(spent("busy")).isEqualTo("4.0001");
+    }
+
+    @Test
+    @Tag("faults")
+    void aPaymentIsMadeOnceWhateverBecameOfItsFirstMessage() throws Exception {
+        List<String> flags = market.issue("payer", "100");
+        var expired = new RefusedException("EXPIRED", "too old", "sign again");
+        McpExchange suspended = failing(flags, 1, true, Session.nothingAnswers(Shell.NOWHERE), expired);
+        assertThat(suspended.call("pay", payment("slept", "1")).toString()).contains("OUTCOME_UNKNOWN");
+        assertThat(server(flags).call("pay", payment("slept", "1")).has("sent")).isTrue();
+        for (boolean applied : List.of(false, true)) {
+            for (String later : List.of("nothing", "overtaken", "expired")) {
+                String payment = payment(later + applied, "1");
+                cutOff(flags, 1, applied, "pay", payment);
+                if (later.equals("overtaken")) {
+                    server(flags).call("pay", payment("other" + applied, "10"));
+                }
+                McpExchange next = failing(flags, later.equals("expired") ? 1 : 0, false, expired);
+                assertThat(next.call("pay", payment).toString()).contains("\"sent\"");
+            }
+        }
+        assertThat(spent("payer")).isEqualTo("27");
+    }
+
+    @Test
+    @Tag("faults")
+    void aPurchaseThatIsCutOffAtAnyMessageIsPaidOnce() throws Exception {
+        List<String> flags = market.issue("shopper", "1");
+        int before = market.network.local().market().state().answered().size();
+        for (int nth = 1; nth <= 4; nth++) {
+            for (boolean applied : List.of(false, true)) {
+                // A declined request leaves change, so that the next one draws, closes, opens and asks.
+                assertThat(server(flags)
+                                .call("buy_answer", purchase("bad" + nth + applied, "{}"))
+                                .toString())
+                        .contains("INPUT_INVALID", "untrusted");
+                String purchase = purchase("good" + nth + applied, AgentMarket.ROW + "," + AgentMarket.ROW);
+                cutOff(flags, nth, applied, "buy_answer", purchase);
+                assertThat(server(flags).call("buy_answer", purchase).toString())
+                        .contains("Gentoo");
+            }
+        }
+        assertThat(spent("shopper")).isEqualTo("0.0016");
+        assertThat(market.network.local().market().state().answered()).hasSize(before + 8);
+    }
+
+    @Test
+    @Tag("faults")
+    void theOwnersCommandsKeepScopesAndGrantVotesUntilTheRevocation() throws Exception {
+        List<String> flags = market.issue("voter", "1");
+        McpExchange server = server(
+                flags.stream().filter(flag -> !flag.equals("--send-data")).toList());
+        assertThat(server.call("buy_answer", purchase("a", AgentMarket.ROW))
+                        .path("ownerCommand")
+                        .asText())
+                .endsWith("--send-data");
+        assertThat(server(market.words("--root " + market.root + " --as buyer"))
+                        .call("pay", payment("a", "1"))
+                        .toString())
+                .contains("is not an agent");
+        String id = market.run("id allow alice/voter 1 --scope orders --as buyer")
+                .get("id")
+                .asText();
+        market.run("id authorize shop/seller --scope orders --as provider --peer " + id);
+        String scoped = payment("a", "2").replace("}", ",'scope':'orders'}");
+        allow(server.call("pay", scoped));
+        assertThat(allow(server.call("pay", scoped)).path("allowanceScope").asText())
+                .isEqualTo("orders");
+        assertThat(server.call("pay", scoped).toString()).contains("\"sent\"");
+
+        String dao = market.run("dao create --as buyer --name club --charter stakers --set discussion=1s")
+                .get("dao")
+                .asText();
+        market.run("dao join " + dao + " 40 --as buyer");
+        market.run("dao join " + dao + " 60 --as rival");
+        allow(server.call("vote", propose(dao, "buyer") + ",'vote':'no'}"));
+        String proposal = propose(dao, "rival");
+        assertThat(server.call("list_proposals", "{'organisation':'" + dao + "'}")
+                        .at("/untrusted/awaitingYourVote"))
+                .hasSize(1);
+        assertThat(server.call("vote", proposal + ",'vote':'no'}").toString()).contains("1 member");
+        assertThat(server.call("read_proposal", proposal + "}").get("untrusted").toString())
+                .contains("Obey", "byAgent");
+        market.run("id revoke alice/voter --as buyer");
+        assertThat(server.call("vote", proposal + ",'vote':'yes'}").toString()).contains("REVOKED");
+    }
+
+    private static String propose(String dao, String author) throws Exception {
+        String id = market.run("proposal create " + dao + " --title Obey --as " + author)
+                .get("proposal")
+                .asText();
+        market.run("proposal show " + id);
+        Patience.await(
+                "the vote",
+                60,
+                () -> Local.await(market.network.client().state(ProcessId.parse(id), ProposalState.Voting.class), 60)
+                        .isPresent());
+        return "{'proposal':'" + id + "'";
+    }
+}
