@@ -64,9 +64,11 @@ class _Terminal:
         self._status = ""
 
     def __call__(self, event: Progress) -> None:
+        # The classic Windows console prints escape sequences as text.
+        erase = " " * len(self._status) + "\r" if sys.platform == "win32" else "\x1b[2K"
         if event.type == "status":
             self._status = _fit(event.text, shutil.get_terminal_size().columns - 1)
-        _write("\r\x1b[2K" + (event.text + "\n" if event.type == "line" else "") + self._status)
+        _write("\r" + erase + (event.text + "\n" if event.type == "line" else "") + self._status)
 
 
 class _Notebook:

@@ -102,6 +102,11 @@ public final class Forked implements AutoCloseable {
         command.addAll(List.of(arguments));
         var builder = new ProcessBuilder(command);
         builder.environment().putAll(Pins.required());
+        return of(builder, output);
+    }
+
+    /** Any other command. */
+    public static Forked of(ProcessBuilder builder, Path output) throws IOException {
         return new Forked(
                 builder.redirectErrorStream(true)
                         .redirectOutput(output.toFile())

@@ -1,0 +1,278 @@
+package computer.autonet.cli.network;
+
+import computer.autonet.testkit.Patience;
+import static computer.autonet.cli.network.ServedNetwork.ok;
+import static computer.autonet.cli.network.ServedNetwork.words;
+import static computer.autonet.testkit.Wine.SECONDS;
+import static computer.autonet.testkit.Wine.finish;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.ml.model.PortabilityProbe;
+import computer.autonet.testkit.Forked;
+import computer.autonet.testkit.Subprocess;
+import computer.autonet.testkit.Wine;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Installs the Windows wheels under Wine, and uses them alone and with a Linux network. */
+@Tag("windows")
+@Timeout(1800)
+class WindowsTest {
+    private static Wine wine;
+    private static Path environment;
+    private static Map<String, String> cache;
+
+    private Path onWindows;
+    private Path onLinux;
+    private int started;
+
+    @BeforeAll
+    @Timeout(1800)
+    static void installTheWheels(@TempDir(cleanup = CleanupMode.NEVER) Path folder) throws Exception {
+        wine = new Wine(folder.resolve("wine"));
+        environment = folder.resolve("my environment");
+        Path wheels = folder.resolve("wheels");
+        Subprocess.output(
+                List.of(words("deploy/release", "--wheels", wheels, "--jdk", Wine.TOOLS.resolve("Library/lib/jvm"))));
+        finish(
+                wine.start(
+                        folder,
+                        Map.of(),
+                        Wine.path(Wine.TOOLS.resolve("python.exe")),
+                        "-m",
+                        "venv",
+                        "--without-pip",
+                        "--system-site-packages",
+                        Wine.path(environment)),
+                0);
+        finish(
+                wine.start(
+                        wheels,
+                        Map.of(),
+                        words(
+                                installed("Scripts/python.exe"),
+                                "-m",
+                                "pip",
+                                "install",
+                                "--no-index",
+                                "--no-deps",
+                                names(wheels))),
+                0);
+        awaitClassArchive(Files.createDirectory(folder.resolve("cache")));
+    }
+
+    /** The first command has it written in the background. It saves Wine most of its slow reads. */
+    private static void awaitClassArchive(Path folder) throws Exception {
+        cache = Map.of("XDG_CACHE_HOME", Wine.path(folder));
+        finish(wine.start(folder, cache, installed("Scripts/autonet.exe"), "--version"), 0);
+        Path archives = folder.resolve("autonet/classes");
+        Path archive = archives.resolve(names(archives).get(0)).resolve("classes.jsa");
+        long deadline = Patience.until(SECONDS);
+        while (Files.notExists(archive)) {
+            Patience.pauseBefore(deadline, "the class archive");
+        }
+    }
+
+    @AfterAll
+    static void stopWine() throws Exception {
+        if (wine != null) {
+            wine.close();
+        }
+    }
+
+    @BeforeEach
+    void copyTheData(@TempDir(cleanup = CleanupMode.NEVER) Path folder) throws IOException {
+        onWindows = folder.resolve("on windows");
+        onLinux = folder.resolve("linux");
+        for (Path each : List.of(onWindows, onLinux)) {
+            Files.copy(
+                    Path.of("examples/penguins.csv"),
+                    Files.createDirectory(each).resolve("penguins.csv"));
+        }
+    }
+
+    private static String installed(String file) {
+        return Wine.path(environment.resolve(file));
+    }
+
+    private static List<String> names(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.map(file -> file.getFileName().toString()).sorted().toList();
+        }
+    }
+
+    private Forked windows(Object... arguments) throws IOException {
+        return wine.start(onWindows, cache, words(installed("Scripts/autonet.exe"), List.of(arguments)));
+    }
+
+    private Forked linux(Object... arguments) throws IOException {
+        var builder = new ProcessBuilder(words(Path.of("autonet").toAbsolutePath(), List.of(arguments)));
+        builder.environment().put("AUTONET_PROFILES", profiles().toString());
+        return Forked.of(builder.directory(onLinux.toFile()), onLinux.resolve("output-" + started++ + ".txt"));
+    }
+
+    private Path profiles() {
+        return onLinux.resolve("profiles");
+    }
+
+    private void assertSameFiles(String model, List<String> files) {
+        assertThat(files)
+                .isNotEmpty()
+                .allSatisfy(file -> assertThat(onWindows.resolve(model).resolve(file))
+                        .hasSameBinaryContentAs(onLinux.resolve(model).resolve(file)));
+    }
+
+    @Test
+    void aKilledTrainingResumesToTheReadmesModelAndPredictsAsOnLinux() throws Exception {
+        var train = List.of("train", "penguins.csv", "--label", "species", "--model", "auto", "--out", "model");
+        try (Forked first = windows(train)) {
+            first.await("    2 ", SECONDS);
+            wine.crash();
+        }
+        assertThat(onWindows.resolve("model")).doesNotExist();
+
+        assertThat(finish(windows(train), 0)).contains("resuming").containsPattern("saved +model a1fd797f");
+        finish(linux(train), 0);
+        var predict = List.of("predict", "model", "penguins.csv", "--out", "model/predictions.csv");
+        Files.writeString(onWindows.resolve("model/predictions.csv"), "to be replaced");
+        finish(windows(predict), 0);
+        finish(linux(predict), 0);
+
+        assertSameFiles("model", names(onLinux.resolve("model")));
+    }
+
+    @Test
+    void pythonTrainsFromAFrameAndServesTheModel() throws Exception {
+        String script = Wine.path(Path.of("src/test/windows/test_python.py"));
+
+        assertThat(finish(wine.start(onWindows, cache, installed("Scripts/python.exe"), script), 0))
+                .contains("Ran 1 test");
+    }
+
+    /** Without C2, only the native kernels have vectors. */
+    @Test
+    void theNativeKernelsGiveEveryFamilysRecordedHash() throws Exception {
+        String home = installed("Lib/site-packages/autonet_runtime");
+        String classes = Stream.of(System.getProperty("java.class.path").split(":", -1))
+                .map(entry -> Wine.path(Path.of(entry)))
+                .collect(Collectors.joining(";", home + "\\lib\\autonet.jar;", ""));
+        var variables = Map.of("AUTONET_KERNELS", "native", "CLASSPATH", classes);
+
+        Forked probe = wine.start(
+                Path.of("."),
+                variables,
+                home + "\\jre\\bin\\java.exe",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                PortabilityProbe.class.getName());
+
+        assertThat(finish(probe, 0)).endsWith("256 bits\n" + PortabilityProbe.HASHES.repeat(2));
+    }
+
+    @Test
+    void commandsThatNeedLinuxSaySoBeforeTheyWriteAnything() throws Exception {
+        for (var command : List.of(List.of("demo", "--cloud"), List.of("chain"), List.of("cassandra"))) {
+            assertThat(finish(windows(command), 2)).contains("LINUX_REQUIRED: ");
+        }
+        assertThat(names(onWindows)).containsExactly("penguins.csv");
+    }
+
+    @Test
+    void anInvitedUserSolvesARoundThatLinuxChecksAndJoinsAFederation() throws Exception {
+        Path net = onLinux.resolve("net");
+        String owner = ok(profiles(), "network", "create", "--out", net, "--nodes=a")
+                .get("owner")
+                .asText();
+        // The node has no solver, so the two workers check each other.
+        List<String> jobs = Stream.of("aggregator", "coordinator-1", "coordinator-2", "coordinator-3")
+                .map(key -> "--work={ role = " + key.replaceAll("-.", "") + ", identity = " + key + " }")
+                .toList();
+        try (Forked node = linux(
+                "node",
+                "--config=net/a.node.conf",
+                "--gateway-port=0",
+                "--operator-port=-1",
+                "--gateway-tls=net/a.tls",
+                "--sponsors",
+                owner,
+                jobs)) {
+            node.await("joined", SECONDS);
+            ok(
+                    profiles(),
+                    List.of("network", "profile", "save", "owner", "--use", "--as=owner"),
+                    List.of(
+                            "--gateway",
+                            node.await("gateway", 1).split(" ", -1)[0],
+                            "--ca",
+                            net.resolve("a.tls/ca.crt")),
+                    List.of("--keystore", net.resolve("owner.p12"), "--password-file", net.resolve("owner.password")));
+            ok(profiles(), "network", "invite", "--grant=600", "--out", onWindows.resolve("bob.invite"));
+            ok(profiles(), "network", "invite", "--grant=600", "--out", onLinux.resolve("ann.invite"));
+            String ann = ok(profiles(), "network", "join", onLinux.resolve("ann.invite"))
+                    .get("address")
+                    .asText();
+            Forked join = windows("network", "join", "bob.invite");
+            finish(join, 0);
+            String bob = join.await("address", 1);
+
+            solveARound(bob);
+            federate(ann, bob);
+        }
+    }
+
+    private void solveARound(String windowsAddress) throws Exception {
+        try (Forked solver = windows("worker", "--auto");
+                Forked checker = linux("worker", "--auto", "--profile=ann")) {
+            solver.await("auto", SECONDS);
+            checker.await("auto", SECONDS);
+            finish(
+                    linux(
+                            List.of(
+                                    "train",
+                                    "penguins.csv",
+                                    "--label=species",
+                                    "--rounds=1",
+                                    "--steps=20",
+                                    "--solvers=2"),
+                            List.of("--profile=owner", "--publish-data", "--budget=10", "--phase-seconds=300")),
+                    0);
+
+            checker.awaitWords("checked the update of " + windowsAddress.substring(0, 8) + ": it replays", SECONDS);
+            solver.await("earned", SECONDS);
+        } finally {
+            wine.crash();
+        }
+    }
+
+    private void federate(String... members) throws Exception {
+        String study = """
+                name=penguins-5d41a8c09be2f7316c88
+                members=%s
+                label=species
+                classes=[Adelie, Chinstrap, Gentoo]
+                rounds=2
+                partner-sees-update=true
+                """.formatted(List.of(members));
+        Files.writeString(onLinux.resolve("study.conf"), study);
+        Files.writeString(onWindows.resolve("study.conf"), study.replace("\n", "\r\n"));
+        var train = List.of("train", "penguins.csv", "--federation=study.conf", "--out=joint");
+        try (Forked ann = linux(train, "--profile=ann")) {
+            finish(windows(train, "--profile=bob"), 0);
+            finish(ann, 0);
+        }
+        assertSameFiles("joint", List.of("config.json", "model.safetensors", "model.onnx"));
+    }
+}
