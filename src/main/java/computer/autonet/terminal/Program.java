@@ -1,5 +1,6 @@
 package computer.autonet.terminal;
 
+import computer.autonet.port.file.PathNames;
 import computer.autonet.support.OperatingSystem;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -36,6 +37,11 @@ public final class Program {
     /** A name or path as a shell takes it for one word. */
     public static String word(String text) {
         return word(text, OperatingSystem.CURRENT);
+    }
+
+    /** A path for a command in a saved file, which must be the same on every system. */
+    public static String portableWord(Path path) {
+        return word(PathNames.portable(path), OperatingSystem.LINUX);
     }
 
     static String word(String text, OperatingSystem system) {

@@ -10,6 +10,7 @@ import computer.autonet.cli.progress.Screen;
 import computer.autonet.cli.progress.Stopping;
 import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.service.migrate.EarlierRelease;
+import computer.autonet.support.OperatingSystem;
 import computer.autonet.terminal.OutputOptions;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -69,6 +70,7 @@ public final class DemoCommand implements Callable<Integer> {
         PrintStream out = output.json() ? System.err : System.out;
         var screen = new Screen(out, Boolean.getBoolean("autonet.terminal"), DemoCommand::unread);
         if (options.adversaryMatrix) {
+            OperatingSystem.CURRENT.requireLinux("the adversary matrix");
             return run(
                     screen,
                     () -> "stopped; run the same command to resume after the last completed run",
@@ -86,6 +88,7 @@ public final class DemoCommand implements Callable<Integer> {
         if (options.governance) {
             return run(screen, () -> ANEW, () -> governance(screen));
         }
+        OperatingSystem.CURRENT.requireLinux("this demo, unlike demo --federation and train,");
         var demo = new Demo(options, screen, new PyTorchTrainer(PyTorchTrainer.defaultCache()));
         return run(
                 screen,

@@ -15,6 +15,10 @@ public final class SiblingJvm {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        if (Boolean.getBoolean("autonet.percent-encoded")) {
+            // The launcher's properties are encoded, and only Main decodes them.
+            command.removeIf(flag -> flag.matches("-D(user[.]home|autonet[.](home|command|percent-encoded))=.*"));
+        }
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command).redirectError(Redirect.INHERIT);

@@ -15,6 +15,7 @@ import computer.autonet.ml.selection.FamilyOption;
 import computer.autonet.ml.selection.LocalModelName;
 import computer.autonet.ml.selection.ModelSelection;
 import computer.autonet.port.environment.EnvironmentException;
+import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelManifest;
@@ -51,7 +52,9 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
         Path runFolder(Hash job) {
             return dataDir.orElse(Path.of(
                     ".autonet",
-                    "train-" + Hash.digest(job + " " + out.normalize()).brief()));
+                    "train-"
+                            + Hash.digest(job + " " + PathNames.portable(out.normalize()))
+                                    .brief()));
         }
     }
 

@@ -185,7 +185,7 @@ record TrainingResult(
                                 paid.getKey().role().label(),
                                 paid.getValue().brief() + " ATN"))
                         .toList(),
-                verifyCommand(),
+                "autonet verify " + Program.portableWord(export),
                 evaluation.map(known -> known.lines(Integer.MAX_VALUE)).orElse(List.of()),
                 Optional.of(html(result)));
     }

@@ -1,6 +1,5 @@
 package computer.autonet.cli.network;
 
-import computer.autonet.testkit.Patience;
 import static computer.autonet.cli.network.ServedNetwork.ok;
 import static computer.autonet.cli.network.ServedNetwork.words;
 import static computer.autonet.testkit.Wine.SECONDS;
@@ -9,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.ml.model.PortabilityProbe;
 import computer.autonet.testkit.Forked;
+import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Subprocess;
 import computer.autonet.testkit.Wine;
 import java.io.IOException;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 class WindowsTest {
     private static Wine wine;
     private static Path environment;
-    private static Map<String, String> cache;
+    private static Map<String, String> cache = Map.of();
 
     private Path onWindows;
     private Path onLinux;
@@ -184,7 +184,8 @@ class WindowsTest {
 
     @Test
     void commandsThatNeedLinuxSaySoBeforeTheyWriteAnything() throws Exception {
-        for (var command : List.of(List.of("demo", "--cloud"), List.of("chain"), List.of("cassandra"))) {
+        for (var command :
+                List.of(List.of("demo"), List.of("demo", "--cloud"), List.of("chain"), List.of("cassandra"))) {
             assertThat(finish(windows(command), 2)).contains("LINUX_REQUIRED: ");
         }
         assertThat(names(onWindows)).containsExactly("penguins.csv");
