@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.ml.model.PortabilityProbe;
 import computer.autonet.testkit.Forked;
-import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Subprocess;
 import computer.autonet.testkit.Wine;
 import java.io.IOException;
@@ -31,9 +30,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("windows")
 @Timeout(1800)
 class WindowsTest {
+    /** Under Wine, writing the class archive takes minutes. */
+    private static final Map<String, String> NO_ARCHIVE = Map.of("AUTONET_CLASS_ARCHIVE", "off");
+
     private static Wine wine;
     private static Path environment;
-    private static Map<String, String> cache = Map.of();
 
     private Path onWindows;
     private Path onLinux;
@@ -41,7 +42,7 @@ class WindowsTest {
 
     @BeforeAll
     @Timeout(1800)
-    static void installTheWheels(@TempDir(cleanup = CleanupMode.NEVER) Path folder) throws Exception {
+    static void installTheWheels(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws Exception {
         wine = new Wine(folder.resolve("wine"));
         environment = folder.resolve("my environment");
         Path wheels = folder.resolve("wheels");
@@ -71,19 +72,6 @@ class WindowsTest {
                                 "--no-deps",
                                 names(wheels))),
                 0);
-        awaitClassArchive(Files.createDirectory(folder.resolve("cache")));
-    }
-
-    /** The first command has it written in the background. It saves Wine most of its slow reads. */
-    private static void awaitClassArchive(Path folder) throws Exception {
-        cache = Map.of("XDG_CACHE_HOME", Wine.path(folder));
-        finish(wine.start(folder, cache, installed("Scripts/autonet.exe"), "--version"), 0);
-        Path archives = folder.resolve("autonet/classes");
-        Path archive = archives.resolve(names(archives).get(0)).resolve("classes.jsa");
-        long deadline = Patience.until(SECONDS);
-        while (Files.notExists(archive)) {
-            Patience.pauseBefore(deadline, "the class archive");
-        }
     }
 
     @AfterAll
@@ -94,7 +82,7 @@ class WindowsTest {
     }
 
     @BeforeEach
-    void copyTheData(@TempDir(cleanup = CleanupMode.NEVER) Path folder) throws IOException {
+    void copyTheData(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder) throws IOException {
         onWindows = folder.resolve("on windows");
         onLinux = folder.resolve("linux");
         for (Path each : List.of(onWindows, onLinux)) {
@@ -115,7 +103,7 @@ class WindowsTest {
     }
 
     private Forked windows(Object... arguments) throws IOException {
-        return wine.start(onWindows, cache, words(installed("Scripts/autonet.exe"), List.of(arguments)));
+        return wine.start(onWindows, NO_ARCHIVE, words(installed("Scripts/autonet.exe"), List.of(arguments)));
     }
 
     private Forked linux(Object... arguments) throws IOException {
@@ -158,7 +146,7 @@ class WindowsTest {
     void pythonTrainsFromAFrameAndServesTheModel() throws Exception {
         String script = Wine.path(Path.of("src/test/windows/test_python.py"));
 
-        assertThat(finish(wine.start(onWindows, cache, installed("Scripts/python.exe"), script), 0))
+        assertThat(finish(wine.start(onWindows, NO_ARCHIVE, installed("Scripts/python.exe"), script), 0))
                 .contains("Ran 1 test");
     }
 
