@@ -34,7 +34,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Give a language-model agent tools, over the Model Context Protocol.",
-            "It inspects data, trains and predicts. With --profile or --gateway it also buys, pays and votes, within the allowance of its Auto ID."
+            "With --profile or --gateway it can also buy, pay and vote, within its allowance."
         },
         footer = {"Example: autonet mcp --root work", "         autonet mcp --root work --profile bot --send-data"})
 public final class McpCommand implements Callable<Integer>, LocalByDefault {
