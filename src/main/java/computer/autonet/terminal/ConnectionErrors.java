@@ -12,7 +12,7 @@ final class ConnectionErrors {
             case PROXY_REFUSED -> CliException.users("PROXY_REFUSED", found.problem(), found.remedy());
             case PROXY_UNAVAILABLE -> CliException.unanswered("UNAVAILABLE", found.problem(), found.remedy());
             case UNKNOWN_CA, NO_HTTP2 -> insecure(gateway, found.problem(), found.remedy());
-            case OUT_OF_DATE -> insecure(gateway, found.problem(), found.remedy() + " (a node's: network certify)");
+            case OUT_OF_DATE -> insecure(gateway, found.problem(), found.remedy() + " (a node's: network renew)");
             case OTHER_HOST ->
                 insecure(gateway, found.problem(), found.remedy() + " (a node's: network certify --host)");
         };

@@ -189,8 +189,9 @@ public final class GatewayAddress {
      */
     public static List<HostPort> parse(String list, String from) {
         try {
-            List<HostPort> addresses =
-                    Stream.of(list.split(",", -1)).map(HostPort::parseGateway).toList();
+            // A login is refused whole: split at a comma, a part of its password would be quoted as a wrong port.
+            Stream<String> parts = list.contains("@") ? Stream.of(list) : Stream.of(list.split(",", -1));
+            List<HostPort> addresses = parts.map(HostPort::parseGateway).toList();
             if (addresses.stream().allMatch(address -> address.port() > 0)) {
                 return addresses;
             }

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.adapter.keystore.TlsAuthority;
 import computer.autonet.base.HostPort;
+import computer.autonet.support.net.ConnectionProblem;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateExpiredException;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,20 @@ class GatewayAddressTest {
         assertThatThrownBy(place::tls)
                 .hasMessageStartingWith("CERTIFICATE_UNREADABLE: --client-certificate " + folder)
                 .hasMessageContaining("name a folder with tls.crt and its tls.key");
+    }
+
+    @Test
+    void net03APasswordWithACommaIsNotQuoted() {
+        assertThatThrownBy(() -> GatewayAddress.parse("https://ada:secret,1@localhost", ""))
+                .hasMessageContaining("takes no login")
+                .hasMessageNotContaining("secret");
+    }
+
+    @Test
+    void net03AnExpiredCertificateLeadsToTheCommandThatKeepsItsNames() {
+        var expired = ConnectionProblem.behind(new CertificateExpiredException("NotAfter: today"));
+        assertThat(ConnectionErrors.of(expired.orElseThrow(), "node:9090").remedy())
+                .contains("network renew");
     }
 
     @ParameterizedTest

@@ -89,7 +89,7 @@ public final class JoinCommand implements Callable<Integer> {
                 invitation,
                 Optional.ofNullable(passwordFile).map(path -> ProfileCommands.savedFile("--password-file", path)));
         boolean fresh = Files.notExists(folder.path());
-        List<HostPort> gateways = gateway == null ? invitation.gateways() : GatewayAddress.parse(gateway, "");
+        List<HostPort> gateways = gateways(invitation);
         Optional<Path> certificate = Optional.of(clientCertificate)
                 .filter(path -> !path.isEmpty())
                 .map(path -> Path.of(path).toAbsolutePath().normalize());
@@ -118,6 +118,17 @@ public final class JoinCommand implements Callable<Integer> {
             }
         }
         return 0;
+    }
+
+    /** {@code --gateway} changes the address, and never turns off the invitation's TLS. */
+    private List<HostPort> gateways(NetworkInvitation invitation) {
+        if (gateway == null) {
+            return invitation.gateways();
+        }
+        boolean needsHttps = invitation.hasTls() && invitation.authority().isEmpty();
+        return GatewayAddress.parse(gateway, "").stream()
+                .map(each -> new HostPort(each.host(), each.port(), each.https() || needsHttps))
+                .toList();
     }
 
     private String name() {

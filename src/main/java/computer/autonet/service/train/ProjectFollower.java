@@ -203,7 +203,6 @@ final class ProjectFollower {
         return metric == Metric.LOSS ? "" : String.format(Locale.ROOT, "  %10s", text);
     }
 
-    /** ATN to two decimals. */
     private void showState(long nextSlot) {
         Observed<ProjectState> seen = session.await(session.client().project(project));
         if (seen.nextSlot() > nextSlot || !(seen.state() instanceof ProjectState.Founded state)) {

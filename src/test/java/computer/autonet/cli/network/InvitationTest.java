@@ -107,6 +107,7 @@ class InvitationTest {
                 .isTrue();
         assertThat(InvitationFile.read(file).gateways()).singleElement().hasToString(url);
         assertJoinRefused("CONNECTION_INSECURE");
+        assertJoinRefused("CONNECTION_INSECURE", "--gateway", network.gateway);
         assertThat(ok(home, "network", "profile", "save", "public", "--gateway", url)
                         .get("tls")
                         .asBoolean())
