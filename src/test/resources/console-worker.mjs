@@ -61,7 +61,7 @@ await page.getByRole('button', { name: 'Include earlier entries' }).click();
 await page.getByText('cover the newest').waitFor({ state: 'detached' });
 assert.equal(await net(), whole);
 
-await visit(page, `#/identity/${unused[0]}`, 'Nothing has been paid yet', 'Nothing is staked', 'No penalties');
+await visit(page, `#/identity/${unused[0]}`, 'Nothing has been earned yet', 'Nothing is staked', 'No penalties');
 await look('newcomer', [PHONE]);
 await visit(page, '#/identity/bob', 'This is not an address');
 

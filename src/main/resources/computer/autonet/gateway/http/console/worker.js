@@ -174,7 +174,7 @@ export async function worker(text = '', page = '1') {
       section('Earnings', read.postings.length
         ? [el('div', { class: 'charts' }, chart(read.postings, now), earnings.length ? byRole(earnings) : undefined),
           earnings.length ? part('Latest payments', () => postingTable('Payments', 'for', earnings, names, whose).filter(Boolean)) : undefined]
-        : el('p', {}, 'Nothing has been paid yet. Grants, transfers and returned stakes are not earnings.')),
+        : el('p', {}, 'Nothing has been earned yet. Grants, transfers and returned stakes are not earnings.')),
       pendingSection(pending, names, whose),
       paying.length ? section('Projects and services', sourceTable(paying, names)) : undefined,
       stakeSections(stakes, names, whose, now),
