@@ -179,7 +179,7 @@ final class NetworkCreateCommand implements Callable<Integer> {
                 .with("owner", Tables.at(holders, OWNER))
                 .with("keystore", out.resolve("owner.p12"))
                 .with("nodes", String.join(",", nodes))
-                .with("lock times", describeLocks(timeDivisor))
+                .with("locks", describeLocks(timeDivisor))
                 .with("gateway", address)
                 .with("profile", owner.map(OwnerProfile::name))
                 .with("next", nodes.stream().findFirst().map(settings::startCommand)));

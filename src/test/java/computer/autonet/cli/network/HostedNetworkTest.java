@@ -77,7 +77,7 @@ class HostedNetworkTest {
 
     @Test
     void gen06Node25WithoutAHostLocksAreShortenedAndIncludedOrLinkedSettingsFindTheirFolder() throws IOException {
-        assertThat(ok(profiles(), create("net", "--nodes=a")).get("lockTimes").asText())
+        assertThat(ok(profiles(), create("net", "--nodes=a")).get("locks").asText())
                 .contains("shortened", "--host");
         assertThat(profiles()).doesNotExist();
         Config including = settings(Files.writeString(
