@@ -60,6 +60,7 @@
     <picocli.version>4.7.7</picocli.version>
     <!-- The last for Java 17. -->
     <web3j.version>4.13.0</web3j.version>
+    <okhttp.version>4.12.0</okhttp.version>
     <slf4j.version>2.0.18</slf4j.version>
     <logback.version>1.5.38</logback.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -421,6 +422,12 @@
           <artifactId>Java-WebSocket</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <!-- HTTP through proxies that ask for a password. web3j uses the same version. -->
+      <groupId>com.squareup.okhttp3</groupId>
+      <artifactId>okhttp</artifactId>
+      <version>${okhttp.version}</version>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
