@@ -23,7 +23,8 @@ HERE = Path(__file__).resolve().parent
 SDK = CHECKOUT / "sdk/python"
 PROJECT = tomllib.loads((SDK / "pyproject.toml").read_text(encoding="utf-8"))["project"]
 PACKAGE = "autonet_runtime"
-LICENCES = [CHECKOUT / "LICENSE", CHECKOUT / "NOTICE"]
+LICENCES = {f"licenses/{name}": CHECKOUT / name for name in ("LICENSE", "NOTICE")}
+RECIPE = [*sorted(HERE.glob("*.py")), *LICENCES.values(), SDK / "pyproject.toml"]
 SUMMARIES = {
     "program": "The autonet command",
     "libraries": "Autonet's portable Java libraries",
@@ -41,7 +42,7 @@ def wheel(part: str, tag: str, inputs: Sequence[str | Path], content: Callable[[
     """A wheel with a part of the package autonet_runtime."""
 
     def fill(folder: Path) -> None:
-        metadata: dict[str, bytes | Path] = {f"licenses/{file.name}": file for file in LICENCES}
+        metadata: dict[str, bytes | Path] = {**LICENCES}
         metadata["METADATA"] = (
             f"Metadata-Version: 2.1\nName: autonet-{part}\nVersion: {version_of(folder)}\n"
             f"Summary: {SUMMARIES[part]}\nRequires-Python: {PROJECT['requires-python']}\n"
@@ -51,8 +52,7 @@ def wheel(part: str, tag: str, inputs: Sequence[str | Path], content: Callable[[
         files = {f"{PACKAGE}/{name}": source for name, source in content().items()}
         write_wheel(folder, f"autonet_{part}", version_of(folder), tag, files, metadata)
 
-    recipe = [*sorted(HERE.glob("*.py")), *LICENCES, SDK / "pyproject.toml"]
-    return files_in(cached(f"{part}-{tag}", [*inputs, *recipe], fill))[0]
+    return files_in(cached(f"{part}-{tag}", [*inputs, *RECIPE], fill))[0]
 
 
 def sdk_wheel() -> Path:
@@ -66,10 +66,10 @@ def sdk_wheel() -> Path:
             metadata = source.read(f"autonet_sdk-{PROJECT['version']}.dist-info/METADATA")
         built.unlink()
         metadata = re.sub(rb"(?m)^Version: .*", f"Version: {version_of(folder)}".encode(), metadata, count=1)
-        write_wheel(folder, "autonet_sdk", version_of(folder), "any", files, {"METADATA": metadata})
+        write_wheel(folder, "autonet_sdk", version_of(folder), "any", files, {**LICENCES, "METADATA": metadata})
 
     sources = [file for file in files_in(SDK / "src") if file.parent.name != "v1"]
-    recipe = [SDK / "pyproject.toml", SDK / "hatch_build.py", SDK / "README.md", HERE / "wheel_file.py"]
+    recipe = [*RECIPE, SDK / "hatch_build.py", SDK / "README.md"]
     return files_in(cached("sdk", [*sources, *recipe, *files_in(CHECKOUT / "src/main/proto")], fill))[0]
 
 

@@ -67,10 +67,10 @@ class Jdk:
             for name in DESKTOP_LIBRARIES:
                 (folder / f"jre/lib/lib{name}.so").unlink(missing_ok=True)
 
-        return (
-            cached(f"jlink-{self.platform}", [self.home / "release", Path(__file__), host.platform, *modules], fill)
-            / "jre"
-        )
+        # A packaged JDK links to the system's CAs, which change without a new release.
+        authorities = [file for file in self.home.glob("lib/security/cacerts") if file.is_file()]
+        inputs: list[str | Path] = [self.home / "release", *authorities, Path(__file__), host.platform, *modules]
+        return cached(f"jlink-{self.platform}", inputs, fill) / "jre"
 
     def _check(self, host: "Jdk") -> None:
         if self.feature < 17:

@@ -45,6 +45,15 @@ class Build(unittest.TestCase):
         }.items():
             self.assertRaisesRegex(BuildError, cause, jdk.link, host)
 
+    def test_the_runtime_is_linked_again_when_the_jdks_authorities_change(self):
+        jdk = self.jdk("25", "Linux", "x86_64", "lib/security")
+        (jdk.home / "bin/jlink").touch()
+        with mock.patch("jdk.run") as jlink:
+            for authorities in "aab":
+                (jdk.home / "lib/security/cacerts").write_text(authorities)
+                jdk.link(jdk)
+        self.assertEqual(jlink.call_count, 2)
+
     def test_a_native_library_goes_only_to_its_platform(self):
         for entry, platforms in {
             "darwin/x86_64/libzstd-jni.dylib": ["macos-x86_64"],

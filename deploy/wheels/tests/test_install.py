@@ -93,6 +93,7 @@ class Installed(unittest.TestCase):
             info = "-".join(path.name.split("-")[:2]) + ".dist-info/"
             with ZipFile(path) as wheel:
                 self.assertNotIn(b"Requires-Dist: autonet", wheel.read(info + "METADATA"))
+                self.assertIn(b"Apache License", wheel.read(info + "licenses/LICENSE"))
                 rows = list(csv.reader(io.StringIO(wheel.read(info + "RECORD").decode())))
                 self.assertEqual([row[0] for row in rows], wheel.namelist())
                 for name, digest, _ in rows[:-1]:
