@@ -21,23 +21,24 @@ CHECKOUT = Path(__file__).resolve().parents[3]
 DATA = [CHECKOUT / "examples/penguins.csv", "--label=species"]
 PEER = ["pandas", "scikit-learn", "lightgbm"]
 PIP = [sys.executable, "-m", "pip"]
-ARCHIVE_SECONDS = 600
+
+# The class archive is written after the first command has ended, and would only slow the next measurement.
+ENVIRONMENT = {"PATH": os.defpath, "LANG": "C.UTF-8", "PIP_CONFIG_FILE": os.devnull, "AUTONET_CLASS_ARCHIVE": "off"}
 
 
 def timed(home: Path, *command: str | Path) -> float:
     start = time.perf_counter()
-    environment = {"PATH": os.defpath, "HOME": str(home), "LANG": "C.UTF-8"}
-    subprocess.run(command, cwd=home, env=environment, stdout=subprocess.DEVNULL, check=True)
+    environment = {**ENVIRONMENT, "HOME": str(home)}
+    done = subprocess.run(command, cwd=home, env=environment, capture_output=True, text=True, check=False)
+    if done.returncode:
+        sys.exit(f"{done.stdout}{done.stderr}{command[0]} ended with status {done.returncode}")
     return time.perf_counter() - start
 
 
-def await_archive(home: Path) -> None:
-    """The launcher's background job must not slow the next measurement."""
-    deadline = time.monotonic() + ARCHIVE_SECONDS
-    while not list(home.glob(".cache/autonet/classes/*/classes.jsa")):
-        if time.monotonic() > deadline:
-            sys.exit("no class archive was written")
-        time.sleep(0.5)
+def cpu_seconds() -> float:
+    """Of all child processes that have ended."""
+    used = os.times()
+    return used.children_user + used.children_system
 
 
 def measure(scratch: Path, packages: list[str], ours: bool) -> dict[str, float]:
@@ -46,13 +47,14 @@ def measure(scratch: Path, packages: list[str], ours: bool) -> dict[str, float]:
         venv.create(home / "env", symlinks=True)
         python = home / "env/bin/python"
         local = ["--no-index", f"--find-links={scratch}/others"]
+        before = cpu_seconds()
         install = timed(home, *PIP, "--python", python, "install", *local, *packages)
         if ours:
             train = timed(home, home / "env/bin/autonet", "train", *DATA, "--model=auto")
-            await_archive(home)
         else:
             train = timed(home, python, CHECKOUT / "docs/baseline.py", *DATA)
-        return {"PipSeconds": install, "TrainSeconds": train, "Seconds": install + train}
+        cpu = cpu_seconds() - before
+        return {"PipSeconds": install, "TrainSeconds": train, "Seconds": install + train, "CpuSeconds": cpu}
 
 
 def main(scratch: Path, seconds: int) -> None:
