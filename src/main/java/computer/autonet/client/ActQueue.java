@@ -104,17 +104,22 @@ final class ActQueue {
                 .setMessage(UnsafeByteOperations.unsafeWrap(message.raw().toArray()))
                 .build();
         var tries = new AtomicInteger();
+        var refusals = new AtomicInteger();
         return Retries.CALL
                 .run(network.timer(), "submitting " + message, () -> {
                     tries.incrementAndGet();
-                    return gateway.submit(request);
+                    return gateway.submit(request).whenComplete((response, failure) -> {
+                        if (failure != null && Failures.refusal(failure).isPresent()) {
+                            refusals.incrementAndGet();
+                        }
+                    });
                 })
                 .handle((response, failure) -> {
                     if (failure == null) {
                         nextNonce = message.nonce() + 1;
                         return CompletableFuture.completedFuture(receipt(response, target));
                     }
-                    return again(failure, message, command, signing, tries.get() > 1)
+                    return again(failure, message, command, signing, tries.get() > Math.max(1, refusals.get()))
                             .toCompletableFuture();
                 })
                 .thenCompose(next -> next);
@@ -132,19 +137,17 @@ final class ActQueue {
         boolean nonceTaken = refused.is(Code.NONCE_USED) || refused.is(Code.NONCE_GAP);
         boolean clockWrong = refused.is(Code.EXPIRED) || refused.is(Code.EXPIRES_TOO_LATE);
         nextNonce = nonceTaken || clockWrong ? 0 : message.nonce();
-        if (doubtful && refused.is(Code.NONCE_USED)) {
-            return CompletableFuture.failedFuture(new UnreachableException(
-                    "submitting " + message
-                            + " got no answer, and its nonce has been used since, perhaps by this command",
-                    refused));
-        }
         if (clockWrong) {
             network.forgetClock();
         }
-        // The write-ahead log's owner looks these bytes up, which may have been applied before they expired.
-        if (doubtful && clockWrong && network.beforeSending != null) {
+        // A gateway refuses an expired message, or any when it is full, without looking for a receipt.
+        if (doubtful && (nonceTaken || clockWrong || refused.is(Code.FULL))) {
+            nextNonce = 0;
+            String since = refused.is(Code.NONCE_USED)
+                    ? "its nonce has been used since, perhaps by this command"
+                    : "may have been applied before a repetition got " + refused.code();
             return CompletableFuture.failedFuture(
-                    new UnreachableException("submitting " + message + " got no answer before it expired", refused));
+                    new UnreachableException("submitting " + message + " got no answer, and " + since, refused));
         }
         return (nonceTaken || clockWrong) && signing < MAX_SIGNINGS
                 ? sign(command, signing + 1)

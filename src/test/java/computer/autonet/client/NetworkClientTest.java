@@ -52,6 +52,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 @SuppressWarnings("FutureReturnValueIgnored") // a failing gateway hands to the client what its lambda returns
@@ -387,5 +389,40 @@ class NetworkClientTest {
                 .cause()
                 .isInstanceOf(UnreachableException.class)
                 .hasMessage("asking failed in 2 tries: it has no journal; start it");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"EXPIRED,true", "EXPIRED,false", "EXPIRES_TOO_LATE,true", "NONCE_GAP,true", "FULL,true"})
+    void work01ARefusalAfterALostAnswerLeavesTheOutcomeUnknownAndTheQueueUsable(String code, boolean applied)
+            throws Exception {
+        var submits = new AtomicInteger();
+        var client = client(Failing.gateway(network, (method, request, real) -> {
+            int attempt = method.equals("submit") ? submits.incrementAndGet() : 0;
+            if (attempt == 1 && applied) {
+                real.call();
+            }
+            return switch (attempt) {
+                case 1 -> unavailable();
+                case 2 -> CompletableFuture.failedFuture(new RefusedException(code, "refused", "send it again"));
+                default -> real.call();
+            };
+        }));
+        assertThatThrownBy(() -> get(client.submit(ALICE, account, pay(1))))
+                .hasCauseInstanceOf(UnreachableException.class)
+                .hasMessageContaining("may have been applied");
+        get(client.submit(ALICE, account, pay(10)));
+        assertThat(balance()).isEqualTo(Amount.ofTokens(applied ? 89 : 90));
+    }
+
+    @Test
+    void work01AMessageThatExpiredWhileEveryTryWasRefusedIsSignedAgain() throws Exception {
+        var refusals = new ConcurrentLinkedQueue<>(List.of(Code.FULL, Code.EXPIRED));
+        var client = client(Failing.gateway(
+                network,
+                (method, request, real) -> method.equals("submit") && !refusals.isEmpty()
+                        ? CompletableFuture.failedFuture(Problem.of(refusals.remove(), "refused", "send it again"))
+                        : real.call()));
+        get(client.submit(ALICE, account, pay(1)));
+        assertThat(balance()).isEqualTo(Amount.ofTokens(99));
     }
 }
