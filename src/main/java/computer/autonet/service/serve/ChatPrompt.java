@@ -39,10 +39,12 @@ record ChatPrompt(CompletionModel.Prompt prompt, ReasoningMode reasoning, Option
         ReasoningMode mode = !mayReason
                 ? ReasoningMode.NONE
                 : prompt.opensReasoning() ? ReasoningMode.OPENED : ReasoningMode.OPTIONAL;
+        boolean spellsTags = mayReason && model.hasSpecialReasoningTags();
         return new ChatPrompt(
                 tools.map(OfferedTools::grammar)
                         .or(() -> format.map(rule -> rule.toGrammar(List.of())))
-                        .map(grammar -> prompt.restrictedTo(new ReasoningGrammar(mode, grammar)))
+                        .or(() -> spellsTags ? Optional.of(ReasoningGrammar.ANY_ANSWER) : Optional.empty())
+                        .map(grammar -> prompt.restrictedTo(new ReasoningGrammar(mode, grammar, spellsTags)))
                         .orElse(prompt),
                 mode,
                 tools);

@@ -88,6 +88,11 @@ interface CompletionModel extends AutoCloseable {
         return false;
     }
 
+    /** Whether the reasoning tags are special tokens, which appear in a text only if its grammar spells them. */
+    default boolean hasSpecialReasoningTags() {
+        return false;
+    }
+
     /** Refuses a parameter unless the model runs in this process. */
     default void requireLocal(String parameter) {
         throw needsLocalModel(parameter);

@@ -13,20 +13,50 @@ import computer.autonet.port.language.ToolChat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Generates text in this process. */
-record LocalCompletionModel(TextGenerator generator, Optional<ToolCallFormat> toolFormat, boolean switchesReasoning)
+/**
+ * Generates text in this process.
+ *
+ * @param specialTags the reasoning tags by id, if they are special tokens
+ */
+record LocalCompletionModel(
+        TextGenerator generator,
+        Optional<ToolCallFormat> toolFormat,
+        boolean switchesReasoning,
+        Map<Integer, String> specialTags)
         implements CompletionModel {
     /** Enough for a start tag and the space after it, even with one token for each byte. */
     private static final int TAG_TOKENS = 16;
 
     /** A server has at most one API key, so all its clients share one prefix cache. */
     LocalCompletionModel(TextGenerator generator) {
-        this(generator.withPrefixCache(""), ToolCallFormat.of(generator::renderChat), readsThinkingVariable(generator));
+        this(
+                generator.withPrefixCache(""),
+                ToolCallFormat.of(generator::renderChat),
+                readsThinkingVariable(generator),
+                findSpecialTags(generator));
+    }
+
+    private static Map<Integer, String> findSpecialTags(TextGenerator generator) {
+        int first = generator.encode("").length;
+        int[] ids = generator.encode(ReasoningMode.START_TAG + ReasoningMode.END_TAG);
+        return ids.length == first + 2
+                        && ids[first] != ids[first + 1]
+                        && generator
+                                .decode(Arrays.copyOfRange(ids, first, ids.length))
+                                .isEmpty()
+                ? Map.of(ids[first], ReasoningMode.START_TAG, ids[first + 1], ReasoningMode.END_TAG)
+                : Map.of();
+    }
+
+    @Override
+    public boolean hasSpecialReasoningTags() {
+        return !specialTags.isEmpty();
     }
 
     private static boolean readsThinkingVariable(TextGenerator generator) {
@@ -130,10 +160,11 @@ record LocalCompletionModel(TextGenerator generator, Optional<ToolCallFormat> to
             while (from > Math.max(0, ids.length - TAG_TOKENS) && isText(ids[from - 1])) {
                 from--;
             }
-            return generator
-                    .decode(Arrays.copyOfRange(ids, from, ids.length))
-                    .stripTrailing()
-                    .endsWith(ReasoningMode.START_TAG);
+            String tail =
+                    generator.decode(Arrays.copyOfRange(ids, from, ids.length)).stripTrailing();
+            return hasSpecialReasoningTags()
+                    ? tail.isEmpty() && from > 0 && ReasoningMode.START_TAG.equals(specialTags.get(ids[from - 1]))
+                    : tail.endsWith(ReasoningMode.START_TAG);
         }
 
         @Override
@@ -142,7 +173,7 @@ record LocalCompletionModel(TextGenerator generator, Optional<ToolCallFormat> to
                 return this;
             }
             IntStream end = IntStream.of(generator.encode("\n" + ReasoningMode.END_TAG + "\n\n"))
-                    .filter(this::isText);
+                    .filter(id -> isText(id) || specialTags.containsKey(id));
             return new LocalPrompt(
                     view, IntStream.concat(IntStream.of(ids), end).toArray(), Optional.empty());
         }

@@ -6,9 +6,13 @@ import static computer.autonet.service.serve.ReasoningMode.OPENINGS;
 import computer.autonet.port.language.OutputGrammar;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Free reasoning before an answer that follows a grammar. A tool call that the model only considers is not constrained. */
-record ReasoningGrammar(ReasoningMode mode, OutputGrammar answer) implements OutputGrammar {
+record ReasoningGrammar(ReasoningMode mode, OutputGrammar answer, boolean spellsTags) implements OutputGrammar {
+    /** Excludes no token. */
+    static final OutputGrammar ANY_ANSWER = AnyText::new;
+
     /** Bounds the space before an answer that is not free text. */
     private static final int MAX_SPACES = 2;
 
@@ -24,7 +28,32 @@ record ReasoningGrammar(ReasoningMode mode, OutputGrammar answer) implements Out
 
     @Override
     public List<String> spelledSpecialTokens() {
-        return answer.spelledSpecialTokens();
+        return spellsTags
+                ? Stream.concat(answer.spelledSpecialTokens().stream(), Stream.of(ReasoningMode.START_TAG, END_TAG))
+                        .toList()
+                : answer.spelledSpecialTokens();
+    }
+
+    private static final class AnyText implements Automaton {
+        @Override
+        public int next(int state, int unsignedByte) {
+            return START;
+        }
+
+        @Override
+        public boolean mayEnd(int state) {
+            return true;
+        }
+
+        @Override
+        public boolean mustEnd(int state) {
+            return false;
+        }
+
+        @Override
+        public boolean isFreeText(int state) {
+            return true;
+        }
     }
 
     /** Its states are, in order: the partial openings, the matched bytes of the end tag, the spaces after it, and the answer's. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.testkit.ScriptedLlama;
 import computer.autonet.testkit.Subprocess;
 import java.io.IOException;
@@ -42,6 +43,8 @@ class AgentRequestsTest {
         server = ServerUnderTest.start(
                 ScriptedLlama.write(folder.resolve("thinker"), thinking, List.of()),
                 opened,
+                withSpecialTags(folder.resolve("thinker")),
+                withSpecialTags(opened),
                 ScriptedLlama.write(
                         folder.resolve("agent"),
                         List.of(
@@ -52,6 +55,21 @@ class AgentRequestsTest {
                                 "moment.",
                                 ScriptedLlama.call("search", ARGUMENTS)),
                         List.of("Three ", "found.")));
+    }
+
+    private static Path withSpecialTags(Path model) throws IOException {
+        Path copy = Files.createDirectory(Path.of(model + "-special"));
+        for (String name : model.toFile().list()) {
+            Files.copy(model.resolve(name), copy.resolve(name));
+        }
+        JsonNode tokenizer = JSON.readTree(copy.resolve("tokenizer.json").toFile());
+        for (JsonNode token : tokenizer.get("added_tokens")) {
+            if (token.get("content").asText().endsWith("think>")) {
+                ((ObjectNode) token).put("special", true);
+            }
+        }
+        Files.writeString(copy.resolve("tokenizer.json"), tokenizer.toString());
+        return copy;
     }
 
     @AfterAll
@@ -72,7 +90,7 @@ class AgentRequestsTest {
             Hm. | 'response_format':{'type':'json_object'},'reasoning_effort':'low'
             """)
     void reasoningIsSeparateAndCanBeTurnedOff(String reasoning, String fields) throws IOException {
-        for (String model : List.of("thinker", "opened")) {
+        for (String model : List.of("thinker", "opened", "thinker-special", "opened-special")) {
             JsonNode whole = server.answer("/chat/completions", chat(model, fields + ",'max_tokens':9"));
             JsonNode streamed = JSON.valueToTree(
                     server.events("/chat/completions", chat(model, fields + ",'max_tokens':9,'stream':true")));
@@ -102,8 +120,8 @@ class AgentRequestsTest {
     @Test
     void aCallMakesTheSameRoundTripInBothApis() throws IOException {
         String tools = "'tools':[{'type':'function','function':{" + SEARCH + "}}]";
-        JsonNode message =
-                server.answer("/chat/completions", chat("agent", tools)).at("/choices/0/message");
+        JsonNode message = server.answer("/chat/completions", chat("agent", tools + ",'seed':1"))
+                .at("/choices/0/message");
         assertThat(message.get("reasoning_content").asText()).isEqualTo("A <tool_call> helps.");
         assertThat(message.findValuesAsText("arguments")).containsExactly(ARGUMENTS);
 

@@ -51,7 +51,7 @@ class ReplyParserTest {
             NONE     | <think></think><tool>          | false
             """)
     void llama09AGrammarBeginsAfterTheReasoning(ReasoningMode mode, String message, boolean allowed) {
-        var grammar = new ReasoningGrammar(mode, GrammarRule.literal("<tool>").toGrammar(List.of()));
+        var grammar = new ReasoningGrammar(mode, GrammarRule.literal("<tool>").toGrammar(List.of()), false);
         assertThat(accepts(grammar.newAutomaton(), message.replace('~', '\n'))).isEqualTo(allowed);
     }
 }
