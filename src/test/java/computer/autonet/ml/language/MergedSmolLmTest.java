@@ -4,6 +4,7 @@ import static computer.autonet.support.JsonMappers.JSON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.app.Main;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.GeneratedText;
@@ -12,8 +13,8 @@ import computer.autonet.port.language.TextGenerator;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.testkit.LanguageReference;
-import computer.autonet.testkit.Printed;
 import computer.autonet.testkit.PythonPeer;
+import computer.autonet.testkit.Subprocess;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -46,7 +47,7 @@ class MergedSmolLmTest {
     private static List<Reply> expected;
 
     @BeforeAll
-    static void export() {
+    static void export() throws Exception {
         Path tuned =
                 LanguageReference.randomAdapter(LanguageReference.smolLm(), List.of(), 0.15, folder.resolve("tuned"));
         SavedModel model = ModelFolder.read(tuned);
@@ -62,7 +63,19 @@ class MergedSmolLmTest {
             assertThat(expected.get(i).generated().ids())
                     .isNotEqualTo(untuned.get(i).generated().ids());
         }
-        Printed.by("model", "export", tuned.toString(), "--merged");
+        // The heap is smaller than the base's weights, and under half of the merged ones.
+        Subprocess.output(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx200m",
+                "-XX:+UseSerialGC",
+                "-Dai.djl.offline=true",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Main.class.getName(),
+                "model",
+                "export",
+                tuned.toString(),
+                "--merged"));
     }
 
     private static List<Reply> replies(SavedModel model) {

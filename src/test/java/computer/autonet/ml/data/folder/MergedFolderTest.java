@@ -252,4 +252,14 @@ class MergedFolderTest {
         Files.delete(snapshot.resolve("config.json"));
         assertThat(PeftAdapter.baseRevision(model, hub)).isEmpty();
     }
+
+    @Test
+    void aTextEncoderIsRefusedWithTheReason() throws IOException {
+        Path reviews = Files.writeString(temp.resolve("reviews.csv"), "text,y\n" + "good,up\nbad,down\n".repeat(10));
+        SavedModel encoder = LocalModels.train(
+                reviews, LocalModels.TEXT, Optional.of(LocalModels.tinyEncoder(temp.resolve("bert"))));
+        assertThatThrownBy(() -> MergedFolder.write(encoder, merged, Optional.empty(), notes::add))
+                .hasMessageContainingAll("a text encoder cannot be merged", "serve");
+        assertThat(merged).doesNotExist();
+    }
 }
