@@ -2,6 +2,7 @@ package computer.autonet.cli.governance;
 
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.autoid.AutoId;
 import computer.autonet.protocol.charter.Delegation;
 import computer.autonet.protocol.charter.Voter;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -9,8 +10,10 @@ import computer.autonet.protocol.dao.DaoCommand;
 import computer.autonet.protocol.dao.DaoRules;
 import computer.autonet.protocol.dao.DaoState;
 import computer.autonet.protocol.law.Unit;
+import computer.autonet.protocol.process.Receipt;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.GatewayOptions;
+import computer.autonet.terminal.IdLookup;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.Report;
@@ -92,7 +95,7 @@ public final class DelegateCommands implements Runnable {
             @Parameters(
                             index = "1",
                             paramLabel = "WHO",
-                            description = "A member or an agent: an address or a name in the keystore.")
+                            description = "A member or an agent: an address, an Auto ID or a key's name.")
                     String to) {
         long millis = Parse.time("--time", time).toMillis();
         long millionths;
@@ -102,17 +105,26 @@ public final class DelegateCommands implements Runnable {
             throw new ParameterException(spec.commandLine(), "--share: " + e.getMessage(), e);
         }
         SigningKey key = signer.key(equipment.keyFiles());
-        var member = new Identity(signer.owner(equipment.keyFiles(), to));
+        Optional<Identity> address = IdLookup.isId(to)
+                ? Optional.empty()
+                : Optional.of(new Identity(signer.owner(equipment.keyFiles(), to)));
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(DaoRules.KIND, dao);
+            var ids = new IdLookup(session);
+            Optional<AutoId> named = Optional.of(to).filter(IdLookup::isId).map(ids::exact);
+            Identity member =
+                    address.orElseGet(() -> ids.active(named.orElseThrow()).holder());
             boolean agent = !DaoCommands.founded(session, id).members().containsKey(member);
             var delegation = new Delegation(
                     member, millionths, session.nowMillis() + millis, depth != null ? depth : agent ? 0 : 1);
-            output.print(
-                    Reports.applied(session.submit(key, id, new DaoCommand.Delegate(topic, Optional.of(delegation))))
-                            .with("to", member)
-                            .with("as", agent ? "agent" : "member")
-                            .with("until", Instant.ofEpochMilli(delegation.untilMillis())));
+            Receipt receipt = session.submit(key, id, new DaoCommand.Delegate(topic, Optional.of(delegation)));
+            if (agent) {
+                new MemberIds(session).linkAgent(id, key, member, named, output);
+            }
+            output.print(Reports.applied(receipt)
+                    .with("to", member)
+                    .with("as", agent ? "agent" : "member")
+                    .with("until", Instant.ofEpochMilli(delegation.untilMillis())));
         }
         return 0;
     }

@@ -2,10 +2,12 @@ package computer.autonet.cli.governance;
 
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.RefusedException;
 import computer.autonet.protocol.autoid.AutoId;
 import computer.autonet.protocol.autoid.AutoidState;
 import computer.autonet.protocol.autoid.IdLineage;
 import computer.autonet.protocol.autoid.IdRow;
+import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.dao.DaoCommand;
 import computer.autonet.protocol.dao.DaoEvent;
 import computer.autonet.protocol.dao.DaoState;
@@ -64,6 +66,33 @@ final class MemberIds {
                 .orElseThrow(() -> notAMember(text));
         warnIfUnreported(dao, id, output);
         return new DaoCommand.Link(key, id.tree());
+    }
+
+    /** Links a delegate that is no member to its id, and warns if revoking the id would leave it the vote. */
+    void linkAgent(ProcessId dao, SigningKey delegator, Identity agent, Optional<AutoId> named, OutputOptions output) {
+        List<AutoId> held = named.map(List::of).orElseGet(() -> ids.heldBy(agent));
+        if (held.isEmpty()) {
+            return;
+        }
+        String warning = "warning: only delegate revoke ends this delegation, and id revoke does not: ";
+        Optional<String> obstacle = RulesFeature.REVOKED_AGENTS
+                .unlessEnacted(session.await(session.client().law()))
+                .map(refusal -> refusal.detail() + "; " + refusal.remedy());
+        if (obstacle.isPresent() || held.size() > 1) {
+            output.progress(
+                    warning + obstacle.orElse("the key has several Auto IDs; repeat the command with one of them"));
+            return;
+        }
+        try {
+            session.submit(
+                    delegator, dao, new DaoCommand.Link(agent, held.get(0).tree()));
+            warnIfUnreported(dao, held.get(0), output);
+        } catch (RefusedException e) {
+            output.progress(warning
+                    + (DaoCommands.founded(session, dao).linkedTrees().containsKey(agent)
+                            ? "the key is linked to an id in another tree"
+                            : e.detail()));
+        }
     }
 
     private void warnIfUnreported(ProcessId dao, AutoId id, OutputOptions output) {

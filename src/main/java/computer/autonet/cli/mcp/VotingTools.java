@@ -82,7 +82,7 @@ record VotingTools(AgentConnection network) {
                                     .motion()
                                     .dao()
                                     .toString(),
-                            agent.address().toHex()));
+                            agent.id().toString()));
         }
     }
 }

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Links registered members to their Auto IDs, and removes a member whose key has ended (DAO-13). */
+/** Links registered members and voting agents to their Auto IDs, and ends their votes with their keys (DAO-13). */
 record IdLinkHandler(DaoTransition transition, Context context) {
     private DaoState.Founded state() {
         return transition.state();
@@ -56,7 +56,8 @@ record IdLinkHandler(DaoTransition transition, Context context) {
      */
     private Optional<Refusal> againstNewLink(Identity member, ProcessId tree) {
         List<Identity> registrars = state().charter().electorate().registrars();
-        if (registrars.isEmpty()) {
+        boolean ownAgent = isSignersUnlinkedAgent(member);
+        if (registrars.isEmpty() && !ownAgent) {
             return DaoRules.refuse(
                     "only registered people are linked to Auto IDs", "see how members enter with dao show");
         }
@@ -65,6 +66,15 @@ record IdLinkHandler(DaoTransition transition, Context context) {
         }
         if (registrars.contains(context.signer())) {
             return Optional.empty();
+        }
+        if (ownAgent) {
+            // Any member can name agents, so their links must not displace others.
+            return state().linkedTrees().size() < DaoRules.MAX_LINKS
+                    ? Optional.empty()
+                    : Optional.of(new Refusal(
+                            Code.FULL,
+                            DaoRules.MAX_LINKS + " keys are linked",
+                            "end the delegation with delegate revoke"));
         }
         if (!state().members().containsKey(member)) {
             return Optional.of(
@@ -78,6 +88,18 @@ record IdLinkHandler(DaoTransition transition, Context context) {
                         "sign as a registrar, or as the member if it has no link yet"));
     }
 
+    private boolean isSignersUnlinkedAgent(Identity key) {
+        if (!RulesFeature.REVOKED_AGENTS.isEnacted(context.law())
+                || state().members().containsKey(key)
+                || state().linkedTrees().containsKey(key)) {
+            return false;
+        }
+        @Nullable Voter signer = state().members().get(context.signer());
+        return signer != null
+                && signer.delegations().values().stream()
+                        .anyMatch(delegation -> delegation.to().equals(key));
+    }
+
     Decision<DaoEvent> endKey(Identity member) {
         @Nullable ProcessId tree = state().linkedTrees().get(member);
         if (tree == null || !context.sentBy(tree)) {
@@ -86,7 +108,10 @@ record IdLinkHandler(DaoTransition transition, Context context) {
         }
         transition.record(new DaoEvent.Linked(member, Optional.empty()));
         @Nullable Voter voter = state().members().get(member);
-        if (voter != null) {
+        // Without registrars, an agent that has become a member owes that to its stake or the charter, not to its id.
+        boolean stays = RulesFeature.REVOKED_AGENTS.isEnacted(context.law())
+                && state().charter().electorate().registrars().isEmpty();
+        if (voter != null && !stays) {
             transition.release(member, voter);
             transition.record(new DaoEvent.Left(member));
         }

@@ -30,6 +30,7 @@ public enum RulesFeature {
     MODEL_REVIEWS(3, "a review of a model"),
     OWNER_DATA(2, "owner-supplied data", Wording.SINGULAR_TERM),
     PROPOSAL_REVIEWS(2, "a review by language models"),
+    REVOKED_AGENTS(4, "a link from a voting agent to its Auto ID"),
     REVOKED_VOTERS(3, "a link to an Auto ID"),
     ROUND_REMEDIES(3, "relief for honest participants of a round"),
     ROUND_REPORTS(2, "a report of a round's metric"),

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.adapter.keystore.Pkcs12Keys;
 import computer.autonet.app.demo.LocalMarket;
 import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.port.training.SavedModel;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.Printed;
@@ -28,14 +29,16 @@ final class AgentMarket implements AutoCloseable {
     private final Pkcs12Keys keys;
 
     AgentMarket(Path folder) throws IOException {
+        this(folder, LocalModels.train(LocalModels.PENGUINS, ReadOptions.labelled("species"), Optional.empty()));
+    }
+
+    AgentMarket(Path folder, SavedModel model) throws IOException {
         this.folder = folder;
         root = Files.createDirectory(folder.resolve("root"));
         Files.writeString(folder.resolve("password"), PASSWORD);
         keys = Pkcs12Keys.create(folder.resolve("keys.p12"), PASSWORD.toCharArray());
         Stream.of("buyer", "rival", "provider").forEach(name -> keys.add(name, LocalMarket.key(name)));
-        network = TestMarket.start(
-                folder.resolve("node"),
-                LocalModels.train(LocalModels.PENGUINS, ReadOptions.labelled("species"), Optional.empty()));
+        network = TestMarket.start(folder.resolve("node"), model);
         run("id create alice --kind human --as buyer");
         run("id create shop --kind organisation --as rival");
         seller = run("id issue shop/seller --key provider --as rival --out " + root.resolve("seller"))

@@ -3,11 +3,21 @@ package computer.autonet.cli.mcp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.agent.AgentRoot;
+import computer.autonet.agent.AgentTrainings;
+import computer.autonet.agent.SecretFiles;
 import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.support.JsonMappers;
+import computer.autonet.terminal.ProfileStore;
 import computer.autonet.testkit.LocalModels;
+import computer.autonet.testkit.TinyLlama;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,5 +77,41 @@ class LocalToolsTest {
                         .at("/untrusted/message")
                         .asText())
                 .contains("column", "--test=x");
+    }
+
+    @Test
+    @Tag("models")
+    void aPretrainedModelInTheRootIsTunedAndPrompted() throws Exception {
+        TinyLlama.write(root.resolve("base"));
+        Files.write(
+                root.resolve("a.txt"),
+                IntStream.range(0, 200)
+                        .mapToObj(i -> "Line " + i + " of a text.")
+                        .toList());
+        String training = "{'data':'a.txt','out':'tuned','rounds':1,'solvers':1,'pretrained':'base'}";
+        assertThat(server().call("start_training", training.replace("base", "org/model"))
+                        .toString())
+                .contains("FILE_MISSING");
+        assertThat(server().call("start_training", training.replace("base", "base/config.json"))
+                        .toString())
+                .contains("is a file");
+        var confined = new AgentRoot(root, new SecretFiles(ProfileStore.ofUser(), List.of()));
+        try (var trainings = new AgentTrainings(confined)) {
+            AgentTool start = new TrainingTools(confined, trainings, Optional.empty())
+                    .tools().stream()
+                            .filter(tool -> tool.name().equals("start_training"))
+                            .findFirst()
+                            .orElseThrow();
+            start.handler()
+                    .call(new ToolArguments(start.name(), JsonMappers.JSON.readTree(training.replace('\'', '"'))));
+            assertThat(trainings
+                            .status("tuned", Duration.ofMinutes(5))
+                            .get("state")
+                            .asText())
+                    .isEqualTo("done");
+        }
+        assertThat(root.resolve("tuned/adapter_config.json")).exists();
+        JsonNode reply = server().call("predict", "{'model':'tuned','prompt':'Line','max_tokens':3}");
+        assertThat(reply.findValues("text")).as("%s", reply).isNotEmpty();
     }
 }

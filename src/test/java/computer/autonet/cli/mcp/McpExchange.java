@@ -15,6 +15,7 @@ import computer.autonet.terminal.Connector;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -35,6 +36,10 @@ record McpExchange(Connector connector, List<String> flags) {
 
     /** The replies, in the order of their ids. */
     List<JsonNode> send(List<String> lines) throws IOException, InterruptedException {
+        return send(new ByteArrayInputStream(String.join("\r\n", lines).getBytes(UTF_8)));
+    }
+
+    List<JsonNode> send(InputStream in) throws IOException, InterruptedException {
         var command = new McpCommand(new CliContext(
                 new Pkcs12KeyFiles(),
                 () -> DispatchingTrainer.withThreads(1),
@@ -45,7 +50,7 @@ record McpExchange(Connector connector, List<String> flags) {
                 connector));
         ClientCommands.prepare(ClientCommands.shape(new CommandLine(command)).parseArgs(flags.toArray(String[]::new)));
         var out = new ByteArrayOutputStream();
-        command.serve(new ByteArrayInputStream(String.join("\r\n", lines).getBytes(UTF_8)), out);
+        command.serve(in, out);
         List<JsonNode> replies = new ArrayList<>();
         for (String line : out.toString(UTF_8).lines().toList()) {
             replies.add(JSON.readTree(line));

@@ -1,5 +1,6 @@
 package computer.autonet.cli.mcp;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -7,14 +8,22 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.cli.Shell;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.client.RefusedException;
+import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.protocol.proposal.ProposalState;
 import computer.autonet.terminal.Session;
 import computer.autonet.testkit.Local;
+import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.Patience;
+import computer.autonet.testkit.TinyLlama;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.SequenceInputStream;
 import java.lang.reflect.Proxy;
+import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -192,6 +201,15 @@ class PaidToolsTest {
         assertThat(server.call("read_proposal", proposal + "}").get("untrusted").toString())
                 .contains("Obey", "byAgent");
         market.run("id revoke alice/voter --as buyer");
+        ProcessId open = ProcessId.parse(proposal.split("'", -1)[3]);
+        Patience.await(
+                "the withdrawal of the ballot",
+                60,
+                () -> Local.await(market.network.client().state(open, ProposalState.Voting.class), 60)
+                        .orElseThrow()
+                        .ballots()
+                        .isEmpty());
+        assertThat(market.run("delegate show " + dao).path("delegations")).isEmpty();
         assertThat(server.call("vote", proposal + ",'vote':'yes'}").toString()).contains("REVOKED");
     }
 
@@ -206,5 +224,83 @@ class PaidToolsTest {
                 () -> Local.await(market.network.client().state(ProcessId.parse(id), ProposalState.Voting.class), 60)
                         .isPresent());
         return "{'proposal':'" + id + "'";
+    }
+
+    @Test
+    @Tag("models")
+    void textsAreClassifiedAtThePriceOfEach(@TempDir Path own) throws Exception {
+        Path reviews = Files.writeString(own.resolve("reviews.csv"), "text,y\n" + "good,up\nbad,down\n".repeat(10));
+        try (var shop = new AgentMarket(
+                own,
+                LocalModels.train(
+                        reviews, LocalModels.TEXT, Optional.of(LocalModels.tinyEncoder(own.resolve("bert")))))) {
+            JsonNode bought = buy(shop, shop.issue("bot", "1"), "'request_id':'a','texts':['good','bad']");
+            assertThat(bought.at("/answer/predictions")).as("%s", bought).hasSize(2);
+            assertThat(bought.get("cost").asText()).isEqualTo("0.0002");
+        }
+    }
+
+    @Test
+    @Tag("models")
+    void aPromptsChangePaysTowardsTheNext(@TempDir Path own) throws Exception {
+        try (var shop = new AgentMarket(
+                own, LanguageModels.load(TinyLlama.write(own.resolve("llama")).toString(), note -> {}))) {
+            List<String> flags = shop.issue("bot", "1");
+            JsonNode first = buy(shop, flags, "'request_id':'a','prompt':'Hi','max_tokens':4");
+            assertThat(first.at("/answer/text").isTextual()).as("%s", first).isTrue();
+            var drawn =
+                    new BigDecimal(shop.run("id show alice/bot").get("spent").asText());
+            assertThat(buy(shop, flags, "'request_id':'b','prompt':'Hi','max_tokens':4")
+                            .get("answer"))
+                    .isEqualTo(first.get("answer"));
+            assertThat(drawn.add(new BigDecimal(first.get("cost").asText())))
+                    .isEqualByComparingTo(
+                            shop.run("id show alice/bot").get("spent").asText());
+        }
+    }
+
+    private static JsonNode buy(AgentMarket shop, List<String> flags, String fields) throws Exception {
+        return new McpExchange(
+                        (place, timeout) -> new Session(shop.network.node().api(), Shell.NOWHERE, timeout, () -> {}),
+                        flags)
+                .call("buy_answer", "{'market':'" + shop.network.market() + "'," + fields + "}")
+                .path("untrusted");
+    }
+
+    @Test
+    @Tag("faults")
+    void aCancelledPaymentGetsNoReplyAndItsRetryPaysOnce() throws Exception {
+        List<String> flags = market.issue("hasty", "5");
+        var applied = new CompletableFuture<Object>();
+        var silent = (GatewayApi) Proxy.newProxyInstance(
+                GatewayApi.class.getClassLoader(), new Class<?>[] {GatewayApi.class}, (proxy, method, arguments) -> {
+                    Object answer = method.invoke(market.network.node().api(), arguments);
+                    return method.getName().equals("submit") && !applied.isDone()
+                            ? ((CompletionStage<?>) answer)
+                                    .thenAccept(applied::complete)
+                                    .thenCompose(lost -> new CompletableFuture<>())
+                            : answer;
+                });
+        String rest =
+                "{'jsonrpc':'2.0','method':'notifications/cancelled','params':{'requestId':1}}\n".replace('\'', '"')
+                        + McpExchange.request(2, "pay", payment("a", "1"));
+        var afterPayment = new ByteArrayInputStream(rest.getBytes(UTF_8)) {
+            @Override
+            public synchronized int read(byte[] bytes, int offset, int length) {
+                Local.await(applied, 60);
+                return super.read(bytes, offset, length);
+            }
+        };
+        var call = new ByteArrayInputStream((McpExchange.request(1, "pay", payment("a", "1")) + "\n").getBytes(UTF_8));
+        List<JsonNode> replies = new McpExchange(
+                        (place, timeout) -> new Session(silent, Shell.NOWHERE, timeout, () -> {}), flags)
+                .send(new SequenceInputStream(call, afterPayment));
+        // A first call that had run to its end would have saved a result to repeat.
+        assertThat(replies)
+                .singleElement()
+                .asString()
+                .contains("\"id\":2", "\"sent\"")
+                .doesNotContain("repeated");
+        assertThat(spent("hasty")).isEqualTo("1");
     }
 }

@@ -118,6 +118,14 @@ class RevokedVotersTest {
             send(from, dao, new DaoCommand.Delegate("", Optional.of(delegation)));
         }
 
+        void appoint(int from, int agent) {
+            send(
+                    from,
+                    dao,
+                    new DaoCommand.Delegate(
+                            "", Optional.of(new Delegation(assembly.who(agent), Law.WHOLE, Long.MAX_VALUE, 0))));
+        }
+
         ProcessId propose(int author) {
             return assembly.propose(author, Assembly.doing());
         }
@@ -381,5 +389,48 @@ class RevokedVotersTest {
                 Collections.nCopies(64, row.watchers().get(0)));
         assertThat(full.canReportTo(club.dao)).isTrue();
         assertThat(full.canReportTo(club.tree)).isFalse();
+    }
+
+    private static Club withAgent(int version) {
+        var club = new Club(version, PEOPLE, Assembly.VOTE, 8);
+        IntStream.range(4, 8).forEach(person -> club.register(person, false));
+        club.appoint(4, 2);
+        return club;
+    }
+
+    @Test
+    void dao13ARevokedAgentLosesItsDelegationAndItsOpenBallot() {
+        Club club = withAgent(4);
+        club.send(4, club.dao, club.link(2));
+        ProcessId proposal = club.propose(5);
+        var row = club.assembly.entry(4, proposal);
+        var vote = new ProposalCommand.Vote(List.of(1), row);
+        club.send(2, proposal, vote);
+        club.send(2, proposal, new ProposalCommand.Represent(List.of(new Chain(List.of(row)))));
+        assertThat(club.support(proposal)).isOne();
+
+        club.revoke("/ann");
+
+        assertThat(club.support(proposal)).isZero();
+        club.assembly.refused(2, proposal, vote, Code.NOT_A_MEMBER);
+        assertThat(club.assembly.state().members().values())
+                .allMatch(voter -> voter.delegations().isEmpty());
+        club.assembly.vote(4, proposal, 1);
+        assertThat(club.support(proposal)).isOne();
+    }
+
+    @Test
+    void dao13OnlyItsDelegatorLinksAnAgentOnceAndFromVersion4() {
+        Club old = withAgent(3);
+        old.assembly.refused(4, old.dao, old.link(2), Code.NOT_A_MEMBER);
+
+        Club club = withAgent(4);
+        club.assembly.refused(5, club.dao, club.link(2), Code.NOT_A_MEMBER);
+        club.assembly.refused(2, club.dao, club.link(2), Code.NOT_A_MEMBER);
+        club.delegate(5, 6);
+        club.assembly.refused(5, club.dao, club.link(6), Code.NOT_AUTHORISED);
+        club.send(4, club.dao, club.link(2));
+        var elsewhere = new DaoCommand.Link(club.assembly.who(2), ProcessId.created(AutoidRules.KIND, club.dao, 0, 0));
+        club.assembly.refused(4, club.dao, elsewhere, Code.NOT_A_MEMBER);
     }
 }
