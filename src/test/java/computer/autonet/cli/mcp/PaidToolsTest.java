@@ -100,7 +100,7 @@ class PaidToolsTest {
     }
 
     @Test
-    @Tag("integration")
+    @Tag("faults")
     void concurrentCallsPayOnceAndTheOwnersCommandLiftsTheLimit() throws Exception {
         McpExchange server = server(market.issue("busy", "3"));
         List<JsonNode> replies = server.send(IntStream.range(0, 8)
