@@ -30,8 +30,7 @@ def main() -> int:
 def _run(words: list[str]) -> int:
     _allow_all_file_names()
     jvm = Jvm(words)
-    archive = ClassArchive(jvm)
-    command = [*jvm.command(_more_jars()), *archive.flags()]
+    command = jvm.command(_more_jars())
     properties = {"autonet.home": str(HOME), "autonet.command": _called()}
     with suppress(RuntimeError):  # The user may have no home.
         properties["user.home"] = str(Path.home())
@@ -40,9 +39,9 @@ def _run(words: list[str]) -> int:
 
         with windows.console() as has_escapes:
             command += _terminal_flags() if has_escapes else []
-            status = windows.run(command, properties, [MAIN, *words], jvm.options.environment)
-        archive.request()
-        return status
+            return windows.run(command, properties, [MAIN, *words], jvm.options.environment)
+    archive = ClassArchive(jvm)
+    command += archive.flags()
     archive.request()
     command += [*_terminal_flags(), *(f"-D{name}={value}" for name, value in properties.items()), MAIN, *words]
     # Python ignores these, and the program would inherit that.

@@ -1,4 +1,7 @@
-"""The class archive (CDS), which shortens the JVM's start. A background job writes it after the first command."""
+"""The class archive (CDS), which shortens the JVM's start. A background job writes it after the first command.
+
+Windows gets none, because the job could only be tried under Wine, where it ran for minutes without finishing.
+"""
 
 import hashlib
 import os
@@ -10,8 +13,8 @@ import time
 from contextlib import suppress
 from pathlib import Path
 
-from . import HOME, LaunchError
-from .jvm import Jvm, java_path
+from . import HOME
+from .jvm import Jvm
 
 # A command that runs for longer is not waited for.
 WAIT_SECONDS = 60
@@ -33,9 +36,9 @@ class ClassArchive:
                 self._folder = _cache() / "autonet" / "classes" / _key(HOME)
 
     def flags(self) -> list[str]:
-        with suppress(OSError, LaunchError):
+        with suppress(OSError):
             if self._folder and (self._folder / "classes.jsa").is_file():
-                file = os.path.join(java_path(self._folder), "classes.jsa")
+                file = self._folder / "classes.jsa"
                 return [f"-XX:SharedArchiveFile={file}", "-Xlog:disable", "-Xlog:all=error:stderr"]
         return []
 
@@ -46,12 +49,9 @@ class ClassArchive:
             if not folder or (folder / "classes.jsa").exists():
                 return
             if folder.exists() and folder.stat().st_mtime < time.time() - RETRY_SECONDS:
-                _delete(folder)
+                shutil.rmtree(folder)
             folder.mkdir(mode=0o700, parents=True)
             (folder / "installation").write_bytes(os.fsencode(HOME))
-            quietly = 0
-            if sys.platform == "win32":
-                quietly = subprocess.CREATE_NO_WINDOW | subprocess.IDLE_PRIORITY_CLASS
             subprocess.Popen(
                 [sys.executable, "-m", __name__, str(os.getpid())],
                 cwd=folder,
@@ -59,7 +59,6 @@ class ClassArchive:
                 stdout=subprocess.DEVNULL,
                 stderr=subprocess.DEVNULL,
                 start_new_session=True,
-                creationflags=quietly,
             )
 
 
@@ -74,28 +73,21 @@ def _key(home: Path) -> str:
     return hashlib.sha256(ascii([(str(file), file.stat().st_mtime_ns) for file in files]).encode()).hexdigest()[:16]
 
 
-def _delete(folder: Path) -> None:
-    for file in folder.glob("*.jsa"):
-        file.chmod(0o600)  # Windows deletes no read-only file.
-    shutil.rmtree(folder)
-
-
 def delete_unused(archives: Path) -> None:
     """Deletes the archives of installations that were upgraded or removed."""
     for note in list(archives.glob("*/installation")):
         with suppress(OSError):
             home = Path(os.fsdecode(note.read_bytes()))
             if not (home / "jre/lib/modules").exists() or _key(home) != note.parent.name:
-                _delete(note.parent)
+                shutil.rmtree(note.parent)
 
 
 def _write(command_pid: int) -> None:
     """Runs in the archive's folder."""
-    if sys.platform != "win32":
-        os.nice(19)
-        deadline = time.monotonic() + WAIT_SECONDS
-        while os.getppid() == command_pid and time.monotonic() < deadline:
-            time.sleep(1)
+    os.nice(19)
+    deadline = time.monotonic() + WAIT_SECONDS
+    while os.getppid() == command_pid and time.monotonic() < deadline:
+        time.sleep(1)
     delete_unused(Path.cwd().parent)
     jvm = Jvm([":archive"])
     # The rehearsal must not use the user's gateway, keys or certificates.
