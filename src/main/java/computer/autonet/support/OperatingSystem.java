@@ -23,6 +23,13 @@ public enum OperatingSystem {
         return CURRENT == WINDOWS;
     }
 
+    /** Like {@link #requireLinux}, for a feature that any POSIX system may try. */
+    public void requirePosix(String feature) {
+        if (this == WINDOWS) {
+            requireLinux(feature);
+        }
+    }
+
     /** Throws on every other system. Call it before the feature asks for or writes anything. */
     public void requireLinux(String feature) {
         if (this != LINUX) {

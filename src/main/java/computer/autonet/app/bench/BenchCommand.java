@@ -163,9 +163,7 @@ public final class BenchCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        if (OperatingSystem.isWindows()) {
-            OperatingSystem.CURRENT.requireLinux("bench");
-        }
+        OperatingSystem.CURRENT.requirePosix("bench");
         if (seconds < 1 || seconds > 120) {
             throw new UserError("FLAG_INVALID", "--seconds " + seconds, "ask for 1 to 120");
         }

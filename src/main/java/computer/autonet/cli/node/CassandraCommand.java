@@ -64,9 +64,7 @@ public final class CassandraCommand implements Callable<Integer> {
             throw new UserError(
                     "FLAG_INVALID", "--port " + port, "give a port from 1 to " + MOST_PORT + ", or 0 for any free one");
         }
-        if (OperatingSystem.isWindows()) {
-            OperatingSystem.CURRENT.requireLinux("Cassandra");
-        }
+        OperatingSystem.CURRENT.requirePosix("Cassandra");
         fetch();
         try (CassandraServer server = CassandraServer.start(library, dataDir, port)) {
             var stopping = new AtomicBoolean();

@@ -15,6 +15,7 @@ import computer.autonet.protocol.storage.Zones;
 import computer.autonet.service.node.Listeners;
 import computer.autonet.service.settings.LocalPaths;
 import computer.autonet.service.settings.Settings;
+import computer.autonet.support.OperatingSystem;
 import computer.autonet.support.UserError;
 import computer.autonet.support.net.Egress;
 import computer.autonet.terminal.CliException;
@@ -105,6 +106,7 @@ public final class GrowCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        OperatingSystem.CURRENT.requirePosix("a node");
         List<Path> files = SporeChain.of(file);
         SporeNote note = SporeArchive.describe(files.get(files.size() - 1)).note();
         if (!fork) {

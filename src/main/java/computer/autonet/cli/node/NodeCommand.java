@@ -22,6 +22,7 @@ import computer.autonet.service.settings.SettingsCheck;
 import computer.autonet.service.work.Console;
 import computer.autonet.service.work.ParticipantConfig;
 import computer.autonet.service.work.ProjectTargets;
+import computer.autonet.support.OperatingSystem;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Program;
@@ -141,6 +142,8 @@ public final class NodeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        // Without syncing folders, a power cut could lose what the node has acknowledged.
+        OperatingSystem.CURRENT.requirePosix("a node");
         return run(file == null ? null : Settings.parseFile(file), this::flags, output);
     }
 

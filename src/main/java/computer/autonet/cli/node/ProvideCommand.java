@@ -14,6 +14,7 @@ import computer.autonet.service.node.RenewingProvider;
 import computer.autonet.service.settings.Settings;
 import computer.autonet.service.settings.SettingsCheck;
 import computer.autonet.service.work.Console;
+import computer.autonet.support.OperatingSystem;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.GrpcConnector;
@@ -65,6 +66,7 @@ public final class ProvideCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException, IOException {
+        OperatingSystem.CURRENT.requirePosix("a provider");
         compute.check(new GivenFlags(output.command));
         if (compute.enabled) {
             new ComputeRun(compute, gateway, signer, output).run();

@@ -1,5 +1,6 @@
 package computer.autonet.cli.serve;
 
+import computer.autonet.port.file.PathNames;
 import computer.autonet.service.serve.ModelServer;
 import computer.autonet.service.serve.RemoteModel;
 import computer.autonet.service.serve.ServedModel;
@@ -12,7 +13,6 @@ import computer.autonet.terminal.LocalByDefault;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -148,8 +148,10 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
     }
 
     private String nameOf(String source) {
-        Path folder = Path.of(source).toAbsolutePath().normalize();
-        return Objects.requireNonNullElse(
-                name, Files.isDirectory(folder) ? Objects.toString(folder.getFileName(), source) : source);
+        // An id such as project:1234abcd is no valid path on Windows.
+        String own = PathNames.isFolder(source)
+                ? Objects.toString(Path.of(source).toAbsolutePath().normalize().getFileName(), source)
+                : source;
+        return Objects.requireNonNullElse(name, own);
     }
 }

@@ -10,6 +10,7 @@ import computer.autonet.ml.model.PortabilityProbe;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Subprocess;
 import computer.autonet.testkit.Wine;
+import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -30,9 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("windows")
 @Timeout(1800)
 class WindowsTest {
-    /** Under Wine, writing the class archive takes minutes. */
-    private static final Map<String, String> NO_ARCHIVE = Map.of("AUTONET_CLASS_ARCHIVE", "off");
-
     private static Wine wine;
     private static Path environment;
 
@@ -103,7 +104,12 @@ class WindowsTest {
     }
 
     private Forked windows(Object... arguments) throws IOException {
-        return wine.start(onWindows, NO_ARCHIVE, words(installed("Scripts/autonet.exe"), List.of(arguments)));
+        var folders = Map.of(
+                "XDG_CACHE_HOME",
+                Wine.path(onWindows.resolve("cache")),
+                "AUTONET_PROFILES",
+                Wine.path(onWindows.resolve("profiles")));
+        return wine.start(onWindows, folders, words(installed("Scripts/autonet.exe"), List.of(arguments)));
     }
 
     private Forked linux(Object... arguments) throws IOException {
@@ -143,11 +149,46 @@ class WindowsTest {
     }
 
     @Test
-    void pythonTrainsFromAFrameAndServesTheModel() throws Exception {
+    void pythonTrainsFromAFrameAndTheModelAnswersOverHttpAndMcp() throws Exception {
         String script = Wine.path(Path.of("src/test/windows/test_python.py"));
+        Forked reference = linux("train", "penguins.csv", "--label=species", "--model=trees", "--rounds=1");
+        finish(reference, 0);
+        var hash = Map.of("HASH_ON_LINUX", reference.await("saved", 1).split(" ", -1)[1]);
 
-        assertThat(finish(wine.start(onWindows, NO_ARCHIVE, installed("Scripts/python.exe"), script), 0))
-                .contains("Ran 1 test");
+        assertThat(finish(wine.start(onWindows, hash, installed("Scripts/python.exe"), script), 0))
+                .contains("Ran 3 tests");
+    }
+
+    /** Windows sorts these classes and files differently. */
+    @Test
+    void anArchiveOfImagesGivesTheSameModelFolderAsOnLinux() throws Exception {
+        try (var zip = new ZipOutputStream(Files.newOutputStream(onLinux.resolve("photos.zip")))) {
+            for (int i = 0; i < 48; i++) {
+                var image = new BufferedImage(8, 8, BufferedImage.TYPE_INT_RGB);
+                image.setRGB(i % 8, i / 8, 0xff8040);
+                String label = List.of("cat", "cat2", "Dog", "żubr").get(i % 4);
+                zip.putNextEntry(new ZipEntry(label + "/" + "aB_".charAt(i % 3) + i + ".png"));
+                ImageIO.write(image, "png", zip);
+            }
+        }
+        Files.copy(onLinux.resolve("photos.zip"), onWindows.resolve("photos.zip"));
+        var train = List.of("train", "./photos.zip", "--rounds=1", "--steps=2", "--out=models/photos");
+
+        finish(windows(train), 0);
+        finish(linux(train), 0);
+
+        assertSameFiles("models/photos", names(onLinux.resolve("models/photos")));
+    }
+
+    @Test
+    void aNetworkThatWasCreatedOnWindowsStartsOnLinux() throws Exception {
+        finish(windows("network", "create", "--host=localhost", "--nodes=a", "--out=net"), 0);
+        Files.move(onWindows.resolve("net"), onLinux.resolve("net"));
+
+        try (Forked node =
+                linux("node", "--config=net/a.node.conf", "--gateway-port=0", "--operator-port=-1", "--http-port=0")) {
+            node.await("joined", SECONDS);
+        }
     }
 
     /** Without C2, only the native kernels have vectors. */
@@ -172,10 +213,18 @@ class WindowsTest {
 
     @Test
     void commandsThatNeedLinuxSaySoBeforeTheyWriteAnything() throws Exception {
-        for (var command :
-                List.of(List.of("demo"), List.of("demo", "--cloud"), List.of("chain"), List.of("cassandra"))) {
-            assertThat(finish(windows(command), 2)).contains("LINUX_REQUIRED: ");
+        for (String command : List.of(
+                "demo",
+                "demo --cloud",
+                "chain",
+                "cassandra",
+                "bench",
+                "node",
+                "spore grow a.spore --out=grown",
+                "provider run --config=a.conf --as=a")) {
+            assertThat(finish(windows(List.of(command.split(" ", -1))), 2)).contains("LINUX_REQUIRED: ");
         }
+        // A job that writes a class archive would have created the cache.
         assertThat(names(onWindows)).containsExactly("penguins.csv");
     }
 
@@ -217,30 +266,30 @@ class WindowsTest {
             finish(join, 0);
             String bob = join.await("address", 1);
 
-            solveARound(bob);
+            String project = solveARound(bob);
+            try (Forked server = windows("serve", "--project", project, "--port=0")) {
+                server.await("listening", SECONDS);
+            } finally {
+                wine.crash();
+            }
             federate(ann, bob);
         }
     }
 
-    private void solveARound(String windowsAddress) throws Exception {
+    /** Returns the id of the project. */
+    private String solveARound(String windowsAddress) throws Exception {
         try (Forked solver = windows("worker", "--auto");
                 Forked checker = linux("worker", "--auto", "--profile=ann")) {
             solver.await("auto", SECONDS);
             checker.await("auto", SECONDS);
-            finish(
-                    linux(
-                            List.of(
-                                    "train",
-                                    "penguins.csv",
-                                    "--label=species",
-                                    "--rounds=1",
-                                    "--steps=20",
-                                    "--solvers=2"),
-                            List.of("--profile=owner", "--publish-data", "--budget=10", "--phase-seconds=300")),
-                    0);
+            Forked owner = linux(
+                    List.of("train", "penguins.csv", "--label=species", "--rounds=1", "--steps=20", "--solvers=2"),
+                    List.of("--profile=owner", "--publish-data", "--budget=10", "--phase-seconds=300"));
+            finish(owner, 0);
 
             checker.awaitWords("checked the update of " + windowsAddress.substring(0, 8) + ": it replays", SECONDS);
             solver.await("earned", SECONDS);
+            return owner.await("project ", 1);
         } finally {
             wine.crash();
         }
