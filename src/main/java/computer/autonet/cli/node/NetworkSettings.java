@@ -5,6 +5,7 @@ import computer.autonet.adapter.keystore.TlsAuthority;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Identity;
 import computer.autonet.service.settings.LocalPaths;
+import computer.autonet.support.OperatingSystem;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Program;
 import java.io.IOException;
@@ -92,8 +93,12 @@ record NetworkSettings(Path folder, Optional<HostPort> address) {
     }
 
     String startCommand(String node) {
-        return Program.called() + " node --config "
-                + Program.word(nodeFile(node).toString()) + (address.isPresent() ? "" : " --auto");
+        String command = OperatingSystem.isWindows()
+                ? "move the folder to Linux, and run in it: autonet node --config "
+                        + Program.portableWord(folder.relativize(nodeFile(node)))
+                : Program.called() + " node --config "
+                        + Program.word(nodeFile(node).toString());
+        return command + (address.isPresent() ? "" : " --auto");
     }
 
     private Path nodeFile(String node) {
