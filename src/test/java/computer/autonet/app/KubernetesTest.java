@@ -277,6 +277,8 @@ class KubernetesTest {
     private static void logs() throws Exception {
         kubernetes.signal("apiserver", "CONT");
         System.out.println(kubernetes.does("kubectl", "-n", SPACE, "get", "pods,events"));
+        System.out.println(
+                kubernetes.tryTo("kubectl", "-n", SPACE, "logs", "autonet-test").text());
         System.out.println(nodeOutput());
         for (int disk = 0; disk < MOST_NODES; disk++) {
             Path log = folder.resolve("state/disks/" + disk + "/node.log");
