@@ -8,9 +8,6 @@ import computer.autonet.client.RemoteGateway;
 import computer.autonet.v1.GatewayServiceClient;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
-import java.net.BindException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -20,7 +17,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.grpc.GrpcClientSettings;
@@ -33,11 +29,6 @@ public final class Local implements AutoCloseable {
             pekko.loglevel = ERROR
             pekko.daemonic = on
             """;
-
-    private static final int FIRST_PORT = 20_000;
-    private static final int PORTS = 10_000;
-    private static final AtomicInteger NEXT =
-            new AtomicInteger((int) (ProcessHandle.current().pid() * 31 % PORTS));
 
     final ActorSystem system = TestSystems.classic(
             "stranger", ConfigFactory.parseString(CONFIG).withFallback(ConfigFactory.defaultReference()));
@@ -93,16 +84,8 @@ public final class Local implements AutoCloseable {
         }
     }
 
-    /** Below the range that outgoing connections take theirs from, so that none takes it before the node does. */
     public static int freePort() throws IOException {
-        while (true) {
-            int port = FIRST_PORT + NEXT.getAndIncrement() % PORTS;
-            try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
-                return socket.getLocalPort();
-            } catch (BindException taken) {
-                // The next one may be free.
-            }
-        }
+        return ReservedPorts.take();
     }
 
     @Override
