@@ -40,6 +40,7 @@
     <elisabeth.version>0.1.0</elisabeth.version>
     <zstd.version>1.6.0-1</zstd.version>
     <djl.version>0.35.1</djl.version>
+    <jna.version>5.17.0</jna.version>
     <pytorch.version>2.7.1</pytorch.version>
     <pytorch.jni.version>2.7.1-0.35.1</pytorch.jni.version>
     <pytorch.platform>linux-x86_64</pytorch.platform>
@@ -338,6 +339,11 @@
       <groupId>ai.djl</groupId>
       <artifactId>api</artifactId>
       <version>${djl.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>net.java.dev.jna</groupId>
+      <artifactId>jna</artifactId>
+      <version>${jna.version}</version>
     </dependency>
     <dependency>
       <groupId>ai.djl.huggingface</groupId>

@@ -490,7 +490,7 @@ class ArchitectureTest {
 
     @ArchTest
     static final ArchRule training =
-            only("ml.training", "port", "base", ROOT + "ml.tensor", "ai.djl", "org.tukaani.xz");
+            only("ml.training", "port", "base", ROOT + "ml.tensor", "ai.djl", "com.sun.jna", "org.tukaani.xz");
 
     @ArchTest
     static final ArchRule tensor = only("ml.tensor", "jdk.incubator.vector", "com.sun.management");

@@ -7,6 +7,11 @@ public interface Backend {
     /** Runs one forward pass and at most one backward pass. The result must not hold any of its tensors. */
     <R> R run(Function<Ops<?>, R> pass);
 
+    /** Whether it decides by its own memory what {@link DecoderOps#recomputed} drops, so that a model should offer it every layer. */
+    default boolean choosesRecomputation() {
+        return false;
+    }
+
     /** The reproducible kernels of class {@code cpu-2}. */
     static Backend cpu(int threads) {
         return new Backend() {

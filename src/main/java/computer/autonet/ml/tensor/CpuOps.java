@@ -15,6 +15,11 @@ public final class CpuOps implements Ops<CpuTensor> {
         this.tape = new Tape(kernels, new ParallelLoop(threads));
     }
 
+    /** A pass on the scalar Java kernels, which define the results. */
+    public static CpuOps scalar() {
+        return new CpuOps(ScalarKernels.INSTANCE, 1);
+    }
+
     @Override
     public CpuTensor constant(FloatMatrix values) {
         return new CpuTensor(values, false);

@@ -55,12 +55,16 @@ record FrozenBlock(Format format, int[] words) {
             return Format.BF16;
         }
         for (float value : values) {
-            int half = toF16(value);
-            if ((half & F16_INFINITY) == F16_INFINITY || fromF16(half << 16) != value) {
+            if (!fitsF16(value)) {
                 return Format.F32;
             }
         }
         return Format.F16;
+    }
+
+    static boolean fitsF16(float value) {
+        int half = toF16(value);
+        return (half & F16_INFINITY) != F16_INFINITY && fromF16(half << 16) == value;
     }
 
     private static void packBf16(float[] values, int row, int columns, int[] words) {
@@ -84,7 +88,7 @@ record FrozenBlock(Format format, int[] words) {
     }
 
     /** Meaningful only for a value that F16 holds exactly. */
-    private static int toF16(float value) {
+    static int toF16(float value) {
         int magnitude = (Float.floatToRawIntBits(Math.abs(value) * 0x1p-112f) & F16_MAGNITUDE) >>> 13;
         return ((Float.floatToRawIntBits(value) >>> 31) << 15) | magnitude;
     }

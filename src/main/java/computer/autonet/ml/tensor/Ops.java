@@ -15,6 +15,11 @@ public interface Ops<T> {
     /** An input or frozen weight, which gets no gradient. */
     T constant(FloatMatrix values);
 
+    /** A constant whose array of values is the same in later passes, so a back end may keep it on its device. */
+    default T frozen(FloatMatrix values) {
+        return constant(values);
+    }
+
     /** A trainable weight. */
     T parameter(FloatMatrix values);
 

@@ -127,6 +127,11 @@ public interface ModelFamily {
         return false;
     }
 
+    /** The memory that the model needs on an OpenCL device; empty if it runs only on the CPU. */
+    default Optional<DeviceFootprint> deviceFootprint(ModelManifest manifest) {
+        return Optional.empty();
+    }
+
     /** Whether training and the measured losses follow {@link EncodedExamples#weight}. */
     default boolean supportsRowWeights() {
         return false;

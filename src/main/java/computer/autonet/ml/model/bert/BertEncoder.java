@@ -89,14 +89,14 @@ record BertEncoder(EncoderShape shape, FrozenWeights frozen, int loraRank, Pooli
     }
 
     private <T> T linear(Ops<T> ops, String name, T x) {
-        return NeuralNetwork.linear(ops, tensor -> ops.constant(frozen.get(tensor)), name, x);
+        return NeuralNetwork.linear(ops, tensor -> ops.frozen(frozen.get(tensor)), name, x);
     }
 
     private <T> T normalize(Ops<T> ops, String block, T x) {
         return ops.layerNorm(
                 x,
-                ops.constant(frozen.get(block + ".LayerNorm.weight")),
-                ops.constant(frozen.get(block + ".LayerNorm.bias")),
+                ops.frozen(frozen.get(block + ".LayerNorm.weight")),
+                ops.frozen(frozen.get(block + ".LayerNorm.bias")),
                 shape.epsilon());
     }
 }

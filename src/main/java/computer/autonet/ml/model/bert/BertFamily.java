@@ -8,6 +8,7 @@ import computer.autonet.ml.model.NeuralNetwork;
 import computer.autonet.ml.model.Objective;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.port.training.DeviceFootprint;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
@@ -17,6 +18,7 @@ import computer.autonet.process.host.Request;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 import java.util.function.IntToLongFunction;
@@ -122,6 +124,15 @@ public final class BertFamily extends CpuFamily {
         return hasColumns(manifest.schema())
                 ? schedule(6, 3 * exampleCount / solvers, 32, 150, 2_000, 7_000)
                 : schedule(5, 3 * exampleCount / solvers, 32, 50, 2_000, 20_000);
+    }
+
+    /** Without LoRA the embeddings are cached, so a device's error would reach the CPU that is meant to confirm it. */
+    @Override
+    public Optional<DeviceFootprint> deviceFootprint(ModelManifest manifest) {
+        requireSupported(manifest.schema());
+        int loraRank = new ModelSettings(manifest.settings()).integer(LORA_RANK, 0, MAX_LORA_RANK);
+        int length = manifest.schema().input().textPart().orElseThrow().maxLength();
+        return loraRank == 0 ? Optional.empty() : Optional.of(EncoderFootprint.of(manifest, length, loraRank));
     }
 
     @Override

@@ -20,7 +20,7 @@ final class BertNetwork implements NeuralNetwork {
     static final int MICRO_BATCH_TOKENS = 512;
 
     /** A short text counts as this long, which bounds the logits of a micro-batch. */
-    private static final int MIN_TOKENS = 4;
+    static final int MIN_TOKENS = 4;
 
     private static final int CACHE_ENTRY_OVERHEAD = 128;
 

@@ -7,6 +7,7 @@ import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.model.ReproducibleFamily;
 import computer.autonet.ml.tensor.Backend;
 import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.DeviceFootprint;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
@@ -14,6 +15,7 @@ import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
@@ -96,6 +98,11 @@ public final class LlamaFamily extends ReproducibleFamily {
     public Hyperparameters scaledDefaults(ModelManifest manifest, long exampleCount, int solvers) {
         Hyperparameters plain = defaults(manifest, exampleCount, solvers);
         return solvers == 1 ? plain : plain.withEightBitUpdates();
+    }
+
+    @Override
+    public Optional<DeviceFootprint> deviceFootprint(ModelManifest manifest) {
+        return Optional.of(DecoderFootprint.of(manifest));
     }
 
     @Override

@@ -95,7 +95,9 @@ record LlamaModel(
 
     private <T> float[] backpropagate(Ops<T> ops, float[] parameters, TokenBatch batch, float share, float[] sum) {
         Function<String, T> adapters = layout.bind(slot -> ops.parameter(slot.read(parameters)));
-        T losses = pass(ops, adapters).losses(batch, recomputedLayers.applyAsInt(batch.inputs().length));
+        int recomputed =
+                backend.choosesRecomputation() ? shape.layers() : recomputedLayers.applyAsInt(batch.inputs().length);
+        T losses = pass(ops, adapters).losses(batch, recomputed);
         ops.backward(losses, batch.weights(share));
         for (ParameterLayout.Slot slot : layout.slots()) {
             float[] gradient = ops.gradient(adapters.apply(slot.name()));
@@ -132,8 +134,9 @@ record LlamaModel(
         return new Trainer.Measured(losses, 0, evidence, Arrays.stream(losses).reduce(0, Double::sum) / losses.length);
     }
 
+    /** Without a backward pass nothing is computed again, and a device can free each layer's activations at once. */
     private <T> float[] tokenLosses(Ops<T> ops, Function<String, FloatMatrix> adapters, TokenBatch batch) {
-        return ops.values(pass(ops, adapters.andThen(ops::constant)).losses(batch, 0));
+        return ops.values(pass(ops, adapters.andThen(ops::constant)).losses(batch, shape.layers()));
     }
 
     @Override

@@ -166,6 +166,6 @@ final class LlamaPass<T> {
     }
 
     private T row(float[] values) {
-        return ops.constant(new FloatMatrix(1, values.length, values));
+        return ops.frozen(new FloatMatrix(1, values.length, values));
     }
 }

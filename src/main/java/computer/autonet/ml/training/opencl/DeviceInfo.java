@@ -1,0 +1,18 @@
+package computer.autonet.ml.training.opencl;
+
+/**
+ * An OpenCL device, as its driver describes it.
+ *
+ * @param index its position among the devices of all platforms, from 0
+ * @param driver the driver's version
+ * @param type {@code GPU}, {@code CPU} or {@code other}
+ */
+public record DeviceInfo(
+        int index,
+        String platform,
+        String name,
+        String vendor,
+        String driver,
+        String type,
+        long memoryBytes,
+        long maxBufferBytes) {}

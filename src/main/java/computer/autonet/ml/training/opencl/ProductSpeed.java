@@ -1,0 +1,52 @@
+package computer.autonet.ml.training.opencl;
+
+import computer.autonet.ml.tensor.CpuOps;
+import computer.autonet.ml.tensor.DecoderOps;
+import computer.autonet.ml.tensor.FloatMatrix;
+import java.time.Duration;
+import java.util.SplittableRandom;
+
+/** The speed of a 256 × 576 × 1536 matrix product with frozen weights, in GFLOP/s by elapsed time. It leaves out transfers, so a whole step gains less. */
+public record ProductSpeed(double deviceGflops, double cpuGflops) {
+    private static final int ROWS = 256;
+    private static final int INPUTS = 576;
+    private static final int OUTPUTS = 1_536;
+
+    /** Products in each timed batch, so that waiting for the device does not dominate. */
+    private static final int BATCH = 8;
+
+    /** The first batch includes compilation. */
+    private static final int MIN_BATCHES = 2;
+
+    private static final Duration TIMING = Duration.ofSeconds(1);
+
+    /** Times each side for about a second, and takes its fastest batch. */
+    public static ProductSpeed measure(OpenClDevice device, int cpuThreads) {
+        var random = new SplittableRandom(1);
+        FloatMatrix x = FloatMatrix.uniform(ROWS, INPUTS, 1, random);
+        FloatMatrix weight = FloatMatrix.uniform(OUTPUTS, INPUTS, 1, random);
+        double onDevice = device.withTape(0, tape -> {
+            var ops = new DeviceOps(tape, DecoderOps.MAX_LOGITS);
+            var layer = DeviceLinear.of(tape, ops.constant(weight));
+            DeviceBuffer y = tape.activation(ROWS * OUTPUTS);
+            return gflops(() -> layer.forward(ops.constant(x), 0, ROWS, null, y), tape.queue()::finish);
+        });
+        var cpu = new CpuOps(cpuThreads);
+        return new ProductSpeed(
+                onDevice, gflops(() -> cpu.linear(cpu.constant(x), cpu.frozen(weight), null), () -> {}));
+    }
+
+    private static double gflops(Runnable product, Runnable await) {
+        long fastest = Long.MAX_VALUE;
+        long start = System.nanoTime();
+        for (int batch = 0; batch < MIN_BATCHES || System.nanoTime() - start < TIMING.toNanos(); batch++) {
+            long began = System.nanoTime();
+            for (int i = 0; i < BATCH; i++) {
+                product.run();
+            }
+            await.run();
+            fastest = Math.min(fastest, System.nanoTime() - began);
+        }
+        return 2.0 * BATCH * ROWS * INPUTS * OUTPUTS / fastest;
+    }
+}
