@@ -82,7 +82,7 @@
     <!-- A test that hangs ends the build after these seconds, with the reports of those before it. -->
     <surefire.timeout>2700</surefire.timeout>
     <!-- The named suites (CONTRIBUTING.md), which a plain run leaves out unless -Dtest names a class. -->
-    <tests.without>integration,compat,faults,kubernetes,contracts-long,models,windows,soak</tests.without>
+    <tests.without>integration,compat,faults,kubernetes,contracts-long,models,windows,devices,soak</tests.without>
     <tests.with></tests.with>
     <tests.jvms>2</tests.jvms>
     <!-- 1: the tests' JVMs compile quickly and not thoroughly. -DargLine on the command line does not reach them. -->

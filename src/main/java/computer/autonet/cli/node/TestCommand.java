@@ -34,7 +34,7 @@ public final class TestCommand implements Callable<Integer> {
             names = "--suite",
             paramLabel = "NAME",
             description =
-                    "Run this suite: unit (the default), integration, compat, faults, kubernetes, contracts-long, models or windows. Repeatable.")
+                    "Run this suite: unit (the default), integration, compat, faults, kubernetes, contracts-long, models, windows or devices. Repeatable.")
     List<String> suites = new ArrayList<>();
 
     @Option(names = "--resume", description = "Skip what passed in the last run with the same sources and arguments.")
