@@ -49,8 +49,15 @@ final class ModeRules {
             Set.of("select"));
 
     /** Methods of the terms that only store or copy a mode. */
-    private static final Set<String> COPIES =
-            Set.of("<init>", "with", "withJoiningTime", "forTask", "safeguardsOrNone", "scalingOrNone", "previous");
+    private static final Set<String> COPIES = Set.of(
+            "<init>",
+            "with",
+            "withJoiningTime",
+            "withHeadStart",
+            "forTask",
+            "safeguardsOrNone",
+            "scalingOrNone",
+            "previous");
 
     /** The classes, or single methods, that may read a mode, by reason. */
     private static final Map<String, Set<String>> MODE_READERS = Map.of(
@@ -58,6 +65,7 @@ final class ModeRules {
             Set.of(FACTORY, "ProjectTermsValidator"),
             "implements part of one policy, and reads its parameters",
             Set.of(
+                    "HeadStart",
                     "OwnerData",
                     "OwnerDataset",
                     "ReplayScope",
@@ -67,6 +75,7 @@ final class ModeRules {
                     "SamplingBond",
                     "RevealedWork.pledge",
                     "TaskTerms.answerSeed",
+                    "TaskTerms.headStartMillis",
                     "TaskTerms.hiddenTasks",
                     "TaskTerms.shardOf",
                     "TrainingReplay"),

@@ -43,6 +43,7 @@ import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.TimeMark;
 import computer.autonet.protocol.program.ProgramEvent;
 import computer.autonet.protocol.project.DeclaredModel;
+import computer.autonet.protocol.project.Lineup;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectAccess;
 import computer.autonet.protocol.project.ProjectEvent;
@@ -97,10 +98,14 @@ class GoldenJournalTest {
             ReusedStake.class,
             AwardLock.class,
             ProjectEvent.JoiningOpened.class,
+            Lineup.class,
             IdLinks.class,
             ProjectAccess.class,
             TaskProposers.class,
             ProgramEvent.Spawned.class);
+
+    private static final Map<String, Object> WITH_HEAD_START =
+            Map.of("ScalingTerms.headStart", false, "DataAssignment.headStartMillis", 0L);
 
     /** The other components that came with {@link Safeguards}, and their values in version 1. */
     private static final Map<String, Object> WITH_SAFEGUARDS = Map.of(
@@ -352,7 +357,11 @@ class GoldenJournalTest {
     }
 
     private boolean isScaled() {
-        return extension.equals(Optional.of(ScalingTerms.class)) || isRanked() || hasJoiningTime();
+        return extension.equals(Optional.of(ScalingTerms.class)) || isRanked() || hasJoiningTime() || hasHeadStart();
+    }
+
+    private boolean hasHeadStart() {
+        return extension.equals(Optional.of(Lineup.class));
     }
 
     private boolean hasJoiningTime() {
@@ -388,7 +397,7 @@ class GoldenJournalTest {
                 return EXTENSIONS.contains(arguments[0])
                                 && !holdsProposers
                                 && !holdsRanking
-                                && !(hasJoiningTime() && arguments[0] == ScalingTerms.class)
+                                && !((hasJoiningTime() || hasHeadStart()) && arguments[0] == ScalingTerms.class)
                                 && !holdsScaling
                                 && !extension.equals(Optional.of(arguments[0]))
                         ? Optional.empty()
@@ -472,6 +481,11 @@ class GoldenJournalTest {
             }
             if (component.getName().equals("joiningMillis") && c == ScalingTerms.class && !hasJoiningTime()) {
                 values.add(0L);
+                continue;
+            }
+            Object sequential = WITH_HEAD_START.get(name(c) + "." + component.getName());
+            if (sequential != null && !hasHeadStart()) {
+                values.add(sequential);
                 continue;
             }
             Object unranked = WITH_BEST_ROUND.get(name(c) + "." + component.getName());

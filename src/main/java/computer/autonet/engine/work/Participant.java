@@ -7,6 +7,7 @@ import computer.autonet.client.Replica;
 import computer.autonet.engine.stake.StakeRenewal;
 import computer.autonet.engine.work.training.CheckerDuty;
 import computer.autonet.engine.work.training.Duty;
+import computer.autonet.engine.work.training.EarlyTraining;
 import computer.autonet.engine.work.training.OwnerDataset;
 import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.ProjectView;
@@ -40,6 +41,7 @@ public final class Participant implements AutoCloseable {
     private final Routine routine;
     private final PhaseWatch phase;
     private final CheckRunner checks;
+    private final EarlyTraining early;
     private volatile @Nullable Replica latest;
     private final StakeRenewal renewal;
 
@@ -58,6 +60,7 @@ public final class Participant implements AutoCloseable {
             Enrolment enrolment,
             Duty duty,
             CheckerDuty checker,
+            EarlyTraining early,
             PhaseWatch phase,
             SharedLogs logs,
             BooleanSupplier fresh,
@@ -65,6 +68,7 @@ public final class Participant implements AutoCloseable {
         this.context = context;
         this.enrolment = enrolment;
         this.duty = duty;
+        this.early = early;
         this.open = open;
         this.phase = phase;
         this.routine = new Routine(
@@ -194,6 +198,8 @@ public final class Participant implements AutoCloseable {
                                 situation -> enrolment
                                         .perform(situation, certified, routine::wake)
                                         .thenCompose(enrolled -> enrolment.renew(renewal, founded))
+                                        .thenRun(
+                                                () -> early.start(situation, () -> (ProjectState.Founded) seen.state()))
                                         .thenComposeAsync(enrolled -> perform(situation), context.executor()),
                                 context.executor()));
     }

@@ -10,6 +10,7 @@ import computer.autonet.engine.sync.CommitteeFeed;
 import computer.autonet.engine.work.training.CachingTrainer;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Duty;
+import computer.autonet.engine.work.training.EarlyTraining;
 import computer.autonet.engine.work.training.HoldoutSource;
 import computer.autonet.engine.work.training.LocalBlobs;
 import computer.autonet.engine.work.training.MissingBlobBudget;
@@ -45,7 +46,7 @@ public final class WorkEngine implements AutoCloseable {
     private static final long STAKE_CHECK_MILLIS = Duration.ofHours(12).toMillis();
 
     private final NetworkClient network;
-    private final Trainer trainer;
+    private final CachingTrainer trainer;
     private final WorkStore store;
     private final WorkCleaner cleaner;
     private final Executor executor;
@@ -78,8 +79,8 @@ public final class WorkEngine implements AutoCloseable {
             WorkListener listener) {
         this.network = network;
         this.logs = new SharedLogs(network);
-        this.trainer = trainer instanceof CachingTrainer
-                ? trainer
+        this.trainer = trainer instanceof CachingTrainer caching
+                ? caching
                 : new CachingTrainer(trainer.withBlobs(new LocalBlobs(store).orElse(network, executor)));
         this.store = store;
         this.executor = executor;
@@ -201,7 +202,9 @@ public final class WorkEngine implements AutoCloseable {
                 this::courtObjection,
                 role == Role.COORDINATOR ? Optional.of(seat(context, duties.makesBeacons())) : Optional.empty(),
                 testsSpeed);
-        var participant = new Participant(context, enrolment, duty, duties.checker(context), phase, logs, fresh, open);
+        var early = new EarlyTraining(context, trainer::jobs, seats::containsKey);
+        var participant =
+                new Participant(context, enrolment, duty, duties.checker(context), early, phase, logs, fresh, open);
         participants.add(participant);
         // After the end of its project it has no duties: it releases logs, data and updates.
         participant.finished().thenRun(() -> {

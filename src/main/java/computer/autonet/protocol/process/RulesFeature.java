@@ -22,6 +22,7 @@ public enum RulesFeature {
     DISTINCT_ENTRIES(3, "a check for repeated entries"),
     DRAWABLE_MEMBERS(3, "a check that a member can be drawn"),
     FEDERATIONS(3, "a federation"),
+    HEAD_START(4, "a head start for solvers"),
     JOINING_TIME(4, "a joining time"),
     JUDGED_IMAGES(3, "an image for language-model judges"),
     MARKET_REMEDIES(3, "a repeated challenge, or the recovery of royalties and debts"),

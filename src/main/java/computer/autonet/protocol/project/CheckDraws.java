@@ -216,8 +216,6 @@ final class CheckDraws {
     /** Moves solvers with unfinished checks to the end of a draw for training. */
     List<Identity> idleFirst(List<Identity> solvers) {
         var load = new Workload(progress.state());
-        return solvers.stream()
-                .sorted(Comparator.comparingInt(solver -> load.of(new MemberKey(Role.SOLVER, solver))))
-                .toList();
+        return solvers.stream().sorted(Comparator.comparingInt(load::checksOf)).toList();
     }
 }

@@ -97,11 +97,16 @@ public abstract sealed class DataPolicy permits OwnerDataPolicy, SolverDataPolic
     /** The hash of each solver's training data, where the committee may know it. */
     abstract SortedMap<Identity, Hash> trainingData(ProjectState.Founded state, int round, List<Identity> solvers);
 
-    abstract Optional<DataAssignment> assignment(ProjectState.Founded state, Proposal proposal, Hash beacon);
+    abstract Optional<DataAssignment> assignment(
+            ProjectState.Founded state, Proposal proposal, Hash beacon, long nowMillis);
 
     /** The terms of an attempt's task, from which it derives the same policies as its project. */
     final TaskTerms taskTerms(
-            ProcessId project, ProjectState.Founded state, Stage.Drawing drawing, List<Identity> solvers) {
+            ProcessId project,
+            ProjectState.Founded state,
+            Stage.Drawing drawing,
+            List<Identity> solvers,
+            long nowMillis) {
         Proposal proposal = drawing.proposal();
         return new TaskTerms(
                 project,
@@ -120,7 +125,7 @@ public abstract sealed class DataPolicy permits OwnerDataPolicy, SolverDataPolic
                 terms.coordinators(),
                 terms.phases(),
                 proposal.law(),
-                assignment(state, proposal, drawing.beacon()),
+                assignment(state, proposal, drawing.beacon(), nowMillis),
                 terms.safeguards().map(Safeguards::forTask));
     }
 }

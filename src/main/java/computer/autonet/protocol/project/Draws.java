@@ -18,15 +18,18 @@ import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.role.Service;
 import computer.autonet.protocol.solver.SolverCommand;
+import computer.autonet.protocol.task.Commitments;
 import computer.autonet.protocol.task.Seat;
 import computer.autonet.protocol.task.TaskCommand;
 import computer.autonet.protocol.task.VoidReason;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /** Who takes part in an attempt: solvers and committees are drawn by stake, and asked in the drawn order. */
 final class Draws {
@@ -62,22 +65,63 @@ final class Draws {
 
     /** PROJ-07: solvers are drawn by stake and asked in that order. */
     void drawSolvers(Proposal proposal, Hash beacon) {
-        List<Identity> order = draw(
-                Role.SOLVER,
-                proposal.law(),
-                Seeds.solvers(beacon, proposal.reference()),
-                proposal.truths().keySet(),
-                MAX_CANDIDATES);
+        Hash seed = Seeds.solvers(beacon, proposal.reference());
+        List<Identity> order = Lineup.current(progress.state())
+                .map(lineup -> confirm(lineup, proposal.law(), seed))
+                .orElseGet(() ->
+                        solverOrder(proposal.law(), seed, proposal.truths().keySet()));
         progress.record(new ProjectEvent.SolversDrawn(
-                beacon,
-                new CheckDraws(progress).idleFirst(order),
-                progress.state().terms().solvers()));
+                beacon, order, progress.state().terms().solvers()));
         progress.bound();
         var invitation = ((Stage.Drawing) progress.state().stage()).invitation();
         for (Identity solver : invitation.candidates().subList(0, invitation.asked())) {
             askSolver(proposal, solver);
         }
         solversIfComplete();
+    }
+
+    private List<Identity> solverOrder(Law law, Hash seed, Collection<Identity> involved) {
+        return new CheckDraws(progress).idleFirst(draw(Role.SOLVER, law, seed, involved, MAX_CANDIDATES));
+    }
+
+    /** AHEAD-02: the committee's beacon came after the reveals, so no update can be made to suit the next round's seed. */
+    private void drawLineup(Law law, Hash beacon) {
+        ProjectState.Founded state = progress.state();
+        int round = state.round() + 1;
+        Hash seed = Seeds.solvers(beacon, Commitments.reference(context.self(), round, 1));
+        List<Identity> solvers = solverOrder(law, seed, List.of()).stream()
+                .limit(state.terms().solvers())
+                .toList();
+        List<Identity> absent = state.frozen().entrySet().stream()
+                .filter(member -> member.getKey().role() == Role.SOLVER)
+                .filter(member -> member.getValue().away()
+                        || !state.present(Role.SOLVER, member.getKey().identity()))
+                .map(member -> member.getKey().identity())
+                .toList();
+        progress.record(
+                new ProjectEvent.LineupDrawn(new Lineup(round, beacon, context.timestampMillis(), solvers, absent)));
+    }
+
+    /** AHEAD-03: a substitute takes the vacant slot itself, because the others have begun to train on the shards of theirs. */
+    private List<Identity> confirm(Lineup lineup, Law law, Hash seed) {
+        ProjectState.Founded state = progress.state();
+        var load = new Workload(state);
+        Roster roster = state.drawable(Role.SOLVER, law);
+        // A member may have left and joined again under another's owner.
+        Set<Hash> owners = new TreeSet<>();
+        List<Identity> kept = new ArrayList<>();
+        for (Identity who : lineup.solvers()) {
+            Roster.Place place = roster.places().get(who);
+            if (place != null
+                    && state.present(Role.SOLVER, who)
+                    && load.checksOf(who) == 0
+                    && owners.add(place.owner())) {
+                kept.add(who);
+            }
+        }
+        List<Identity> order = new ArrayList<>(solverOrder(law, seed, kept));
+        kept.forEach(who -> order.add(Math.min(lineup.solvers().indexOf(who), order.size()), who));
+        return order.stream().limit(MAX_CANDIDATES).toList();
     }
 
     void askSolver(Proposal proposal, Identity solver) {
@@ -136,7 +180,10 @@ final class Draws {
             return;
         }
         ProcessId task = progress.nextChild(Kind.TASK);
-        progress.send(task, new TaskCommand.Open(data.taskTerms(context.self(), progress.state(), drawing, solvers)));
+        progress.send(
+                task,
+                new TaskCommand.Open(
+                        data.taskTerms(context.self(), progress.state(), drawing, solvers, context.timestampMillis())));
         progress.record(new ProjectEvent.TaskCreated(task, solvers));
     }
 
@@ -179,6 +226,12 @@ final class Draws {
                 law.count(Parameter.AGGREGATORS));
         progress.record(new ProjectEvent.CommitteeDrawn(
                 beacon, order, progress.state().terms().coordinators(), aggregators));
+        ProjectTerms terms = progress.state().terms();
+        if (RoundPolicies.drawsLineups(terms)
+                && running.committees() == 0
+                && progress.state().scheduledRound() < terms.rounds()) {
+            drawLineup(law, beacon);
+        }
         progress.bound();
         var next = (Stage.Running) progress.state().stage();
         var invitation = next.invitation().orElseThrow();

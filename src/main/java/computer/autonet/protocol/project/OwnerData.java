@@ -104,18 +104,28 @@ public record OwnerData(
     }
 
     /** OWNED-03, OWNED-04. */
-    DataAssignment assignment(ProjectState.Founded state, Proposal proposal, Hash beacon) {
-        Commitment seed = Commitment.tagged("autonet/round-seed/1")
-                .with(Long.toString(proposal.recipe().seed()))
-                .with(state.scheduledRound());
+    DataAssignment assignment(ProjectState.Founded state, Proposal proposal, Hash beacon, long nowMillis) {
+        Optional<Lineup> lineup = Lineup.current(state);
         return new DataAssignment(
-                (reproducible ? seed : seed.with(beacon).with(proposal.reference())).hash(),
+                roundSeed(
+                        proposal.recipe(),
+                        state.scheduledRound(),
+                        lineup.map(Lineup::beacon).orElse(beacon),
+                        proposal.reference()),
                 validation,
                 keys(),
                 scaling,
                 scaling.filter(terms -> terms.momentumMicros() > 0).flatMap(terms -> state.previousModel()),
                 access(state.owner()).confidentialOwner(),
-                taskProposers.map(terms -> new HiddenTaskTerms(terms.tasks(), levelWeights(state))));
+                taskProposers.map(terms -> new HiddenTaskTerms(terms.tasks(), levelWeights(state))),
+                lineup.map(drawn -> nowMillis - drawn.drawnMillis()).orElse(0L));
+    }
+
+    Hash roundSeed(Recipe recipe, int scheduledRound, Hash beacon, Hash reference) {
+        Commitment seed = Commitment.tagged("autonet/round-seed/1")
+                .with(Long.toString(recipe.seed()))
+                .with(scheduledRound);
+        return (reproducible ? seed : seed.with(beacon).with(reference)).hash();
     }
 
     /** PROPOSE-08. */

@@ -141,7 +141,7 @@ final class OwnerDataPolicy extends DataPolicy {
     }
 
     @Override
-    Optional<DataAssignment> assignment(ProjectState.Founded state, Proposal proposal, Hash beacon) {
-        return Optional.of(data.assignment(state, proposal, beacon));
+    Optional<DataAssignment> assignment(ProjectState.Founded state, Proposal proposal, Hash beacon, long nowMillis) {
+        return Optional.of(data.assignment(state, proposal, beacon, nowMillis));
     }
 }

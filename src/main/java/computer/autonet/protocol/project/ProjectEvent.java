@@ -648,6 +648,14 @@ public sealed interface ProjectEvent extends Event {
         }
     }
 
+    /** The next round's solvers can start to train (AHEAD-02). */
+    record LineupDrawn(Lineup lineup) implements ProjectEvent {
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            return founded(state, this).withScaling(scaling -> scaling.withLineup(lineup));
+        }
+    }
+
     /** The project completes as soon as its pending rounds are settled. */
     record CloseRequested() implements ProjectEvent {
         @Override

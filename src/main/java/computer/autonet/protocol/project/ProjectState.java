@@ -464,7 +464,7 @@ public sealed interface ProjectState {
             summary.model().ifPresent(published::add);
             return copy(next -> {
                 next.frozen = Tables.empty();
-                next.scaling = scaling.map(ScalingState::afterAttempt);
+                next.scaling = scaling.map(now -> now.afterAttempt(summary));
                 next.summaries = all;
                 next.models = published;
                 if (summary.model().isPresent()) {

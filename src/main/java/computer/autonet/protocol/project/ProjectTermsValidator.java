@@ -103,7 +103,21 @@ public record ProjectTermsValidator(ProjectTerms terms, Law law) {
                 .or(() -> scaling.quorum().flatMap(this::unfitQuorum))
                 .or(() -> scaling.checkers() ? unfitCheckers() : Optional.empty())
                 .or(() -> scaling.bestRound().flatMap(ProjectTermsValidator::unfitPatience))
-                .or(() -> scaling.joiningMillis() == 0 ? Optional.empty() : unfitJoiningTime(scaling.joiningMillis()));
+                .or(() -> scaling.joiningMillis() == 0 ? Optional.empty() : unfitJoiningTime(scaling.joiningMillis()))
+                .or(() -> scaling.headStart() ? unfitHeadStart(scaling) : Optional.empty());
+    }
+
+    /** AHEAD-01: a proposer must not know the round's seed when it commits to its tasks. */
+    private Optional<Refusal> unfitHeadStart(ScalingTerms scaling) {
+        boolean fits = scaling.checkers()
+                && terms.ownerData().flatMap(OwnerData::taskProposers).isEmpty();
+        return RulesFeature.HEAD_START
+                .unlessEnacted(law)
+                .or(() -> fits
+                        ? Optional.empty()
+                        : no(
+                                "a head start needs a project with checkers and without proposers",
+                                "leave out the head start"));
     }
 
     /** PROJ-33. */

@@ -82,6 +82,11 @@ public final class RoundPolicies {
                 .orElse(ProjectAccess.PUBLIC);
     }
 
+    /** AHEAD-01: whether each round draws the solvers of the next. */
+    static boolean drawsLineups(ProjectTerms terms) {
+        return terms.scalingOrNone().headStart();
+    }
+
     /** The rule that closes phases early; empty if they wait for every member. */
     static Optional<Quorum> quorum(ProjectTerms terms) {
         return terms.scalingOrNone().quorum();

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  * @param closing whether the owner has asked to end the project
  * @param checkers the records of members that have declined or missed a check
  * @param losses one per published round if the result is the best round; summaries cover only the newest attempts
+ * @param lineup of the next round once it is drawn, and until then that of the current round
  */
 public record ScalingState(
         List<MemberKey> late,
@@ -27,7 +28,8 @@ public record ScalingState(
         long askMillis,
         boolean closing,
         List<CheckerRecord> checkers,
-        List<RoundLoss> losses) {
+        List<RoundLoss> losses,
+        Optional<Lineup> lineup) {
     static final ScalingState INITIAL =
             new ScalingState(List.of(), Optional.empty(), Optional.empty(), 0, 0, false, List.of(), List.of());
 
@@ -37,35 +39,65 @@ public record ScalingState(
         losses = List.copyOf(losses);
     }
 
+    /** Without a lineup. */
+    public ScalingState(
+            List<MemberKey> late,
+            Optional<Rollback> rollback,
+            Optional<Hash> beacon,
+            long beaconSlot,
+            long askMillis,
+            boolean closing,
+            List<CheckerRecord> checkers,
+            List<RoundLoss> losses) {
+        this(late, rollback, beacon, beaconSlot, askMillis, closing, checkers, losses, Optional.empty());
+    }
+
+    ScalingState withLineup(Lineup drawn) {
+        return new ScalingState(
+                late, rollback, beacon, beaconSlot, askMillis, closing, checkers, losses, Optional.of(drawn));
+    }
+
     ScalingState withLate(List<MemberKey> members) {
         return new ScalingState(
-                MemberKey.together(late, members), rollback, beacon, beaconSlot, askMillis, closing, checkers, losses);
+                MemberKey.together(late, members),
+                rollback,
+                beacon,
+                beaconSlot,
+                askMillis,
+                closing,
+                checkers,
+                losses,
+                lineup);
     }
 
     ScalingState withRollback(Rollback cause) {
-        return new ScalingState(late, Optional.of(cause), beacon, beaconSlot, askMillis, closing, checkers, losses);
+        return new ScalingState(
+                late, Optional.of(cause), beacon, beaconSlot, askMillis, closing, checkers, losses, lineup);
     }
 
     ScalingState withBeacon(Hash reference, long slot) {
-        return new ScalingState(late, rollback, Optional.of(reference), slot, 0, closing, checkers, losses);
+        return new ScalingState(late, rollback, Optional.of(reference), slot, 0, closing, checkers, losses, lineup);
     }
 
     ScalingState withoutBeacon(long nextAskMillis) {
-        return new ScalingState(late, rollback, Optional.empty(), 0, nextAskMillis, closing, checkers, losses);
+        return new ScalingState(late, rollback, Optional.empty(), 0, nextAskMillis, closing, checkers, losses, lineup);
     }
 
     ScalingState closed() {
-        return new ScalingState(late, rollback, beacon, beaconSlot, askMillis, true, checkers, losses);
+        return new ScalingState(late, rollback, beacon, beaconSlot, askMillis, true, checkers, losses, lineup);
     }
 
-    ScalingState afterAttempt() {
-        return new ScalingState(List.of(), Optional.empty(), beacon, beaconSlot, askMillis, closing, checkers, losses);
+    /** AHEAD-03: a lineup outlasts only the attempt that drew it, and only if that was published. */
+    ScalingState afterAttempt(RoundSummary ended) {
+        Optional<Lineup> next = lineup.filter(drawn -> ended.model().isPresent() && drawn.round() > ended.round());
+        return new ScalingState(
+                List.of(), Optional.empty(), beacon, beaconSlot, askMillis, closing, checkers, losses, next);
     }
 
     ScalingState withLoss(RoundReport report) {
         var all = new ArrayList<>(losses);
         all.add(new RoundLoss(report.lossMicros(), report.baseLossMicros()));
-        return new ScalingState(late, rollback, beacon, beaconSlot, askMillis, closing, checkers, all);
+        return new ScalingState(late, rollback, beacon, beaconSlot, askMillis, closing, checkers, all, lineup);
     }
 
     ScalingState extended(long byMillis) {
@@ -88,6 +120,7 @@ public record ScalingState(
     }
 
     private ScalingState withRecords(Stream<CheckerRecord> records) {
-        return new ScalingState(late, rollback, beacon, beaconSlot, askMillis, closing, records.toList(), losses);
+        return new ScalingState(
+                late, rollback, beacon, beaconSlot, askMillis, closing, records.toList(), losses, lineup);
     }
 }

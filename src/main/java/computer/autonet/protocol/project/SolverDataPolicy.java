@@ -130,7 +130,7 @@ abstract sealed class SolverDataPolicy extends DataPolicy permits PledgedDataPol
     }
 
     @Override
-    Optional<DataAssignment> assignment(ProjectState.Founded state, Proposal proposal, Hash beacon) {
+    Optional<DataAssignment> assignment(ProjectState.Founded state, Proposal proposal, Hash beacon, long nowMillis) {
         return Optional.empty();
     }
 }

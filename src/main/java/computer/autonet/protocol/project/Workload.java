@@ -12,6 +12,7 @@ import java.util.TreeSet;
 /** The trainings and replays that members owe a project, by which one draw ranks its candidates (CHECK-03). */
 final class Workload {
     private final ProjectState.Founded state;
+    private final Map<MemberKey, Integer> checks = new TreeMap<>();
     private final Map<MemberKey, Integer> owed = new TreeMap<>();
     private final Map<MemberKey, Integer> drawn = new TreeMap<>();
     private final Set<MemberKey> onlyChecking = new TreeSet<>();
@@ -21,7 +22,8 @@ final class Workload {
         state.checkedRounds().stream()
                 .flatMap(round -> round.checked().updates().stream())
                 .flatMap(check -> check.step().replaying().stream())
-                .forEach(member -> owed.merge(member, 1, Integer::sum));
+                .forEach(member -> checks.merge(member, 1, Integer::sum));
+        owed.putAll(checks);
         onlyChecking.addAll(owed.keySet());
         for (MemberKey trainer : MemberKey.all(Role.SOLVER, trainers())) {
             owed.merge(trainer, 1, Integer::sum);
@@ -31,6 +33,10 @@ final class Workload {
 
     int of(MemberKey member) {
         return owed.getOrDefault(member, 0) + drawn.getOrDefault(member, 0);
+    }
+
+    int checksOf(Identity solver) {
+        return checks.getOrDefault(new MemberKey(Role.SOLVER, solver), 0);
     }
 
     void add(MemberKey member) {
@@ -56,7 +62,17 @@ final class Workload {
         Member atOpening = state.frozen().get(member);
         return member.role() == Role.SOLVER
                 && !state.frozen().isEmpty()
-                && (atOpening == null || atOpening.away() || atOpening.unconfirmed() > 0);
+                && (atOpening == null
+                        || atOpening.away()
+                        || atOpening.unconfirmed() > 0
+                        || missedLineup(member.identity()));
+    }
+
+    private boolean missedLineup(Identity solver) {
+        return Lineup.current(state)
+                        .filter(lineup -> lineup.absent().contains(solver))
+                        .isPresent()
+                && !trainers().contains(solver);
     }
 
     private List<Identity> trainers() {
@@ -66,6 +82,8 @@ final class Workload {
                     .candidates()
                     .subList(0, drawing.invitation().asked());
         }
-        return stage instanceof Stage.Running running && running.committees() == 0 ? running.solvers() : List.of();
+        return stage instanceof Stage.Running running && running.committees() == 0
+                ? running.solvers()
+                : Lineup.upcoming(state).map(Lineup::solvers).orElse(List.of());
     }
 }

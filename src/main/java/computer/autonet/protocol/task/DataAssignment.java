@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param previous the model from which the base was trained, if outer momentum applies (SCALE-02)
  * @param confidentialOwner the project's owner, if the project is confidential (OWNED-21)
  * @param hiddenTasks present if the project has proposers (PROPOSE-01)
+ * @param headStartMillis how long before the task's creation its lineup was drawn; 0 without one (AHEAD-04)
  */
 public record DataAssignment(
         Hash seed,
@@ -23,7 +24,19 @@ public record DataAssignment(
         Optional<ScalingTerms> scaling,
         Optional<BlobId> previous,
         Optional<Identity> confidentialOwner,
-        Optional<HiddenTaskTerms> hiddenTasks) {
+        Optional<HiddenTaskTerms> hiddenTasks,
+        long headStartMillis) {
+    /** For a task without a head start. */
+    public DataAssignment(
+            Hash seed,
+            BlobId validation,
+            Optional<BlobId> keys,
+            Optional<ScalingTerms> scaling,
+            Optional<BlobId> previous,
+            Optional<Identity> confidentialOwner,
+            Optional<HiddenTaskTerms> hiddenTasks) {
+        this(seed, validation, keys, scaling, previous, confidentialOwner, hiddenTasks, 0);
+    }
 
     /** For a project that is not confidential and has no proposers. */
     public DataAssignment(
@@ -42,6 +55,11 @@ public record DataAssignment(
 
     /** The seed of the data order in one slot. It does not depend on which solver has the slot. */
     public long seedOf(int slot) {
+        return slotSeed(seed, slot);
+    }
+
+    /** The same from a round's seed, before its task exists. */
+    public static long slotSeed(Hash seed, int slot) {
         return firstBytes(Commitment.tagged("autonet/slot-seed/1").with(seed).with(slot));
     }
 

@@ -48,13 +48,17 @@ record PhaseAttendance(
                 .toList();
     }
 
-    /** The deadline for a quorum that is reached now. */
+    /** The deadline for a quorum that is reached now. A solver that had no head start still gets time for a whole training (AHEAD-04). */
     long shortened(long deadlineMillis, long nowMillis) {
         Quorum quorum = RoundPolicies.quorum(terms).orElseThrow();
         long start = deadlineMillis - lengthMillis;
         long elapsed = nowMillis - start;
         return Math.min(
-                deadlineMillis, start + (trains ? quorum.trainingPhaseMillis(elapsed) : quorum.phaseMillis(elapsed)));
+                deadlineMillis,
+                start
+                        + (trains
+                                ? quorum.trainingPhaseMillis(elapsed + terms.headStartMillis())
+                                : quorum.phaseMillis(elapsed)));
     }
 
     private static Optional<PhaseAttendance> of(TaskState state) {

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param quorum present if phases close without their slowest members
  * @param bestRound present if the result is the best round, and not the last
  * @param joiningMillis how long the first round waits for workers to join, before the network's time divisor (PROJ-33)
+ * @param headStart whether solvers are drawn early, so that they can train while the previous round is validated (AHEAD-01)
  */
 public record ScalingTerms(
         int momentumMicros,
@@ -22,7 +23,8 @@ public record ScalingTerms(
         boolean checkers,
         Optional<Quorum> quorum,
         Optional<BestRound> bestRound,
-        long joiningMillis) {
+        long joiningMillis,
+        boolean headStart) {
     public static final ScalingTerms NONE = new ScalingTerms(Optimization.PLAIN, false, Optional.empty());
 
     /** Terms whose first round opens as soon as it has enough members. */
@@ -33,7 +35,7 @@ public record ScalingTerms(
             boolean checkers,
             Optional<Quorum> quorum,
             Optional<BestRound> bestRound) {
-        this(momentumMicros, relativeEpsilonMicros, eightBit, checkers, quorum, bestRound, 0);
+        this(momentumMicros, relativeEpsilonMicros, eightBit, checkers, quorum, bestRound, 0, false);
     }
 
     /** Terms whose result is the last round. */
@@ -57,11 +59,17 @@ public record ScalingTerms(
 
     public ScalingTerms with(Optional<BestRound> result) {
         return new ScalingTerms(
-                momentumMicros, relativeEpsilonMicros, eightBit, checkers, quorum, result, joiningMillis);
+                momentumMicros, relativeEpsilonMicros, eightBit, checkers, quorum, result, joiningMillis, headStart);
     }
 
     public ScalingTerms withJoiningTime(long millis) {
-        return new ScalingTerms(momentumMicros, relativeEpsilonMicros, eightBit, checkers, quorum, bestRound, millis);
+        return new ScalingTerms(
+                momentumMicros, relativeEpsilonMicros, eightBit, checkers, quorum, bestRound, millis, headStart);
+    }
+
+    public ScalingTerms withHeadStart(boolean enabled) {
+        return new ScalingTerms(
+                momentumMicros, relativeEpsilonMicros, eightBit, checkers, quorum, bestRound, joiningMillis, enabled);
     }
 
     /** The joining time on a network with this time divisor, rounded down to whole seconds. */

@@ -191,6 +191,11 @@ public record TaskTerms(
         return assignment.orElseThrow().seedOf(proposer);
     }
 
+    /** AHEAD-04: how long its solvers may have trained before it opened. */
+    long headStartMillis() {
+        return assignment.map(DataAssignment::headStartMillis).orElse(0L);
+    }
+
     /** SCALE-02: the model before the base; empty in the first round, after a rollback and without outer momentum. */
     public Optional<BlobId> previous() {
         return assignment.flatMap(DataAssignment::previous);

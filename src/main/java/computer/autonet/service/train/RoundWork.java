@@ -1,5 +1,6 @@
 package computer.autonet.service.train;
 
+import computer.autonet.engine.work.training.EarlyTraining;
 import computer.autonet.engine.work.training.HiddenTaskTime;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
@@ -32,8 +33,12 @@ public record RoundWork(
     /** Assumed time for a round's messages and beacons. */
     private static final long SIGNALLING_MILLIS = 2_000;
 
+    /** A shorter validation is not worth the traffic of a head start. */
+    private static final long MIN_OVERLAP_MILLIS = 1_000;
+
     private static final long UP_BYTES_PER_MILLI = 2_500;
     private static final long DOWN_BYTES_PER_MILLI = 12_500;
+    private static final long NODE_BYTES_PER_MILLI = 125_000;
 
     /**
      * The time to commit allows for a training and a check, however many solvers there are. The time to vote allows for the worst
@@ -74,6 +79,24 @@ public record RoundWork(
         long grace = Math.max(least, Math.min(validationMillis, trainingMillis / 4));
         long turns = (solvers <= 2 * SOLVERS_PER_NODE ? 2L * Math.min(solvers, SOLVERS_PER_NODE) : 1) * sharing;
         return new Quorum(grace, Math.min(deadlines.commitMillis(), turns * trainingMillis));
+    }
+
+    /** The time in which every solver fetches every update, from a node with 1 Gbit/s. */
+    private long exchangeMillis() {
+        long updates = solvers * updateBytes;
+        return Math.max(downloadMillis(updates), solvers * updates / NODE_BYTES_PER_MILLI);
+    }
+
+    /** AHEAD-07: whether validation takes longer than the downloads that a head start adds. */
+    boolean gainsFromHeadStart() {
+        return solvers * updateBytes <= EarlyTraining.MAX_DOWNLOAD_BYTES
+                && validationMillis >= Math.max(MIN_OVERLAP_MILLIS, exchangeMillis());
+    }
+
+    /** What a head start takes off {@link #expectedMillis} in each round after the first, if checkers have their own machines. */
+    long headStartSavingMillis() {
+        long waiting = expectedMillis(0) - SIGNALLING_MILLIS - uploadMillis(updateBytes);
+        return Math.max(0, Math.min(trainingMillis, waiting - exchangeMillis()));
     }
 
     /** PROJ-33: the time in which a worker can find the project, fetch its data, time a training and stake. */

@@ -115,6 +115,9 @@ record TrainingOffer(
         long joiningMillis = step.filter(time -> members.isEmpty() && RulesFeature.JOINING_TIME.isEnacted(law))
                 .map(time -> job.work(time).joiningMillis(law))
                 .orElse(0L);
+        boolean headStart = RulesFeature.HEAD_START.isEnacted(law)
+                && sharing == 1
+                && step.filter(time -> gainsFromHeadStart(job, time)).isPresent();
         OwnerData complete = job.mode() == TrainingJob.Mode.PLAIN
                 ? scheduled
                 : scheduled.with(new ScalingTerms(
@@ -122,7 +125,8 @@ record TrainingOffer(
                                 job.hasCheckers(),
                                 step.map(time -> job.work(time).quorum(sharing, deadlines, law)))
                         .with(job.bestRound())
-                        .withJoiningTime(joiningMillis));
+                        .withJoiningTime(joiningMillis)
+                        .withHeadStart(headStart));
         BiFunction<Amount, Integer, ProjectTerms> priced = (reward, samples) -> ProjectTerms.withOwnerData(
                         name,
                         recipe,
@@ -144,6 +148,18 @@ record TrainingOffer(
                 asked.reward().min(new CheckBond(asked, law).largestReward()),
                 candidate -> isCovered(priced.apply(candidate, 0), law));
         return priced.apply(reward, 0);
+    }
+
+    /** AHEAD-07. The deadlines' time for a validation is an upper bound, so a forward pass counts as a third of a timed step. */
+    private static boolean gainsFromHeadStart(TrainingJob job, Duration step) {
+        RoundWork bound = job.work(step);
+        long validation = step.multipliedBy(job.data().validation().count())
+                .dividedBy(3L * job.plan().batch())
+                .toMillis();
+        return job.hasCheckers()
+                && job.proposers().isEmpty()
+                && job.work(bound.trainingMillis(), Math.min(validation, bound.validationMillis()))
+                        .gainsFromHeadStart();
     }
 
     /** Whether a rollback costs the owner nothing, and a solver stakes no more than a coordinator unless the law says so. */

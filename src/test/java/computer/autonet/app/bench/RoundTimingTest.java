@@ -9,6 +9,7 @@ import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.protocol.project.CheckJob;
 import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
 import java.time.Duration;
 import java.util.List;
@@ -76,6 +77,34 @@ class RoundTimingTest {
         return training;
     }
 
+    /** The mean length of the rounds after the first, with the term set against the choice of {@code train} if need be. */
+    private static double meanRoundSeconds(SimulatedJob job, boolean headStart) {
+        var training = new SimulatedTraining(job, 1, fixed(128), SEED);
+        ProjectTerms terms = training.upload();
+        training.launch(
+                ProjectTerms.withOwnerData(
+                        terms.name(),
+                        terms.recipe(),
+                        terms.initialModel(),
+                        terms.rounds(),
+                        terms.reward(),
+                        terms.solvers(),
+                        terms.coordinators(),
+                        terms.attempts(),
+                        terms.phases(),
+                        terms.samples(),
+                        terms.ownerData()
+                                .orElseThrow()
+                                .with(terms.scalingOrNone().withHeadStart(headStart))),
+                terms.rounds());
+        training.finish();
+        assertThat(training.troubles()).isEmpty();
+        return IntStream.rangeClosed(2, terms.rounds())
+                .mapToDouble(training.timeline()::roundSeconds)
+                .average()
+                .orElseThrow();
+    }
+
     @BeforeAll
     static void timeARoundWithoutFaults() {
         var training = SimulatedTraining.start(SimulatedJob.timed(LORA, 8, 2), fixed(128), SEED);
@@ -85,19 +114,31 @@ class RoundTimingTest {
 
     @Test
     @Tag("integration")
-    void eightLoraSolversStoreUnderSevenMegabytesPerRoundAndTrainThreeQuartersOfTheTime() {
+    void eightLoraSolversStoreUnderSevenMegabytesPerRoundAndTrainNearlyAllTheTime() {
         var training = SimulatedTraining.start(SimulatedJob.timed(LORA, 8, 2), fixed(1), SEED);
         training.finish();
 
         assertThat(training.timeline().roundBytes(2)).isBetween((8 + 4) * 460_800L, 7_000_000L);
         assertThat(LORA.localSeconds(SimulatedJob.TIMED_STEPS, 0)
                         / training.timeline().roundSeconds(2))
-                .isBetween(0.75, 0.9);
+                .isBetween(0.95, 1.0);
         assertThat(training.troubles()).isEmpty();
 
         assertThat(usualRoundSeconds)
                 .as("the same round with shortened vectors, as the other tests run it")
                 .isCloseTo(training.timeline().roundSeconds(2), Percentage.withPercentage(2));
+    }
+
+    @Test
+    @Tag("models")
+    void aHeadStartTakesValidationOutOfEveryRoundButOne() {
+        SimulatedJob job = SimulatedJob.timed(LORA, 8, 5);
+        double waiting = meanRoundSeconds(job, false);
+        double early = meanRoundSeconds(job, true);
+
+        System.out.println(
+                "seed " + SEED + ": rounds of " + early + " s with a head start, and " + waiting + " s without");
+        assertThat(waiting - early).isGreaterThan((double) LORA.validation().toSeconds());
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.sim;
 
+import static computer.autonet.protocol.sim.ScriptedProject.CHECKED;
 import static computer.autonet.protocol.sim.ScriptedProject.REWARD;
 import static computer.autonet.protocol.sim.ScriptedProject.terms;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -7,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import computer.autonet.base.BlobId;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.sim.ScriptedMember.Conduct;
@@ -30,6 +32,10 @@ class CheckPropertiesTest {
     private static final List<Conduct> BLAMELESS =
             List.of(Conduct.HONEST, Conduct.SLOW, Conduct.VANISHED, Conduct.DECLINES, Conduct.IGNORES_CHECKS);
 
+    static LongStream fewerSeeds() {
+        return seeds().limit(SEEDS / 3);
+    }
+
     static LongStream seeds() {
         return LongStream.rangeClosed(1, SEEDS);
     }
@@ -37,11 +43,32 @@ class CheckPropertiesTest {
     @ParameterizedTest(name = "seed {0}")
     @MethodSource("seeds")
     void moneyAddsUpLocksAreReleasedAndNoHonestMemberIsSlashed(long seed) {
+        assertInvariants(seed, false);
+    }
+
+    @ParameterizedTest(name = "seed {0}")
+    @MethodSource("fewerSeeds")
+    void theSameHoldsWithAHeadStart(long seed) {
+        assertInvariants(seed, true);
+    }
+
+    private static ScriptedProject project(long seed, int slots, ScalingTerms scaling, int solvers, int coordinators) {
+        ProjectTerms terms = terms(4, slots, scaling, 0, REWARD);
+        return scaling.headStart()
+                ? ScriptedProject.atVersion4(seed, terms, solvers, coordinators)
+                : new ScriptedProject(seed, terms, solvers, coordinators);
+    }
+
+    private static void assertInvariants(long seed, boolean headStart) {
         var random = new SplittableRandom(seed);
         int slots = random.nextInt(1, 5);
         var scaling = new ScalingTerms(600_000, 0, true, true, ScriptedProject.QUORUM.filter(quorum -> seed % 4 != 0));
-        var project = new ScriptedProject(
-                        seed, terms(4, slots, scaling, 0, REWARD), 3 + slots + random.nextInt(4), random.nextInt(4, 8))
+        var project = project(
+                        seed,
+                        slots,
+                        scaling.withHeadStart(headStart),
+                        3 + slots + random.nextInt(4),
+                        random.nextInt(4, 8))
                 .start();
         project.solvers.get(0).conduct = Conduct.FORGES;
         for (ScriptedMember member :
@@ -84,7 +111,7 @@ class CheckPropertiesTest {
 
     /** Plays a party that has three of nine solvers, and possibly the project. */
     private static Takings play(List<Conduct> conducts, boolean registered, boolean ownsProject) {
-        return play(9, 3, ownsProject, project -> {
+        return play(CHECKED, 9, 3, ownsProject, project -> {
             List<ScriptedMember> party = project.solvers.subList(0, 3);
             IntStream.range(0, party.size())
                     .forEach(i -> party.get(i).conduct = conducts.get(Math.min(i, conducts.size() - 1)));
@@ -96,6 +123,7 @@ class CheckPropertiesTest {
     }
 
     private static Takings play(
+            ScalingTerms scaling,
             int solvers,
             int coordinators,
             boolean ownsProject,
@@ -103,7 +131,7 @@ class CheckPropertiesTest {
         double gain = 0;
         double work = 0;
         for (long seed = 1; seed <= SEEDS / 6; seed++) {
-            var project = new ScriptedProject(seed, terms(4, 4), solvers, coordinators);
+            var project = project(seed, 4, scaling, solvers, coordinators);
             List<ScriptedMember> party = prepare.apply(project);
             project.start().until(() -> project.state().stage() instanceof Stage.Complete && project.world.isQuiet());
             assertThat(project.slashed())
@@ -149,6 +177,16 @@ class CheckPropertiesTest {
     }
 
     @Test
+    void collusionDoesNotPayWithAHeadStart() {
+        Function<Conduct, Takings> takings = conduct -> play(CHECKED.withHeadStart(true), 8, 3, false, project -> {
+            List<ScriptedMember> party = project.solvers.subList(0, 3);
+            party.forEach(member -> member.conduct = conduct);
+            return party;
+        });
+        assertEarnsLess("collusion with a head start", takings.apply(Conduct.COLLUDES), takings.apply(Conduct.HONEST));
+    }
+
+    @Test
     void checkersOfTheSolversOwnerGainNothing() {
         assertEarnsLess(
                 "one owner", play(List.of(Conduct.COLLUDES), true, false), play(List.of(Conduct.HONEST), true, false));
@@ -164,9 +202,9 @@ class CheckPropertiesTest {
 
     @Test
     void everyJointAttackEarnsLessThanHonesty() {
-        Takings honest = play(5, 5, false, RingAttack.NONE::prepare);
+        Takings honest = play(CHECKED, 5, 5, false, RingAttack.NONE::prepare);
         for (RingAttack attack : EnumSet.complementOf(EnumSet.of(RingAttack.NONE))) {
-            assertEarnsLess(attack, play(5, 5, false, attack::prepare), honest);
+            assertEarnsLess(attack, play(CHECKED, 5, 5, false, attack::prepare), honest);
         }
     }
 }

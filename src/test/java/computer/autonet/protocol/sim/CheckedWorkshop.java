@@ -33,6 +33,8 @@ final class CheckedWorkshop extends OwnerDataWorkshop {
     /** Exceptions to {@link #SEGMENT_MILLIS}, by person. */
     final Map<Integer, Long> segmentMillis = new HashMap<>();
 
+    long validationMillis;
+
     private boolean local;
 
     private final Map<Integer, Machine> own = new HashMap<>();
@@ -72,7 +74,8 @@ final class CheckedWorkshop extends OwnerDataWorkshop {
                 host -> new Machine(
                         world,
                         blobs,
-                        timer -> new PacedTrainer(timer, () -> segmentMillis.getOrDefault(host, SEGMENT_MILLIS)),
+                        timer -> new PacedTrainer(
+                                timer, () -> segmentMillis.getOrDefault(host, SEGMENT_MILLIS), validationMillis),
                         (who, role, event) -> {
                             events.add(event);
                             told.computeIfAbsent(who, any -> new ArrayList<>()).add(event);

@@ -4,6 +4,7 @@ import computer.autonet.client.Timer;
 import computer.autonet.engine.work.SoftmaxTrainer;
 import computer.autonet.engine.work.training.Duty;
 import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.TrainedSegment;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingPlan;
@@ -19,10 +20,13 @@ import java.util.function.Supplier;
 final class PacedTrainer extends SoftmaxTrainer {
     private final Timer timer;
     private final LongSupplier segmentMillis;
+    private final long validationMillis;
     private CompletionStage<?> queue = CompletableFuture.completedFuture(true);
 
-    PacedTrainer(Timer timer, LongSupplier segmentMillis) {
+    /** @param validationMillis with 0, neither a validation nor the opening of a model waits its turn */
+    PacedTrainer(Timer timer, LongSupplier segmentMillis, long validationMillis) {
         super(Runnable::run);
+        this.validationMillis = validationMillis;
         this.timer = timer;
         this.segmentMillis = segmentMillis;
     }
@@ -48,6 +52,19 @@ final class PacedTrainer extends SoftmaxTrainer {
     @Override
     public CompletionStage<TrainedSegment> segment(TrainingPlan plan, TrainingPoint from, Examples examples) {
         return enqueue(() -> pause().thenCompose(done -> super.segment(plan, from, examples)));
+    }
+
+    @Override
+    public CompletionStage<Measured> measure(ModelDefinition model, float[] parameters, Examples examples) {
+        return validationMillis == 0
+                ? super.measure(model, parameters, examples)
+                : enqueue(() -> super.measure(model, parameters, examples)
+                        .thenApplyAsync(measured -> measured, timer.after(validationMillis)));
+    }
+
+    @Override
+    public CompletionStage<Void> warmUp(ModelDefinition model) {
+        return validationMillis == 0 ? super.warmUp(model) : enqueue(() -> super.warmUp(model));
     }
 
     private CompletionStage<Void> pause() {

@@ -79,6 +79,17 @@ final class ScriptedProject {
                 new TreeMap<>());
     }
 
+    static ScriptedProject atVersion4(long seed, ProjectTerms terms, int solverCount, int coordinatorCount) {
+        Law law = LAW.with(Parameter.RULES_VERSION, 4);
+        return new ScriptedProject(
+                seed,
+                terms,
+                solverCount,
+                coordinatorCount,
+                all -> new World(seed, all, FUNDS, all.subList(0, 3), World.Faults.NONE, law, false),
+                new TreeMap<>());
+    }
+
     /** The same under rules version 4, with undivided lock times. */
     static ScriptedProject withRealLockTimes(long seed, ProjectTerms terms, int solverCount, int coordinatorCount) {
         return new ScriptedProject(

@@ -13,6 +13,26 @@ class RoundWorkTest {
     }
 
     @Test
+    void aHeadStartSavesAboutTheValidationAndAtMostATraining() {
+        assertThat(new RoundWork(8, 60_000, 8_000, 460_800, 468_000, 0).headStartSavingMillis())
+                .isBetween(8_000L, 9_000L);
+        assertThat(new RoundWork(8, 3_000, 8_000, 460_800, 468_000, 0).headStartSavingMillis())
+                .isEqualTo(3_000);
+    }
+
+    @Test
+    void ahead07AHeadStartIsOfferedOnlyWhereValidationOutlastsItsDownloads() {
+        assertThat(new RoundWork(16, 60_000, 8_000, 460_800, 468_000, 0).gainsFromHeadStart())
+                .isTrue();
+        assertThat(new RoundWork(64, 60_000, 8_000, 460_800, 468_000, 0).gainsFromHeadStart())
+                .isFalse();
+        assertThat(new RoundWork(3, 60_000, 100, 1_000, 1_000, 0).gainsFromHeadStart())
+                .isFalse();
+        assertThat(large(4).gainsFromHeadStart()).isTrue();
+        assertThat(large(5).gainsFromHeadStart()).isFalse();
+    }
+
+    @Test
     void transfersGrowWithTheSolversAndTheTimeToCommitDoesNot() {
         PhaseTimes few = large(3).deadlines(1, Law.FIRST);
         PhaseTimes many = large(64).deadlines(1, Law.FIRST);

@@ -47,7 +47,7 @@ public final class SimulatedMachine implements Timer {
         return processor;
     }
 
-    /** A work engine with its own caches and work store. It keeps no finished trainings, which only a second participant could reuse. */
+    /** A work engine with its own caches and work store. It keeps only its latest training; older ones would serve only a second participant. */
     public WorkEngine engine(Trainer trainer, WorkListener listener) {
         return new WorkEngine(client, new CachingTrainer(trainer, 0), new Disk(), processor, () -> true, listener);
     }

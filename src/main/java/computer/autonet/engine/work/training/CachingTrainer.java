@@ -16,6 +16,7 @@ import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.protocol.learning.Parameters;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
@@ -40,17 +41,20 @@ public final class CachingTrainer implements Trainer {
     private final Memoizer<Run, Trained> runs;
 
     private final Memoizer<TrainingPlan, Duration> stepTimes;
+    private final AtomicInteger jobs;
 
     public CachingTrainer(Trainer trainer) {
         this(trainer, MOST_KEPT);
     }
 
-    /** @param capacity how many values of finished runs it keeps, and as many of segments */
+    /** @param capacity how many values of finished runs it keeps, and as many of segments; it always keeps the latest run */
     public CachingTrainer(Trainer trainer, long capacity) {
         this.trainer = trainer;
         this.segments = new Memoizer<>(capacity, segment -> 3L * segment.end().parameters().length);
-        this.runs = new Memoizer<>(capacity, trained -> trained.parameters().length);
+        long room = Math.max(1, capacity);
+        this.runs = new Memoizer<>(room, trained -> Math.min(room, trained.parameters().length));
         this.stepTimes = new Memoizer<>(RECIPES_KEPT, time -> 1);
+        this.jobs = new AtomicInteger();
     }
 
     private CachingTrainer(Trainer trainer, CachingTrainer caches) {
@@ -58,6 +62,17 @@ public final class CachingTrainer implements Trainer {
         this.segments = caches.segments;
         this.runs = caches.runs;
         this.stepTimes = caches.stepTimes;
+        this.jobs = caches.jobs;
+    }
+
+    /** The number of running and waiting jobs, in all views. */
+    public int jobs() {
+        return jobs.get();
+    }
+
+    private <T> CompletionStage<T> counted(CompletionStage<T> job) {
+        jobs.incrementAndGet();
+        return job.whenComplete((result, failure) -> jobs.decrementAndGet());
     }
 
     /** The view shares this trainer's caches. */
@@ -70,7 +85,7 @@ public final class CachingTrainer implements Trainer {
     @Override
     public CompletionStage<Trained> train(TrainingPlan recipe, float[] base, Examples examples, Watcher watcher) {
         var run = new Run(recipe, Parameters.of(base).id(), examples.id());
-        return runs.get(run, () -> trainer.train(recipe, base, examples, watcher))
+        return runs.get(run, () -> counted(trainer.train(recipe, base, examples, watcher)))
                 .thenApply(trained -> new Trained(
                         trained.parameters().clone(),
                         trained.trace(),
@@ -95,43 +110,44 @@ public final class CachingTrainer implements Trainer {
     @Override
     public CompletionStage<TrainedSegment> segment(TrainingPlan recipe, TrainingPoint from, Examples examples) {
         return segments.get(
-                        new Segment(recipe, from.root(), examples.id()), () -> trainer.segment(recipe, from, examples))
+                        new Segment(recipe, from.root(), examples.id()),
+                        () -> counted(trainer.segment(recipe, from, examples)))
                 .thenApply(segment -> new TrainedSegment(
                         segment.end().copy(), segment.losses().clone()));
     }
 
     @Override
     public CompletionStage<Measured> measure(ModelDefinition model, float[] parameters, Examples examples) {
-        return trainer.measure(model, parameters, examples);
+        return counted(trainer.measure(model, parameters, examples));
     }
 
     @Override
     public CompletionStage<Predicted> predict(ModelSpec model, float[] parameters, float[][] inputs) {
-        return trainer.predict(model, parameters, inputs);
+        return counted(trainer.predict(model, parameters, inputs));
     }
 
     @Override
     public CompletionStage<float[][]> predict(ModelManifest model, float[] parameters, EncodedExamples inputs) {
-        return trainer.predict(model, parameters, inputs);
+        return counted(trainer.predict(model, parameters, inputs));
     }
 
     @Override
     public <T> CompletionStage<T> withEnvironment(ModelManifest model, Function<EnvironmentModel, T> work) {
-        return trainer.withEnvironment(model, work);
+        return counted(trainer.withEnvironment(model, work));
     }
 
     @Override
     public CompletionStage<Duration> stepTime(TrainingPlan recipe) {
-        return stepTimes.get(recipe.withSeed(0), () -> trainer.stepTime(recipe));
+        return stepTimes.get(recipe.withSeed(0), () -> counted(trainer.stepTime(recipe)));
     }
 
     @Override
     public CompletionStage<Void> warmUp() {
-        return trainer.warmUp();
+        return counted(trainer.warmUp());
     }
 
     @Override
     public CompletionStage<Void> warmUp(ModelDefinition model) {
-        return trainer.warmUp(model);
+        return counted(trainer.warmUp(model));
     }
 }

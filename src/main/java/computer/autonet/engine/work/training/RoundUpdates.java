@@ -5,6 +5,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.port.training.WorkStore;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Update;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +26,9 @@ record RoundUpdates(ParticipantContext context, ProcessId task, RoundStart round
     /** Enough to hide the round trips; a gateway limits its open streams. */
     private static final int MAX_FETCHES = 8;
 
+    /** All solvers of a lineup fetch at once, and must leave streams for the seats. */
+    private static final int MAX_SOLVER_FETCHES = 2;
+
     /**
      * A well-formed update.
      *
@@ -39,7 +43,8 @@ record RoundUpdates(ParticipantContext context, ProcessId task, RoundStart round
 
     /** The readable updates by solver (WORK-09). */
     CompletionStage<Map<Identity, Fetched>> fetch(List<Update> updates) {
-        int limit = (int) Math.max(1, Math.min(MAX_FETCHES, MAX_HEAP_BYTES / round.updateBytes()));
+        int streams = context.role() == Role.SOLVER ? MAX_SOLVER_FETCHES : MAX_FETCHES;
+        int limit = (int) Math.max(1, Math.min(streams, MAX_HEAP_BYTES / round.updateBytes()));
         return Concurrently.each(
                         updates, limit, update -> context.outcomes().fetched.get(slot(update), () -> download(update)))
                 .thenApply(results -> {

@@ -320,6 +320,16 @@ public class SolverDuty implements Duty {
         return TrainingDigest.encode(terms, start, trained);
     }
 
+    /** Reports a training's progress, and stops it once the participant no longer works on it. */
+    static Trainer.Watcher progress(ParticipantContext context, int round) {
+        return (point, steps, loss) -> {
+            if (point.step() % Math.max(1, steps / TOLD_STEPS) == 0 || point.step() == steps) {
+                context.tell(new WorkEvent.Training(round, point.step(), steps, loss));
+            }
+            return context.working().getAsBoolean();
+        };
+    }
+
     /** What this solver makes of the base. */
     protected CompletionStage<Trainer.Trained> train(ProcessId task, TaskTerms terms, Parameters base) {
         TrainingSource source = TrainingSource.of(terms);
@@ -334,17 +344,14 @@ public class SolverDuty implements Duty {
     private CompletionStage<Trainer.Trained> train(
             ProcessId task, TaskTerms terms, Parameters base, Examples examples) {
         TrainingPlan recipe = plan(terms);
-        int every = Math.max(1, recipe.steps() / TOLD_STEPS);
+        Trainer.Watcher progress = progress(context, terms.round());
         int traced = RoundPolicies.verification(terms).scope().tracedSegments();
         Optional<TraceStore.Recording> recording =
                 traced > 0 ? Optional.of(traces.begin(task, base, traced)) : Optional.empty();
         return context.trainer()
                 .train(recipe, base.toArray(), examples, (point, steps, loss) -> {
                     recording.ifPresent(trace -> trace.add(point));
-                    if (point.step() % every == 0 || point.step() == steps) {
-                        context.tell(new WorkEvent.Training(terms.round(), point.step(), steps, loss));
-                    }
-                    return context.working().getAsBoolean();
+                    return progress.reached(point, steps, loss);
                 })
                 .thenApply(trained -> {
                     recording.ifPresent(trace -> trace.finish(trained.trace()));

@@ -1,0 +1,148 @@
+package computer.autonet.protocol.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.base.Identity;
+import computer.autonet.base.Tables;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.project.HeadStart;
+import computer.autonet.protocol.project.Lineup;
+import computer.autonet.protocol.project.ProjectEvent;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.ScalingState;
+import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.sim.ScriptedMember.Conduct;
+import computer.autonet.protocol.task.ScalingTerms;
+import computer.autonet.protocol.task.TaskState;
+import computer.autonet.protocol.task.TaskTerms;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+/** Lineups under the real rules, with scripted members. */
+class HeadStartRulesTest {
+    private static final ScalingTerms EARLY = ScriptedProject.CHECKED.withHeadStart(true);
+    private static final Law LAW = ScriptedProject.LAW.with(Parameter.RULES_VERSION, 4);
+    private static final long VALIDATION_MILLIS = 6_000;
+
+    private static ProjectTerms terms(int rounds, ScalingTerms scaling) {
+        return ScriptedProject.terms(rounds, 3, scaling, 0, ScriptedProject.REWARD);
+    }
+
+    private static ScriptedProject project(long seed, int rounds, int solvers) {
+        var project = ScriptedProject.atVersion4(seed, terms(rounds, EARLY), solvers, 3);
+        project.coordinators.forEach(seat -> seat.voteMillis = VALIDATION_MILLIS);
+        return project.start();
+    }
+
+    private static Lineup awaitLineup(ScriptedProject project) {
+        project.until(
+                () -> project.state().scaling().flatMap(ScalingState::lineup).isPresent());
+        return project.state().scaling().flatMap(ScalingState::lineup).orElseThrow();
+    }
+
+    private static TaskTerms awaitSecondRound(ScriptedProject project, int attempt) {
+        Supplier<Optional<TaskTerms>> open = () -> project.state().stage() instanceof Stage.Running running
+                ? project.world
+                        .read(running.task(), TaskState.Committing.class)
+                        .map(TaskState.Committing::terms)
+                        .filter(task -> task.round() == 2 && task.attempt() == attempt)
+                : Optional.empty();
+        project.until(() -> open.get().isPresent());
+        return open.get().orElseThrow();
+    }
+
+    private static HeadStart headStart(ScriptedProject project, Identity solver) {
+        return HeadStart.of(project.id, project.state(), solver).orElseThrow();
+    }
+
+    @Test
+    void ahead01TheTermNeedsVersionFourAndCheckers() {
+        assertThat(terms(2, EARLY).unfit(LAW)).isEmpty();
+        assertThat(terms(2, EARLY).unfit(ScriptedProject.LAW).orElseThrow().remedy())
+                .contains("rules-version=4");
+        assertThat(terms(2, ScalingTerms.NONE.withHeadStart(true))
+                        .unfit(LAW)
+                        .orElseThrow()
+                        .detail())
+                .contains("with checkers");
+    }
+
+    @Test
+    void ahead02TheNextTaskAsksForExactlyTheExpectedTrainings() {
+        ScriptedProject project = project(1, 2, 7);
+        Lineup lineup = awaitLineup(project);
+        List<HeadStart> expected = lineup.solvers().stream()
+                .map(solver -> headStart(project, solver))
+                .toList();
+        assertThat(project.state().models()).isEmpty();
+
+        TaskTerms task = awaitSecondRound(project, 1);
+
+        assertThat(task.solvers()).hasSize(3).isEqualTo(lineup.solvers());
+        assertThat(expected).allSatisfy(start -> {
+            assertThat(start.recipe()).isEqualTo(task.recipe());
+            assertThat(start.shard()).isEqualTo(task.shardOf(start.solver()));
+            assertThat(start.seed())
+                    .isEqualTo(task.assignment()
+                            .orElseThrow()
+                            .seedOf(task.solvers().indexOf(start.solver())));
+            assertThat(start.prospect(project.state(), task.base())).isEqualTo(HeadStart.Prospect.ASSIGNED);
+            assertThat(start.prospect(project.state(), project.terms.initialModel()))
+                    .isEqualTo(HeadStart.Prospect.OBSOLETE);
+        });
+        assertThat(project.finish().events(ProjectEvent.LineupDrawn.class))
+                .as("the last round draws none")
+                .hasSize(1);
+    }
+
+    @Test
+    void ahead03ASolverThatStepsOutIsReplacedInItsSlotAtNoCost() {
+        ScriptedProject project = project(2, 2, 7);
+        List<Identity> drawn = awaitLineup(project).solvers();
+        project.member(drawn.get(0)).awayWhen = () -> true;
+
+        assertThat(awaitSecondRound(project, 1).solvers())
+                .hasSize(3)
+                .doesNotContain(drawn.get(0))
+                .endsWith(drawn.get(1), drawn.get(2));
+        assertThat(project.finish().charged()).isEmpty();
+    }
+
+    @Test
+    void ahead03ARepeatedAttemptHasNoLineup() {
+        ScriptedProject project = project(3, 2, 7);
+        List<Identity> drawn = awaitLineup(project).solvers();
+        HeadStart start = headStart(project, drawn.get(0));
+        drawn.forEach(solver -> project.member(solver).conduct = Conduct.VANISHED);
+
+        TaskTerms task = awaitSecondRound(project, 2);
+
+        assertThat(task.assignment().orElseThrow().seedOf(0)).isNotEqualTo(start.seed());
+        assertThat(task.assignment().orElseThrow().headStartMillis()).isZero();
+        assertThat(start.prospect(project.state(), task.base())).isEqualTo(HeadStart.Prospect.OBSOLETE);
+    }
+
+    @Test
+    void ahead03MissingTheLineupDoesNotWinACheck() {
+        ScriptedProject project = project(4, 2, 9);
+        project.until(() -> project.state().stage() instanceof Stage.Running);
+        List<Identity> training = ((Stage.Running) project.state().stage()).solvers();
+        List<ScriptedMember> dodgers = project.solvers.stream()
+                .filter(solver -> !training.contains(solver.key.identity()))
+                .limit(3)
+                .toList();
+        dodgers.forEach(solver -> solver.awayWhen =
+                () -> project.state().scaling().flatMap(ScalingState::lineup).isEmpty());
+
+        assertThat(awaitLineup(project).absent()).hasSize(3);
+        awaitSecondRound(project, 1);
+
+        assertThat(dodgers).allSatisfy(solver -> {
+            assertThat(Tables.at(project.state().frozen(), solver.key).away()).isFalse();
+            assertThat(project.state().checkJobs(solver.key)).isEmpty();
+        });
+    }
+}
