@@ -18,7 +18,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.assertj.core.data.Percentage;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,8 +31,6 @@ class RoundTimingTest {
 
     /** A late check holds up a round only once three are pending. */
     private static final int ROUNDS = 7;
-
-    private static double usualRoundSeconds;
 
     /** Close to what {@code bench scale} measures. */
     static LoraCosts costs(int parameters) {
@@ -61,8 +58,8 @@ class RoundTimingTest {
     }
 
     /** Eight solvers on sixteen machines. The fault strikes a training or a checking machine as the second round's task opens. */
-    private static SimulatedTraining run(boolean trains, Consumer<SimulatedMachine> fault) {
-        var training = SimulatedTraining.start(SimulatedJob.timed(LORA, 8, ROUNDS), fixed(128), SEED);
+    private static SimulatedTraining run(boolean headStart, boolean trains, Consumer<SimulatedMachine> fault) {
+        var training = start(SimulatedJob.timed(LORA, 8, ROUNDS), headStart);
         training.until(() -> state(training).round() == 2 && state(training).stage() instanceof Stage.Running);
         ProjectState.Founded project = state(training);
         Identity checker = project.roster().keySet().stream()
@@ -77,8 +74,8 @@ class RoundTimingTest {
         return training;
     }
 
-    /** The mean length of the rounds after the first, with the term set against the choice of {@code train} if need be. */
-    private static double meanRoundSeconds(SimulatedJob job, boolean headStart) {
+    /** Overrides the choice of {@code train}. */
+    private static SimulatedTraining start(SimulatedJob job, boolean headStart) {
         var training = new SimulatedTraining(job, 1, fixed(128), SEED);
         ProjectTerms terms = training.upload();
         training.launch(
@@ -97,19 +94,18 @@ class RoundTimingTest {
                                 .orElseThrow()
                                 .with(terms.scalingOrNone().withHeadStart(headStart))),
                 terms.rounds());
+        return training;
+    }
+
+    /** Of the rounds after the first. */
+    private static double meanRoundSeconds(SimulatedJob job, boolean headStart) {
+        SimulatedTraining training = start(job, headStart);
         training.finish();
         assertThat(training.troubles()).isEmpty();
-        return IntStream.rangeClosed(2, terms.rounds())
+        return IntStream.rangeClosed(2, job.recipe().rounds())
                 .mapToDouble(training.timeline()::roundSeconds)
                 .average()
                 .orElseThrow();
-    }
-
-    @BeforeAll
-    static void timeARoundWithoutFaults() {
-        var training = SimulatedTraining.start(SimulatedJob.timed(LORA, 8, 2), fixed(128), SEED);
-        training.finish();
-        usualRoundSeconds = training.timeline().roundSeconds(2);
     }
 
     @Test
@@ -124,7 +120,7 @@ class RoundTimingTest {
                 .isBetween(0.95, 1.0);
         assertThat(training.troubles()).isEmpty();
 
-        assertThat(usualRoundSeconds)
+        assertThat(meanRoundSeconds(SimulatedJob.timed(LORA, 8, 2), true))
                 .as("the same round with shortened vectors, as the other tests run it")
                 .isCloseTo(training.timeline().roundSeconds(2), Percentage.withPercentage(2));
     }
@@ -144,9 +140,12 @@ class RoundTimingTest {
     @ParameterizedTest
     @CsvSource({"true, true", "true, false", "false, true", "false, false"})
     @Tag("faults")
-    void aVanishedOrThreefoldSlowerSolverLengthensNoRoundByMoreThanThirtyPercent(boolean trains, boolean vanishes) {
+    void aVanishedOrThreefoldSlowerSolverAddsAtMostThirtyPercentToARoundWithoutAHeadStartAndAHeadStartStillGains(
+            boolean trains, boolean vanishes) {
 
-        SimulatedTraining training = run(trains, vanishes ? SimulatedMachine::stop : machine -> machine.slowDown(3));
+        Consumer<SimulatedMachine> fault = vanishes ? SimulatedMachine::stop : machine -> machine.slowDown(3);
+        double usualRoundSeconds = meanRoundSeconds(SimulatedJob.timed(LORA, 8, 2), false);
+        SimulatedTraining training = run(false, trains, fault);
         List<Double> ratios = IntStream.rangeClosed(2, ROUNDS)
                 .mapToObj(round -> training.timeline().roundSeconds(round) / usualRoundSeconds)
                 .toList();
@@ -155,6 +154,12 @@ class RoundTimingTest {
 
         assertThat(state(training).summaries().get(1).accepted()).hasSize(trains ? 7 : 8);
         assertThat(ratios).allMatch(ratio -> ratio <= 1.3);
+
+        SimulatedTraining early = run(true, trains, fault);
+        System.out.println("the project takes " + early.seconds() + " s with a head start, and " + training.seconds()
+                + " s without");
+        assertThat(state(early).summaries().get(1).accepted()).hasSize(trains ? 7 : 8);
+        assertThat(early.seconds()).isLessThan(training.seconds());
     }
 
     @Test
