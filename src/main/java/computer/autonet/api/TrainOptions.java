@@ -335,6 +335,11 @@ public final class TrainOptions {
         return with(TrainOption.PHASE_SECONDS, value);
     }
 
+    /** Sets deadlines and quorums for workers that train this many examples per second, instead of for this machine. */
+    public TrainOptions workerSpeed(double value) {
+        return with(TrainOption.WORKER_SPEED, value);
+    }
+
     /** Creates the project even if the network has too few workers now. */
     public TrainOptions waitForWorkers(boolean value) {
         return with(TrainOption.WAIT_FOR_WORKERS, value);

@@ -51,6 +51,7 @@ import computer.autonet.protocol.project.TaskProposers;
 import computer.autonet.protocol.proposal.ProposalReview;
 import computer.autonet.protocol.task.BestRound;
 import computer.autonet.protocol.task.DataAssignment;
+import computer.autonet.protocol.task.Quorum;
 import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.protocol.task.Safeguards;
 import computer.autonet.protocol.task.ScalingTerms;
@@ -486,6 +487,10 @@ class GoldenJournalTest {
             Object sequential = WITH_HEAD_START.get(name(c) + "." + component.getName());
             if (sequential != null && !hasHeadStart()) {
                 values.add(sequential);
+                continue;
+            }
+            if (component.getName().equals("votingMillis") && c == Quorum.class) {
+                values.add(0L);
                 continue;
             }
             Object unranked = WITH_BEST_ROUND.get(name(c) + "." + component.getName());

@@ -70,6 +70,11 @@ record MeteredTrainer(Trainer trainer, Timer training, Timer measuring) implemen
     }
 
     @Override
+    public CompletionStage<Duration> exampleTime(TrainingPlan recipe) {
+        return trainer.exampleTime(recipe);
+    }
+
+    @Override
     public CompletionStage<Void> warmUp() {
         return trainer.warmUp();
     }

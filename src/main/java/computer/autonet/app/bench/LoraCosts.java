@@ -7,6 +7,7 @@ import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.ModelTiming;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
@@ -96,6 +97,10 @@ record LoraCosts(
                 texts(VALIDATION_TEXTS, 0),
                 List.of(),
                 0);
+    }
+
+    ModelTiming timing() {
+        return new ModelTiming(step, validation.dividedBy(VALIDATION_TEXTS));
     }
 
     /** The time that one machine needs without any protocol. */

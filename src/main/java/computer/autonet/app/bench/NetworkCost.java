@@ -175,5 +175,10 @@ final class NetworkCost {
         public CompletionStage<Duration> stepTime(TrainingPlan plan) {
             return shared.stepTime(plan);
         }
+
+        @Override
+        public CompletionStage<Duration> exampleTime(TrainingPlan plan) {
+            return shared.exampleTime(plan);
+        }
     }
 }

@@ -119,7 +119,14 @@ final class ProjectedTrainer implements Trainer {
     /** A real trainer times three steps. */
     @Override
     public CompletionStage<Duration> stepTime(TrainingPlan plan) {
-        return queued(() -> machine.compute(costs.step().multipliedBy(3), costs::step));
+        return queued(() -> machine.compute(costs.step().multipliedBy(3), () -> machine.timeFor(costs.step())));
+    }
+
+    @Override
+    public CompletionStage<Duration> exampleTime(TrainingPlan plan) {
+        // A real trainer times two texts three times.
+        Duration example = costs.timing().example();
+        return queued(() -> machine.compute(example.multipliedBy(6), () -> machine.timeFor(example)));
     }
 
     @Override

@@ -123,7 +123,7 @@ final class SimulatedTraining {
                 () -> {}, done -> owner.upload(job.costs().frozenBytes(), done)));
         await(owner.client().putBlob(OWNER, initial.encode()));
         return job.project(initial, data)
-                .terms(uploaded, job.costs().step(), reward(job.recipe().rounds()), node.genesis.law());
+                .terms(uploaded, job.costs().timing(), reward(job.recipe().rounds()), node.genesis.law());
     }
 
     private static Amount reward(int rounds) {
@@ -208,6 +208,11 @@ final class SimulatedTraining {
 
     ProjectState.Founded state(ProcessId project) {
         return node.read(project, ProjectState.Founded.class).orElseThrow();
+    }
+
+    /** For each project its solvers, its coordinators and its aggregator. */
+    List<Identity> workers() {
+        return List.copyOf(workers.keySet());
     }
 
     SimulatedMachine machine(Identity worker) {

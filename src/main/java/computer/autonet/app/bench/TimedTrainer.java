@@ -124,6 +124,11 @@ final class TimedTrainer implements Trainer {
     }
 
     @Override
+    public CompletionStage<Duration> exampleTime(TrainingPlan recipe) {
+        return trainer.exampleTime(recipe);
+    }
+
+    @Override
     public CompletionStage<Void> warmUp() {
         return trainer.warmUp();
     }

@@ -106,6 +106,7 @@ final class FlagBinding {
         set("--member", array(network.members), TrainOptions::members);
         set("--confidential", network.confidential, TrainOptions::confidential);
         set("--phase-seconds", network.phaseSeconds, TrainOptions::phaseSeconds);
+        set("--worker-speed", network.workerSpeed, TrainOptions::workerSpeed);
         set("--wait-for-workers", network.waitsForWorkers, TrainOptions::waitForWorkers);
         set("--resume", network.resume, TrainOptions::resume);
         set("--federation", command.federation.study, TrainOptions::federation);

@@ -45,9 +45,17 @@ final class NetworkFlags {
             names = "--phase-seconds",
             paramLabel = "SECONDS",
             converter = TimeConverters.Seconds.class,
-            description = "The deadline of each phase of a round. Default: from this machine's speed, at least 60.")
+            description = "The deadline of each phase of a round. Default: from --worker-speed, at least 60.")
     @Nullable
     Long phaseSeconds;
+
+    @Option(
+            names = "--worker-speed",
+            paramLabel = "N",
+            description =
+                    "Set deadlines and quorums for workers that train N examples per second. Workers and --estimate print a machine's speed. Default: this machine's.")
+    @Nullable
+    Double workerSpeed;
 
     @Option(
             names = "--wait-for-workers",

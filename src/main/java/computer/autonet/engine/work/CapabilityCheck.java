@@ -1,15 +1,14 @@
 package computer.autonet.engine.work;
 
-import computer.autonet.base.Durations;
 import computer.autonet.base.Hash;
 import computer.autonet.client.RefusedException;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.engine.work.training.DatasetSize;
 import computer.autonet.engine.work.training.Duty;
-import computer.autonet.engine.work.training.HiddenTaskTime;
 import computer.autonet.engine.work.training.OpenedTrace;
 import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.Recipes;
+import computer.autonet.engine.work.training.SpeedCheck;
 import computer.autonet.engine.work.training.TraceStore;
 import computer.autonet.engine.work.training.TrainingSource;
 import computer.autonet.port.training.BlobRef;
@@ -29,7 +28,6 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.role.Role;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -38,15 +36,13 @@ import java.util.function.Function;
  * Checks, before a participant stakes, that it may do a project's work and has the memory and speed for it.
  *
  * @param data root of a solver's data set
+ * @param speed empty where deadlines do not matter
  */
 record CapabilityCheck(
         ParticipantContext context,
         Optional<Hash> data,
         Function<ProjectTerms, Optional<RefusedException>> objection,
-        boolean testsSpeed) {
-    private static final long MIN_SHARE_MILLIS = 10_000;
-    private static final long UPLOAD_BYTES_PER_MILLI = 6_000;
-
+        Optional<SpeedCheck> speed) {
     /** WORK-21: whoever stakes is charged for what it cannot do, so it has the model first that the next round starts from. */
     CompletionStage<Void> check(ProjectState.Founded project) {
         ProjectTerms terms = project.terms();
@@ -82,7 +78,8 @@ record CapabilityCheck(
             refuseUnlessAggregable(project, base);
             BoostedFamily.shapeOf(Recipes.model(recipe)).ifPresent(shape -> requireScorable(shape, size));
             refuseUnlessShowable(project.terms(), expected);
-            return fastEnough(project.terms(), size);
+            return speed.map(test -> test.check(project.terms(), size, expected))
+                    .orElse(Duty.NOTHING);
         });
     }
 
@@ -98,79 +95,8 @@ record CapabilityCheck(
         MemoryAllowance.require("the project's model", MemoryAllowance.forWeights(parameters, 0) + frozen + updates);
     }
 
-    /** WORK-25: the law refuses only terms that no machine meets. */
-    private CompletionStage<Void> fastEnough(ProjectTerms terms, DatasetSize size) {
-        return switch (context.role()) {
-            case SOLVER ->
-                fastEnough(terms, terms.recipe().steps(), size, terms.phases().commitMillis(), "commit")
-                        .thenCompose(able -> canShowRun(terms, size));
-            case COORDINATOR ->
-                fastEnough(terms, terms.repeatedSteps(), size, terms.phases().sealMillis(), "seal a vote");
-            case PROPOSER -> screens(terms) && testsSpeed ? canScreen(terms) : Duty.NOTHING;
-            case AGGREGATOR -> Duty.NOTHING;
-        };
-    }
-
     private boolean screens(ProjectTerms terms) {
         return context.role() == Role.PROPOSER && terms.taskProposers().isPresent();
-    }
-
-    /** PROPOSE-10. */
-    private CompletionStage<Void> canScreen(ProjectTerms terms) {
-        return context.trainer().stepTime(Recipes.toTrainer(terms.recipe())).thenAccept(step -> {
-            long millis = hiddenTaskTime(terms, step).orElseThrow().proposerMillis();
-            long given = terms.phases().proposeMillis();
-            refuseUnless(
-                    2 * millis <= given,
-                    "this machine needs " + Durations.format(millis)
-                            + " to screen tasks, which is more than half of the " + Durations.format(given)
-                            + " that the project gives to propose");
-        });
-    }
-
-    private static Optional<HiddenTaskTime> hiddenTaskTime(ProjectTerms terms, Duration step) {
-        return terms.taskProposers()
-                .map(proposers ->
-                        new HiddenTaskTime(proposers, step, terms.recipe().batch()));
-    }
-
-    /** OWNED-20: a late run is unpaid and charged, so there must be time to upload it, and to compute it again after a restart. */
-    private CompletionStage<Void> canShowRun(ProjectTerms terms, DatasetSize size) {
-        int samples = RoundPolicies.verification(terms).bondedSamples();
-        if (samples == 0) {
-            return Duty.NOTHING;
-        }
-        Recipe recipe = terms.recipe();
-        long bytes =
-                OpenedTrace.size(recipe.segments(), samples, context.trainer().parameterCount(Recipes.model(recipe)));
-        long needed = MIN_SHARE_MILLIS + bytes / UPLOAD_BYTES_PER_MILLI;
-        long given = terms.phases().revealMillis();
-        refuseUnless(
-                needed <= given,
-                "the project gives " + Durations.format(given) + " to show sampled segments, and a solver needs "
-                        + Durations.format(needed));
-        return fastEnough(terms, recipe.steps(), size, given, "show sampled segments");
-    }
-
-    /** The other half of the time is for fetching, measuring, and whatever else the machine does. */
-    private CompletionStage<Void> fastEnough(
-            ProjectTerms terms, long steps, DatasetSize size, long phaseMillis, String act) {
-        if (steps == 0 || !testsSpeed) {
-            return Duty.NOTHING;
-        }
-        return context.trainer().stepTime(Recipes.toTrainer(terms.recipe())).thenAccept(step -> {
-            long millis = (long) (step.multipliedBy(steps).toMillis() * size.stepFactor())
-                    + size.forwardMillis(terms, context.role())
-                    + hiddenTaskTime(terms, step)
-                            .filter(time -> context.role() == Role.COORDINATOR)
-                            .map(HiddenTaskTime::seatMillis)
-                            .orElse(0L);
-            refuseUnless(
-                    2 * millis <= phaseMillis,
-                    "this machine needs " + Durations.format(millis) + " for the " + steps
-                            + " steps of a round, which is more than half of the " + Durations.format(phaseMillis)
-                            + " that the project gives to " + act);
-        });
     }
 
     /** LEARN-15: the rules cannot check this, because they read neither manifests nor blobs. */

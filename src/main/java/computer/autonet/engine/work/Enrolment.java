@@ -15,6 +15,7 @@ import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.ProjectView;
 import computer.autonet.engine.work.training.Recipes;
 import computer.autonet.engine.work.training.SharedData;
+import computer.autonet.engine.work.training.SpeedCheck;
 import computer.autonet.engine.work.training.TrainingSource;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.account.AccountCommand;
@@ -95,7 +96,12 @@ final class Enrolment {
         this.past = past;
         this.notice = new StakeNotice(context);
         this.pending = new PendingStake(context, context.role().label());
-        this.capability = new CapabilityCheck(context, data, objection, testsSpeed);
+        this.capability = new CapabilityCheck(
+                context, data, objection, testsSpeed ? Optional.of(new SpeedCheck(context)) : Optional.empty());
+    }
+
+    boolean isTooSlow() {
+        return capability.speed().filter(SpeedCheck::hasFailed).isPresent();
     }
 
     /** Nothing is being done beside the participant's own work. */

@@ -121,6 +121,11 @@ public final class Participant implements AutoCloseable {
         finish.complete(null);
     }
 
+    /** Whether it will never stake, because it would miss a deadline or quorum (WORK-25). */
+    public boolean isTooSlow() {
+        return enrolment.isTooSlow();
+    }
+
     /** Closes, and removes the local copy of the owner's data. For a project that every participant of this engine has left. */
     public void abandon(ProjectTerms terms) {
         close();

@@ -173,6 +173,13 @@ public final class DispatchingTrainer implements Trainer {
                 : builtIn.get().stepTime(plan);
     }
 
+    @Override
+    public CompletionStage<Duration> exampleTime(TrainingPlan plan) {
+        return plan.model() instanceof ModelManifest manifest
+                ? models.run(manifest, blobs, open -> ValidationTimer.exampleTime(open, manifest))
+                : builtIn.get().exampleTime(plan);
+    }
+
     private static EncodedExamples checked(ModelManifest model, Examples examples, float[]... vectors) {
         for (float[] vector : vectors) {
             if (vector.length != model.parameterCount()) {

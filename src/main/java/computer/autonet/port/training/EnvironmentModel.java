@@ -64,4 +64,11 @@ public interface EnvironmentModel extends TrainableModel {
      * @param timer measures a step of the given model
      */
     Duration slowestStep(TrainingPlan plan, Function<TrainableModel, Duration> timer);
+
+    /**
+     * The same for one validation task.
+     *
+     * @param timer measures the given model's evaluation of one task
+     */
+    Duration slowestAnswer(Function<TrainableModel, Duration> timer);
 }

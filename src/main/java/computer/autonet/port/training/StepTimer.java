@@ -7,4 +7,12 @@ import java.util.concurrent.CompletionStage;
 public interface StepTimer {
     /** The CPU time of one step, including its share of the trace: the shortest of a few. It varies between calls. */
     CompletionStage<Duration> stepTime(TrainingPlan recipe);
+
+    /**
+     * The time to validate one example that has the model's declared cost and is not cached. A trainer that does not measure it
+     * assumes a third of the example's share of a step.
+     */
+    default CompletionStage<Duration> exampleTime(TrainingPlan recipe) {
+        return stepTime(recipe).thenApply(step -> step.dividedBy(3L * recipe.batch()));
+    }
 }

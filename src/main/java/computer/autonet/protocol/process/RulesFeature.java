@@ -39,7 +39,8 @@ public enum RulesFeature {
     SCALING(3, "training with checkers, a quorum, early stopping or an outer optimiser"),
     STAKE_REUSE(4, "reuse of a released stake"),
     STRICT_MODULES(3, "strict validation of a program's module"),
-    TASK_PROPOSERS(3, "training with proposers of tasks");
+    TASK_PROPOSERS(3, "training with proposers of tasks"),
+    VOTING_TIME(4, "an expected time for votes");
 
     /** The version of new networks. It is unreleased, so new features belong to it. */
     public static final int LATEST_VERSION = 4;

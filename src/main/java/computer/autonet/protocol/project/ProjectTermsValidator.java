@@ -101,6 +101,10 @@ public record ProjectTermsValidator(ProjectTerms terms, Law law) {
                 .unlessEnacted(law)
                 .or(() -> unfitOptimization(scaling.optimization()))
                 .or(() -> scaling.quorum().flatMap(this::unfitQuorum))
+                .or(() -> scaling.quorum()
+                        .map(Quorum::votingMillis)
+                        .filter(millis -> millis != 0)
+                        .flatMap(this::unfitVotingTime))
                 .or(() -> scaling.checkers() ? unfitCheckers() : Optional.empty())
                 .or(() -> scaling.bestRound().flatMap(ProjectTermsValidator::unfitPatience))
                 .or(() -> scaling.joiningMillis() == 0 ? Optional.empty() : unfitJoiningTime(scaling.joiningMillis()))
@@ -149,6 +153,18 @@ public record ProjectTermsValidator(ProjectTerms terms, Law law) {
         return chosen.relativeEpsilonMicros() > 0 && terms.recipe().manifest().isEmpty()
                 ? no("the built-in networks have no relative epsilon", "use a model manifest, or an epsilon of 0")
                 : Optional.empty();
+    }
+
+    /** QUORUM-07. */
+    private Optional<Refusal> unfitVotingTime(long millis) {
+        long longest = terms.phases().sealMillis();
+        return RulesFeature.VOTING_TIME
+                .unlessEnacted(law)
+                .or(() -> millis < 0 || millis > longest
+                        ? no(
+                                "the expected time for a vote is " + millis + " ms",
+                                "give 0 to " + longest + " ms, the time to vote")
+                        : Optional.empty());
     }
 
     private Optional<Refusal> unfitQuorum(Quorum quorum) {

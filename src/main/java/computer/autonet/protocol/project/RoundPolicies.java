@@ -88,7 +88,7 @@ public final class RoundPolicies {
     }
 
     /** The rule that closes phases early; empty if they wait for every member. */
-    static Optional<Quorum> quorum(ProjectTerms terms) {
+    public static Optional<Quorum> quorum(ProjectTerms terms) {
         return terms.scalingOrNone().quorum();
     }
 

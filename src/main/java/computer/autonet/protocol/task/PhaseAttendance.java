@@ -16,10 +16,16 @@ import java.util.SortedMap;
  *
  * @param members the number from which the quorum is taken; abstaining solvers count neither here nor as answered
  * @param lengthMillis the phase's full length
- * @param trains whether an answer can take a training
+ * @param effort the most that an answer can take
  */
 record PhaseAttendance(
-        TaskTerms terms, int members, int answered, List<MemberKey> awaited, long lengthMillis, boolean trains) {
+        TaskTerms terms, int members, int answered, List<MemberKey> awaited, long lengthMillis, Effort effort) {
+    enum Effort {
+        MESSAGE,
+        TRAINING,
+        VOTE
+    }
+
     /** The attendance of a phase that has reached its quorum; otherwise empty. */
     static Optional<PhaseAttendance> ifQuorate(TaskState state) {
         return of(state)
@@ -53,12 +59,12 @@ record PhaseAttendance(
         Quorum quorum = RoundPolicies.quorum(terms).orElseThrow();
         long start = deadlineMillis - lengthMillis;
         long elapsed = nowMillis - start;
-        return Math.min(
-                deadlineMillis,
-                start
-                        + (trains
-                                ? quorum.trainingPhaseMillis(elapsed + terms.headStartMillis())
-                                : quorum.phaseMillis(elapsed)));
+        long length = switch (effort) {
+            case MESSAGE -> quorum.phaseMillis(elapsed);
+            case TRAINING -> quorum.trainingPhaseMillis(elapsed + terms.headStartMillis());
+            case VOTE -> quorum.votingPhaseMillis(elapsed);
+        };
+        return Math.min(deadlineMillis, start + length);
     }
 
     private static Optional<PhaseAttendance> of(TaskState state) {
@@ -71,7 +77,7 @@ record PhaseAttendance(
                     committed,
                     TaskState.missing(s.terms().solvers(), s.commitments()),
                     s.terms().phases().commitMillis(),
-                    true);
+                    Effort.TRAINING);
         }
         return TaskState.evidenceOf(state).flatMap(evidence -> afterCommits(state, evidence));
     }
@@ -84,31 +90,31 @@ record PhaseAttendance(
             var awaited =
                     new ArrayList<>(TaskState.missing(evidence.commitments().keySet(), evidence.solutions()));
             awaited.removeAll(evidence.abstained());
-            return solvers(terms, evidence.solutions().size(), awaited, times.revealMillis(), false);
+            return solvers(terms, evidence.solutions().size(), awaited, times.revealMillis(), Effort.MESSAGE);
         }
         if (state instanceof TaskState.Sharing s && s.seating().contested().isEmpty()) {
             List<Identity> awaited = TaskState.missing(evidence.solutions().keySet(), evidence.data());
-            return solvers(terms, evidence.data().size(), awaited, times.revealMillis(), true);
+            return solvers(terms, evidence.data().size(), awaited, times.revealMillis(), Effort.TRAINING);
         }
         if (state instanceof TaskState.Sealing s && seatsHaveQuorum(s.seating())) {
             List<Identity> seated = s.seats().stream().map(Seat::coordinator).toList();
-            return seats(terms, s.seats(), seated, s.seals(), times.sealMillis());
+            return seats(terms, s.seats(), seated, s.seals(), times.sealMillis(), Effort.VOTE);
         }
         if (state instanceof TaskState.Opening s && seatsHaveQuorum(s.seating())) {
-            return seats(terms, s.seats(), s.seals().keySet(), s.votes(), times.openMillis());
+            return seats(terms, s.seats(), s.seals().keySet(), s.votes(), times.openMillis(), Effort.MESSAGE);
         }
         if (state instanceof TaskState.Witnessing s
                 && s.votes().seating().contested().isEmpty()) {
             int opened = WitnessRules.witnessed(s.votes()).size() - s.awaited().size();
-            return solvers(terms, opened, s.awaited(), times.openMillis(), false);
+            return solvers(terms, opened, s.awaited(), times.openMillis(), Effort.MESSAGE);
         }
         return Optional.empty();
     }
 
     private static Optional<PhaseAttendance> solvers(
-            TaskTerms terms, int answered, List<Identity> awaited, long lengthMillis, boolean trains) {
+            TaskTerms terms, int answered, List<Identity> awaited, long lengthMillis, Effort effort) {
         return Optional.of(new PhaseAttendance(
-                terms, answered + awaited.size(), answered, MemberKey.all(Role.SOLVER, awaited), lengthMillis, trains));
+                terms, answered + awaited.size(), answered, MemberKey.all(Role.SOLVER, awaited), lengthMillis, effort));
     }
 
     private static Optional<PhaseAttendance> seats(
@@ -116,8 +122,9 @@ record PhaseAttendance(
             List<Seat> seats,
             Collection<Identity> expected,
             SortedMap<Identity, ?> answers,
-            long lengthMillis) {
+            long lengthMillis,
+            Effort effort) {
         List<MemberKey> awaited = MemberKey.all(Role.COORDINATOR, TaskState.missing(expected, answers));
-        return Optional.of(new PhaseAttendance(terms, seats.size(), answers.size(), awaited, lengthMillis, false));
+        return Optional.of(new PhaseAttendance(terms, seats.size(), answers.size(), awaited, lengthMillis, effort));
     }
 }

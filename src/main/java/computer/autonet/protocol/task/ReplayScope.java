@@ -53,7 +53,7 @@ public final class ReplayScope {
         return recipe.steps();
     }
 
-    long replayedSteps() {
+    public long replayedSteps() {
         return samples == 0 ? allSteps() : Math.min(allSteps(), (long) samples * recipe.segmentSteps());
     }
 

@@ -5,6 +5,7 @@ import computer.autonet.client.Subscription;
 import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.ModelTiming;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.law.Law;
@@ -15,7 +16,6 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.service.local.NodeHost;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,20 +25,28 @@ import java.util.function.IntConsumer;
 /** A project of {@code train}, run silently for measurements. */
 public final class BenchmarkProject {
     private final TrainingJob job;
+    private final Optional<Double> workerSpeed;
 
     public BenchmarkProject(SavedModel initial, ImportedData data, TrainSettings settings) {
         this.job = new JobPlanner(settings).job(initial, data, JobPlanner.Scaling.ON);
+        this.workerSpeed = settings.find(TrainOption.WORKER_SPEED);
     }
 
     /** With {@code recipe} in place of the family's defaults. */
     public BenchmarkProject(
             SavedModel initial, ImportedData data, ModelFamily.Hyperparameters recipe, TrainSettings settings) {
         this.job = new JobPlanner(settings).job(initial, data, JobPlanner.Scaling.ON, recipe);
+        this.workerSpeed = settings.find(TrainOption.WORKER_SPEED);
     }
 
     /** The terms that {@code train} offers a network for the uploaded data. */
-    public ProjectTerms terms(OwnerData uploaded, Duration stepTime, Amount budget, Law law) {
-        return new TrainingOffer(budget, List.of(), Optional.empty(), Optional.of(plan -> stepTime), Optional.empty())
+    public ProjectTerms terms(OwnerData uploaded, ModelTiming timing, Amount budget, Law law) {
+        return new TrainingOffer(
+                        budget,
+                        List.of(),
+                        Optional.empty(),
+                        Optional.of(new ReferenceMachine(plan -> timing, workerSpeed)),
+                        Optional.empty())
                 .terms("benchmark", job.withoutEarlyStop(), uploaded, job.rounds(), 1, law);
     }
 

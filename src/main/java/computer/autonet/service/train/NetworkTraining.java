@@ -3,7 +3,7 @@ package computer.autonet.service.train;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
-import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.port.training.ModelTiming;
 import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
@@ -15,12 +15,8 @@ import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 
 /** Orders a training from a network that others run, or estimates it. */
 record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings, List<Identity> members) {
@@ -31,7 +27,7 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
                 settings.budget(),
                 members,
                 settings.phases(),
-                Optional.of(stepTimer()),
+                Optional.of(reference()),
                 challenges(session),
                 settings.has(TrainOption.CONFIDENTIAL));
         var launcher = new ProjectLauncher(session, owner, listener);
@@ -116,13 +112,13 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
                 .terms(session, false, warning -> workflow.listener().warning("%s", warning));
     }
 
-    /** Times each combination of model and batch size once. */
-    private Function<TrainingPlan, Duration> stepTimer() {
-        Map<List<Object>, Duration> known = new HashMap<>();
-        return plan -> known.computeIfAbsent(List.of(plan.model(), plan.batch()), absent -> {
-            workflow.listener().status("timing a training step");
-            return Interruptibly.join(workflow.trainer().stepTime(plan));
-        });
+    private ReferenceMachine reference() {
+        return new ReferenceMachine(
+                plan -> {
+                    workflow.listener().status("timing a training step");
+                    return Interruptibly.join(ModelTiming.measure(workflow.trainer(), plan));
+                },
+                settings.find(TrainOption.WORKER_SPEED));
     }
 
     /** Only reads from the network. Without one, it assumes default protocol parameters and enough workers. */
@@ -142,7 +138,7 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
                         budget,
                         members,
                         settings.phases(),
-                        Optional.of(plan -> speed.step()),
+                        Optional.of(reference()),
                         session.flatMap(this::challenges),
                         settings.has(TrainOption.CONFIDENTIAL)),
                 // The estimate reports how many solvers there are, so it reads them all.

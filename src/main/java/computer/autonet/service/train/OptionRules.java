@@ -17,6 +17,9 @@ record OptionRules(TrainSettings settings) {
 
     private static final int MAX_PARTICIPANTS = 64;
 
+    private static final double MIN_SPEED = 1e-3;
+    private static final double MAX_SPEED = 1e9;
+
     /** The constitution forbids smaller committees. */
     static final int MIN_COORDINATORS = 3;
 
@@ -112,9 +115,20 @@ record OptionRules(TrainSettings settings) {
         }
         checkRecipe();
         checkRewards();
+        checkWorkerSpeed();
         requireRange(TrainOption.THREADS, 1, MAX_THREADS);
         if (!settings.has(TrainOption.DETACH) && !estimate) {
             ModelFolder.requireWritable(settings.get(TrainOption.OUT));
+        }
+    }
+
+    private void checkWorkerSpeed() {
+        double speed = settings.find(TrainOption.WORKER_SPEED).orElse(MIN_SPEED);
+        if (!(speed >= MIN_SPEED && speed <= MAX_SPEED)) {
+            throw new UserError(
+                    "FLAG_INVALID",
+                    "--worker-speed " + speed + " is out of range",
+                    "give 0.001 to 1e9 examples per second; --estimate prints a machine's speed");
         }
     }
 

@@ -176,6 +176,7 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
         quote.reportProposerPay(listener);
         quote.reportReserve(listener);
         quote.reportStake(listener);
+        quote.reportSpeed(listener);
         if (quote.isCapped()) {
             listener.line(
                     "budget     only %s ATN is used, the most that solvers' bonds cover; --samples 0 has no such limit",

@@ -5,11 +5,12 @@ import computer.autonet.engine.work.training.HiddenTaskTime;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.task.Quorum;
 
 /**
- * The computation and the bytes of one round, from which its deadlines follow. Times are those of the owner's machine, and links are
+ * The computation and the bytes of one round, from which its deadlines follow. Times are those of the reference machine, and links are
  * assumed to carry 20 Mbit/s up and 100 Mbit/s down.
  *
  * @param trainingMillis of one solver
@@ -20,7 +21,7 @@ import computer.autonet.protocol.task.Quorum;
 public record RoundWork(
         int solvers, long trainingMillis, long validationMillis, int parameters, long updateBytes, long shardBytes) {
     static final long MIN_PHASE_MILLIS = 60_000;
-    /** Participants stake only if they need at most half of a phase, so this admits machines three times slower than the owner's. */
+    /** Participants stake only if they need at most half of a phase, so this admits machines three times slower than the reference. */
     static final int MARGIN = 6;
 
     /** Covers a cold JVM or a long garbage collection, so that a healthy member is not cut off. */
@@ -79,6 +80,24 @@ public record RoundWork(
         long grace = Math.max(least, Math.min(validationMillis, trainingMillis / 4));
         long turns = (solvers <= 2 * SOLVERS_PER_NODE ? 2L * Math.min(solvers, SOLVERS_PER_NODE) : 1) * sharing;
         return new Quorum(grace, Math.min(deadlines.commitMillis(), turns * trainingMillis));
+    }
+
+    /**
+     * The quorum with a floor for votes (QUORUM-07), where the rules have one.
+     *
+     * @param voteMillis a seat's usual computation
+     * @param mixed whether much faster members are expected. They reach a quorum at once, so the wait after it is the others' whole margin
+     */
+    Quorum quorum(int sharing, PhaseTimes deadlines, long voteMillis, boolean mixed, Law law) {
+        Quorum plain = quorum(sharing, deadlines, law);
+        long vote = Math.max(1, sharing * (2 * voteMillis + downloadMillis(solvers * updateBytes)));
+        boolean hasFloor = RulesFeature.VOTING_TIME.isEnacted(law);
+        long training = trainingMillis + downloadMillis(2 * Parameters.size(parameters)) + uploadMillis(updateBytes);
+        long margin = mixed ? Math.max(sharing * training, hasFloor ? 0 : vote) : 0;
+        return new Quorum(
+                Math.min(law.get(Parameter.LONGEST_PHASE), plain.graceMillis() + margin),
+                plain.trainingMillis(),
+                hasFloor ? Math.min(deadlines.sealMillis(), vote) : 0);
     }
 
     /** The time in which every solver fetches every update, from a node with 1 Gbit/s. */

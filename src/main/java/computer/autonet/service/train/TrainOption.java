@@ -86,6 +86,7 @@ public record TrainOption<T>(
     public static final TrainOption<List<String>> MEMBER = term("--member", List.of());
     public static final TrainOption<Boolean> CONFIDENTIAL = term("--confidential", false);
     public static final TrainOption<Long> PHASE_SECONDS = term("--phase-seconds", null);
+    public static final TrainOption<Double> WORKER_SPEED = term("--worker-speed", null);
     public static final TrainOption<Boolean> WAIT_FOR_WORKERS = other("--wait-for-workers", false);
     public static final TrainOption<String> RESUME = other("--resume", null);
     public static final TrainOption<Path> FEDERATION = other("--federation", null);

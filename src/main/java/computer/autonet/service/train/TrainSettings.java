@@ -32,6 +32,7 @@ public final class TrainSettings {
             TrainOption.DETACH,
             TrainOption.RESUME,
             TrainOption.PHASE_SECONDS,
+            TrainOption.WORKER_SPEED,
             TrainOption.COURT,
             TrainOption.CHALLENGE_WINDOW,
             TrainOption.WAIT_FOR_WORKERS);

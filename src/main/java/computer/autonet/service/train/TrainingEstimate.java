@@ -154,6 +154,7 @@ final class TrainingEstimate {
         quote.reportProposerPay(listener);
         quote.reportReserve(listener);
         quote.reportStake(listener);
+        quote.reportSpeed(listener);
         listener.line("upload     %,d bytes to a network", uploadBytes);
         listener.line("advice     %s", advice());
         refusal.map(UserError::getMessage)
@@ -169,6 +170,7 @@ final class TrainingEstimate {
                 .with("update pay", pay)
                 .with("proposer pay", quote.proposerPay())
                 .with("solver stake", quote.solverStake())
+                .with("speed", quote.ownSpeed())
                 .with("upload bytes", uploadBytes)
                 .with("network gains", speedup() >= MIN_GAIN)
                 .with("advice", advice())

@@ -6,20 +6,18 @@ import static computer.autonet.service.train.RoundWork.MIN_PHASE_MILLIS;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
-import computer.autonet.engine.work.training.BoostingTime;
-import computer.autonet.engine.work.training.HiddenTaskTime;
+import computer.autonet.engine.work.training.DutyTimes;
 import computer.autonet.engine.work.training.OpenedTrace;
 import computer.autonet.engine.work.training.Recipes;
 import computer.autonet.ml.data.dataset.ImportedData;
-import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.learning.Aggregation;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.TaskProposers;
 import computer.autonet.protocol.task.BestRound;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,8 +45,8 @@ record TrainingJob(
         CHECKED
     }
 
-    /** Multiply-adds per millisecond of a slow machine. */
-    private static final long EVALUATION_SPEED = 5_000_000;
+    /** Multiply-adds per millisecond that workers of releases before rules version 4 assume for their own forward passes. */
+    private static final long EARLIER_FORWARD_SPEED = 5_000_000;
 
     private static final int MIN_PATIENCE = 3;
 
@@ -160,17 +158,11 @@ record TrainingJob(
 
     /** Such a model may compute each example's embedding once and cache it, which a timed step does not show. */
     boolean hasFrozenEncoder() {
-        return !initial.frozen().isEmpty() && !LanguageModels.generatesText(initial.manifest());
+        return DutyTimes.embeds(initial.manifest());
     }
 
-    /** A round's work from the time of a step, with a slow machine's time for forward passes and for growing trees. */
-    RoundWork work(Duration step) {
-        long embedded = hasFrozenEncoder() ? Math.min(shardSize(), (long) plan.steps() * plan.batch()) : 0;
-        return work(
-                step.multipliedBy(plan.steps()).toMillis()
-                        + evaluationMillis(embedded)
-                        + BoostingTime.millis(initial.manifest(), shardSize(), plan.steps()),
-                evaluationMillis(data.validation().count()));
+    RoundWork work(DutyTimes times) {
+        return work(times.trainingMillis(), times.validationMillis());
     }
 
     RoundWork work(long trainingMillis, long validationMillis) {
@@ -185,28 +177,35 @@ record TrainingJob(
                 initial.manifest().maxBytes(shardSize()));
     }
 
-    private int shardSize() {
+    int shardSize() {
         return Math.toIntExact(data.trainingCount() / data.shards().size());
     }
 
-    PhaseTimes deadlines(Duration step, int sharing, Law law) {
-        PhaseTimes times =
-                mode == Mode.PLAIN ? plainDeadlines(step) : work(step).deadlines(sharing, law);
+    PhaseTimes deadlines(DutyTimes times, int sharing, Law law) {
+        RoundWork work = RulesFeature.VOTING_TIME.isEnacted(law) ? work(times) : workOfEarlierReleases(times);
+        PhaseTimes phases = mode == Mode.PLAIN ? plainDeadlines(work) : work.deadlines(sharing, law);
         return proposers
-                .map(terms -> RoundWork.withHiddenTasks(times, new HiddenTaskTime(terms, step, plan.batch()), law))
-                .orElse(times);
+                .map(terms -> RoundWork.withHiddenTasks(phases, times.hiddenTasks(terms), law))
+                .orElse(phases);
     }
 
-    /** Workers of earlier releases stake only if the deadlines allow for a pass over each shard. */
-    private PhaseTimes plainDeadlines(Duration step) {
-        long training = step.multipliedBy(plan.steps()).toMillis() + evaluationMillis(shardSize());
-        long commit = Math.max(MIN_PHASE_MILLIS, MARGIN * training * solvers);
-        long vote = commit
-                + MARGIN * (solvers + 3L) * evaluationMillis(data.validation().count());
+    /** Their workers stake only if the deadlines allow for forward passes at a fixed speed, in plain projects over a whole shard. */
+    private RoundWork workOfEarlierReleases(DutyTimes times) {
+        long embedded = hasFrozenEncoder() ? Math.min(shardSize(), (long) plan.steps() * plan.batch()) : 0;
+        return work(
+                times.trainingMillis() + earlierForwardMillis(mode == Mode.PLAIN ? shardSize() : embedded),
+                Math.max(
+                        times.validationMillis(),
+                        earlierForwardMillis(data.validation().count())));
+    }
+
+    private PhaseTimes plainDeadlines(RoundWork work) {
+        long commit = Math.max(MIN_PHASE_MILLIS, MARGIN * work.trainingMillis() * solvers);
+        long vote = commit + MARGIN * (solvers + 3L) * work.validationMillis();
         return new PhaseTimes(MIN_PHASE_MILLIS, commit, commit, vote, MIN_PHASE_MILLIS, MIN_PHASE_MILLIS);
     }
 
-    private long evaluationMillis(long examples) {
-        return examples * initial.manifest().costPerExample() / EVALUATION_SPEED;
+    private long earlierForwardMillis(long examples) {
+        return examples * initial.manifest().costPerExample() / EARLIER_FORWARD_SPEED;
     }
 }

@@ -6,8 +6,8 @@ import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.client.BlobCipher;
+import computer.autonet.engine.work.training.DutyTimes;
 import computer.autonet.engine.work.training.EncryptedModels;
-import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.RulesFeature;
@@ -20,15 +20,14 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.project.SamplingBond;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.Quorum;
 import computer.autonet.protocol.task.Safeguards;
 import computer.autonet.protocol.task.ScalingTerms;
 import java.math.BigInteger;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -36,14 +35,14 @@ import java.util.function.Predicate;
  *
  * @param members empty if the data is public
  * @param phases deadlines that replace those derived from the work
- * @param stepTime the owner's time for a step. Empty on the embedded network, where the models must not depend on time or chance.
+ * @param reference empty on the embedded network, where the models must not depend on time or chance.
  * @param confidential whether the models are encrypted to the members too
  */
 record TrainingOffer(
         Amount budget,
         List<Identity> members,
         Optional<PhaseTimes> phases,
-        Optional<Function<TrainingPlan, Duration>> stepTime,
+        Optional<ReferenceMachine> reference,
         Optional<ChallengeTerms> challenges,
         boolean confidential) {
     private static final int ATTEMPTS = 3;
@@ -54,13 +53,17 @@ record TrainingOffer(
             Amount budget,
             List<Identity> members,
             Optional<PhaseTimes> phases,
-            Optional<Function<TrainingPlan, Duration>> stepTime,
+            Optional<ReferenceMachine> reference,
             Optional<ChallengeTerms> challenges) {
-        this(budget, members, phases, stepTime, challenges, false);
+        this(budget, members, phases, reference, challenges, false);
     }
 
     boolean isLocal() {
-        return stepTime.isEmpty();
+        return reference.isEmpty();
+    }
+
+    Optional<Double> namedSpeed() {
+        return reference.flatMap(ReferenceMachine::namedSpeed);
     }
 
     /** The rewards among which the budget is divided: one for each round, and the reserve. Local test tokens add it on top. */
@@ -72,7 +75,10 @@ record TrainingOffer(
     String tag(Hash work) {
         return Commitment.tagged(confidential ? "autonet/confidential-offer/1" : "autonet/train-offer/1")
                 .with(work)
-                .with(budget.toString())
+                .with(budget
+                        + namedSpeed()
+                                .map(speed -> " at " + Double.toHexString(speed))
+                                .orElse(""))
                 .with(challenges
                         .map(terms -> terms.court() + " " + terms.windowMillis())
                         .orElse(""))
@@ -106,24 +112,45 @@ record TrainingOffer(
     /** The same for a model that is stored with this cipher. */
     ProjectTerms terms(
             String name, TrainingJob job, OwnerData data, BlobCipher cipher, int paidRounds, int sharing, Law law) {
+        ProjectTerms draft = terms(name, job, data, cipher, paidRounds, sharing, Optional.empty(), law);
+        // A vote's time depends on the samples, which the budget decides.
+        return reference
+                .map(machine -> machine.times(job))
+                .map(times -> job.work(times)
+                        .quorum(
+                                sharing,
+                                draft.phases(),
+                                times.usualVoteMillis(draft),
+                                namedSpeed().isPresent(),
+                                law))
+                .map(quorum -> terms(name, job, data, cipher, paidRounds, sharing, Optional.of(quorum), law))
+                .orElse(draft);
+    }
+
+    private ProjectTerms terms(
+            String name,
+            TrainingJob job,
+            OwnerData data,
+            BlobCipher cipher,
+            int paidRounds,
+            int sharing,
+            Optional<Quorum> quorum,
+            Law law) {
         Recipe recipe =
                 EncryptedModels.storedPlan(job.plan(), job.initial(), cipher).toRecipe();
         BlobId initial = EncryptedModels.storedId(job.initial().parameters(), cipher);
-        Optional<Duration> step = stepTime.map(timer -> timer.apply(job.plan()));
-        PhaseTimes deadlines = phases.orElseGet(() -> job.deadlines(step.orElseThrow(), sharing, law));
+        Optional<DutyTimes> times = reference.map(machine -> machine.times(job));
+        PhaseTimes deadlines = phases.orElseGet(() -> job.deadlines(times.orElseThrow(), sharing, law));
         OwnerData scheduled = data.withSchedule(isLocal(), job.decays()).withProposers(job.proposers());
-        long joiningMillis = step.filter(time -> members.isEmpty() && RulesFeature.JOINING_TIME.isEnacted(law))
+        long joiningMillis = times.filter(time -> members.isEmpty() && RulesFeature.JOINING_TIME.isEnacted(law))
                 .map(time -> job.work(time).joiningMillis(law))
                 .orElse(0L);
         boolean headStart = RulesFeature.HEAD_START.isEnacted(law)
                 && sharing == 1
-                && step.filter(time -> gainsFromHeadStart(job, time)).isPresent();
+                && times.filter(time -> gainsFromHeadStart(job, time)).isPresent();
         OwnerData complete = job.mode() == TrainingJob.Mode.PLAIN
                 ? scheduled
-                : scheduled.with(new ScalingTerms(
-                                job.plan().optimization(),
-                                job.hasCheckers(),
-                                step.map(time -> job.work(time).quorum(sharing, deadlines, law)))
+                : scheduled.with(new ScalingTerms(job.plan().optimization(), job.hasCheckers(), quorum)
                         .with(job.bestRound())
                         .withJoiningTime(joiningMillis)
                         .withHeadStart(headStart));
@@ -150,10 +177,11 @@ record TrainingOffer(
         return priced.apply(reward, 0);
     }
 
-    /** AHEAD-07. The deadlines' time for a validation is an upper bound, so a forward pass counts as a third of a timed step. */
-    private static boolean gainsFromHeadStart(TrainingJob job, Duration step) {
-        RoundWork bound = job.work(step);
-        long validation = step.multipliedBy(job.data().validation().count())
+    /** AHEAD-07. A timed validation ignores caches, so a forward pass counts as at most a third of a timed step. */
+    private static boolean gainsFromHeadStart(TrainingJob job, DutyTimes times) {
+        RoundWork bound = job.work(times);
+        long validation = times.step()
+                .multipliedBy(job.data().validation().count())
                 .dividedBy(3L * job.plan().batch())
                 .toMillis();
         return job.hasCheckers()

@@ -3,6 +3,8 @@ package computer.autonet.service.train;
 import computer.autonet.base.Amount;
 import computer.autonet.client.BlobCipher;
 import computer.autonet.codec.RefusalWording;
+import computer.autonet.engine.work.training.DutyTimes;
+import computer.autonet.engine.work.training.TimeLimit;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
@@ -14,6 +16,7 @@ import computer.autonet.protocol.project.TaskProposers;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Report;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -80,6 +83,15 @@ record TrainingQuote(TrainingOrder order, TrainingOffer offer, KnownWorkers work
         }
     }
 
+    /** The owner's machine, in training examples per second. */
+    Optional<Double> ownSpeed() {
+        return offer.reference().map(machine -> machine.ownTimes(order.first()).speed());
+    }
+
+    void reportSpeed(TrainingListener listener) {
+        offer.reference().ifPresent(machine -> listener.line("speed      %s", machine.describe(order.first())));
+    }
+
     void reportStake(TrainingListener listener) {
         listener.line(
                 "stake      a solver needs %s ATN per project", solverStake().briefUp());
@@ -90,12 +102,13 @@ record TrainingQuote(TrainingOrder order, TrainingOffer offer, KnownWorkers work
     /** The first reason why the order cannot be filled. */
     Optional<UserError> refusal(boolean waitsForWorkers) {
         if (order.first().mode() == TrainingJob.Mode.PLAIN) {
-            return treesNotEnacted().or(this::unfitTerms);
+            return treesNotEnacted().or(this::unfitTerms).or(this::unfitSpeed);
         }
         ProjectTerms terms = draft(order.first());
         return tooFewMembers(terms)
                 .or(() -> tooLittlePay(terms))
                 .or(this::unfitTerms)
+                .or(this::unfitSpeed)
                 .or(() -> waitsForWorkers
                         ? Optional.empty()
                         : workers.shortage(terms, order.jobs().size(), law));
@@ -132,6 +145,26 @@ record TrainingQuote(TrainingOrder order, TrainingOffer offer, KnownWorkers work
                         refusal.code().name(),
                         RefusalWording.plain(refusal.detail()),
                         RefusalWording.plain(refusal.remedy())));
+    }
+
+    /** WORK-33: --phase-seconds or the law's longest phase can be too short for the named speed. */
+    private Optional<UserError> unfitSpeed() {
+        return offer.namedSpeed()
+                .filter(speed -> !order.jobs().stream().allMatch(this::admitsReference))
+                .map(speed -> new UserError(
+                        "FLAG_INVALID",
+                        "a worker that trains " + DutyTimes.describe(speed) + " needs more time than "
+                                + (offer.phases().isPresent() ? "--phase-seconds" : "the network's longest phase")
+                                + " allows",
+                        "raise --worker-speed, or lower --steps"));
+    }
+
+    private boolean admitsReference(TrainingJob job) {
+        ProjectTerms terms = draft(job);
+        DutyTimes times = offer.reference().orElseThrow().times(job);
+        return Arrays.stream(Role.values())
+                .flatMap(role -> TimeLimit.ofComputation(terms, role, times).stream())
+                .noneMatch(TimeLimit::isMissed);
     }
 
     private Optional<UserError> tooFewMembers(ProjectTerms terms) {

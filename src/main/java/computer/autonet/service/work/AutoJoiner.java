@@ -201,6 +201,11 @@ public final class AutoJoiner implements AutoCloseable {
             if (part.started.isEmpty()) {
                 stakes.forget(id);
             }
+            part.started.forEach((member, participant) -> {
+                if (participant.isTooSlow()) {
+                    stakes.forget(id, member);
+                }
+            });
             if (nowMillis >= part.nextReviewMillis) {
                 due.add(id);
             }

@@ -80,4 +80,9 @@ final class StakeBudget {
     void forget(ProcessId project) {
         granted.keySet().removeIf(place -> place.holder().equals(project));
     }
+
+    /** The same for one participant. */
+    void forget(ProcessId project, MemberKey member) {
+        granted.remove(new Place(project, member));
+    }
 }

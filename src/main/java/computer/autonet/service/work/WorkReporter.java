@@ -4,6 +4,7 @@ import computer.autonet.base.Durations;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.engine.work.training.DutyTimes;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.protocol.committee.CommitteeCommand;
@@ -60,7 +61,13 @@ public final class WorkReporter implements WorkListener {
                     report -> report.with("who", name).with("since", since.toString()));
             return;
         }
-        // These three say nothing about whether a trouble is over.
+        // These four say nothing about whether a trouble is over.
+        if (event instanceof WorkEvent.Timed timed) {
+            if (acts || timed.risk().isPresent()) {
+                speed(name, timed);
+            }
+            return;
+        }
         if (event instanceof WorkEvent.Locking locking) {
             announce(name, role, locking);
             return;
@@ -149,6 +156,19 @@ public final class WorkReporter implements WorkListener {
                         .with("amount", lock.stake())
                         .with("lock millis", lock.lockMillis())
                         .with("until", until));
+    }
+
+    private void speed(String who, WorkEvent.Timed timed) {
+        console.say(
+                "speed",
+                who + " in " + timed.project().hash().brief() + ": " + DutyTimes.describe(timed.speed())
+                        + timed.risk()
+                                .map(why -> "; it may be late and unpaid, because " + why)
+                                .orElse(""),
+                report -> report.with("who", who)
+                        .with("project", timed.project())
+                        .with("speed", timed.speed())
+                        .with("risk", timed.risk()));
     }
 
     private void idle(String who, ProcessId project, String why) {

@@ -4,6 +4,7 @@ import computer.autonet.client.Timer;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.service.train.TinyOrders;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -20,6 +21,7 @@ final class VirtualTrainer {
                 new Class<?>[] {Trainer.class},
                 (proxy, method, arguments) -> switch (method.getName()) {
                     case "withBlobs" -> proxy;
+                    case "exampleTime" -> CompletableFuture.completedFuture(Duration.ZERO);
                     case "stepTime" -> CompletableFuture.completedFuture(TinyOrders.STEP_TIME);
                     default -> delayed(method.invoke(real, arguments), timer);
                 });

@@ -59,6 +59,11 @@ public class SoftmaxTrainer implements Trainer {
     /** What it says that a step takes. */
     public volatile Duration stepTime = Duration.ZERO;
 
+    public volatile Duration exampleTime = Duration.ofNanos(10_000);
+
+    /** How often a step was timed. */
+    public final AtomicInteger timings = new AtomicInteger();
+
     final AtomicInteger trainings = new AtomicInteger();
 
     final AtomicInteger measurements = new AtomicInteger();
@@ -210,7 +215,14 @@ public class SoftmaxTrainer implements Trainer {
 
     @Override
     public CompletionStage<Duration> stepTime(TrainingPlan recipe) {
-        return CompletableFuture.completedFuture(stepTime);
+        Duration reported = stepTime;
+        timings.incrementAndGet();
+        return CompletableFuture.completedFuture(reported);
+    }
+
+    @Override
+    public CompletionStage<Duration> exampleTime(TrainingPlan recipe) {
+        return CompletableFuture.completedFuture(exampleTime);
     }
 
     @Override

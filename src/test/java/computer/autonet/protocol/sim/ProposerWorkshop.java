@@ -79,6 +79,7 @@ final class ProposerWorkshop extends OwnerDataWorkshop {
             }
             Object result = switch (method.getName()) {
                 case "withBlobs" -> proxy;
+                case "exampleTime" -> CompletableFuture.completedFuture(Duration.ZERO);
                 case "stepTime" -> CompletableFuture.completedFuture(stepTime);
                 default -> method.invoke(real, arguments);
             };

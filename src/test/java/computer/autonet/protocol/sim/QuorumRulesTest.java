@@ -7,17 +7,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import computer.autonet.base.Identity;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.project.CheckJob;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectEvent;
+import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.sim.ScriptedMember.Conduct;
+import computer.autonet.protocol.task.Quorum;
 import computer.autonet.protocol.task.ScalingTerms;
 import computer.autonet.protocol.task.TaskState;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -147,5 +153,20 @@ class QuorumRulesTest {
         assertThat(project.charged()).doesNotContain(project.coordinators.get(1).key);
         assertThat(project.gain(project.coordinators.get(1).party)).isPositive();
         assertThat(project.gain(project.coordinators.get(0).party)).isNotPositive();
+    }
+
+    @Test
+    void quorum07AFloorForVotesNeedsVersion4AndMustFitTheTimeToVote() {
+        LongFunction<ProjectTerms> withFloor = millis ->
+                terms(1, 2, new ScalingTerms(0, 0, false, true, Optional.of(new Quorum(1_000, 0, millis))), 0, REWARD);
+        Law law = ScriptedProject.LAW.with(Parameter.RULES_VERSION, 4);
+        long longest = withFloor.apply(0).phases().sealMillis();
+
+        assertThat(withFloor.apply(longest).unfit(law)).isEmpty();
+        assertThat(withFloor.apply(1).unfit(ScriptedProject.LAW).orElseThrow().remedy())
+                .contains("rules-version=4");
+        assertThat(List.of(-1L, longest + 1))
+                .map(millis -> withFloor.apply(millis).unfit(law).orElseThrow().detail())
+                .allMatch(detail -> detail.contains("time for a vote"));
     }
 }

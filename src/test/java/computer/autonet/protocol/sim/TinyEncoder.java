@@ -66,6 +66,7 @@ final class TinyEncoder {
     static Trainer onVirtualTime(BlobSource source) {
         InvocationHandler handler = (proxy, method, arguments) -> switch (method.getName()) {
             case "withBlobs" -> onVirtualTime((BlobSource) arguments[0]);
+            case "exampleTime" -> CompletableFuture.completedFuture(Duration.ZERO);
             case "stepTime" -> CompletableFuture.completedFuture(Duration.ofSeconds(1));
             default ->
                 method.getReturnType() == CompletionStage.class

@@ -5,6 +5,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.cli.train.TrainRuns;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.port.training.ModelTiming;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.law.Law;
 import java.nio.file.Path;
@@ -49,12 +50,16 @@ final class PenguinOrders implements AutoCloseable {
                 .order();
     }
 
+    static ReferenceMachine machine(Duration step) {
+        return new ReferenceMachine(plan -> new ModelTiming(step, Duration.ZERO), Optional.empty());
+    }
+
     static TrainingOffer offer(String budget) {
         return new TrainingOffer(
                 Amount.parseTokens(budget),
                 List.of(),
                 Optional.empty(),
-                Optional.of(plan -> Duration.ofMillis(1)),
+                Optional.of(machine(Duration.ofMillis(1))),
                 Optional.empty());
     }
 

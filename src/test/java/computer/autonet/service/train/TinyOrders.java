@@ -60,7 +60,11 @@ public final class TinyOrders {
                     .prepare(settings.get(TrainOption.DATA), new JobPlanner(settings), JobPlanner.Scaling.ON)
                     .order();
             var offer = new TrainingOffer(
-                    settings.budget(), List.of(), Optional.empty(), Optional.of(plan -> STEP_TIME), Optional.empty());
+                    settings.budget(),
+                    List.of(),
+                    Optional.empty(),
+                    Optional.of(PenguinOrders.machine(STEP_TIME)),
+                    Optional.empty());
             var quote = new TrainingQuote(order, offer, KnownWorkers.NONE, await(client, client.law()));
             ImportedData table = order.first().data();
             OwnerData data = await(

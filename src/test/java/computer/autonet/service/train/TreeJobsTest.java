@@ -72,8 +72,9 @@ class TreeJobsTest {
         TrainingJob job = PenguinOrders.flags(TREES).job(small.initial(), large, JobPlanner.Scaling.ON);
 
         assertThat(job.rounds() * job.solvers()).isGreaterThanOrEqualTo(100);
-        assertThat(job.work(Duration.ZERO).trainingMillis())
-                .isGreaterThan(100 * small.work(Duration.ZERO).trainingMillis());
+        assertThat(PenguinOrders.machine(Duration.ZERO).times(job).trainingMillis())
+                .isGreaterThan(
+                        100 * PenguinOrders.machine(Duration.ZERO).times(small).trainingMillis());
     }
 
     @Test

@@ -26,7 +26,6 @@ import computer.autonet.port.keys.Keys;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelSpec;
-import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.committee.CommitteeState;
@@ -51,11 +50,13 @@ import computer.autonet.testkit.TinyProject;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -102,7 +103,7 @@ class JoiningTest {
 
     private final Local local = new Local();
     private final StringWriter printed = new StringWriter();
-    private final Trainer trainer = new SoftmaxTrainer(ForkJoinPool.commonPool());
+    private final SoftmaxTrainer trainer = new SoftmaxTrainer(ForkJoinPool.commonPool());
     private InMemoryNetwork network;
     private NetworkClient client;
     private Console console;
@@ -238,6 +239,25 @@ class JoiningTest {
         assertThat(printed.toString())
                 .contains(unfunded.hash().brief() + ": its escrow", cheap.hash().brief() + ": it pays 3.5");
         awaitBalance(900);
+    }
+
+    @Test
+    void work25AProjectThatIsTooFastForTheMachineLeavesItsStakeForAnother() {
+        trainer.stepTime = Duration.ofMinutes(1);
+        ProcessId tooFast = project(100, 100);
+        AutoJoiner joiner = joiner("0", "100");
+        joiner.scan(0);
+        Patience.await("a timing", 10, () -> trainer.timings.get() > 0);
+
+        trainer.stepTime = Duration.ZERO;
+        ProcessId other = project(100, 100, 3);
+        var now = new AtomicLong(MINUTE);
+        Patience.await("a stake", 20, () -> {
+            joiner.scan(now.addAndGet(100));
+            return !state(other).roster().isEmpty();
+        });
+
+        assertThat(state(tooFast).roster()).isEmpty();
     }
 
     @Test

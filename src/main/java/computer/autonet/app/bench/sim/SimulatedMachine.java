@@ -73,6 +73,11 @@ public final class SimulatedMachine implements Timer {
         slowdown = factor;
     }
 
+    /** The time that {@link #compute} takes for this cost. */
+    public Duration timeFor(Duration cost) {
+        return cost.multipliedBy(slowdown);
+    }
+
     /** Stops the machine for good, without notice. */
     public void stop() {
         processor.stop();

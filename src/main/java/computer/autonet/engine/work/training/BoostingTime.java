@@ -27,6 +27,13 @@ public final class BoostingTime {
                 .orElse(0L);
     }
 
+    /** The time to score rows with a full ensemble, which a timed model does not have yet; 0 for a model without trees. */
+    static double scoringMillis(ModelDefinition model, double rows) {
+        return BoostedFamily.shapeOf(model)
+                .map(shape -> SCORING_NANOS_PER_ROW * rows * shape.outputs() * shape.capacity() / NANOS_PER_MILLI)
+                .orElse(0.0);
+    }
+
     private static double nanos(TreeEnsemble.Shape shape, long rows, int steps) {
         long cells = rows * shape.inputs();
         double tree = GRADIENT_NANOS_PER_ROW * rows

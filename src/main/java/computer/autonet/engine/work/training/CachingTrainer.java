@@ -27,9 +27,6 @@ public final class CachingTrainer implements Trainer {
     /** Parameters that are kept, 64 MiB of them: more than a round of ordinary models has. */
     private static final long MOST_KEPT = 1 << 24;
 
-    /** Participants of one project join at the same time, and most projects have a standard recipe. */
-    private static final long RECIPES_KEPT = 16;
-
     private record Run(TrainingPlan plan, BlobId base, BlobId examples) {}
 
     private record Segment(TrainingPlan plan, Hash from, BlobId examples) {}
@@ -40,7 +37,6 @@ public final class CachingTrainer implements Trainer {
 
     private final Memoizer<Run, Trained> runs;
 
-    private final Memoizer<TrainingPlan, Duration> stepTimes;
     private final AtomicInteger jobs;
 
     public CachingTrainer(Trainer trainer) {
@@ -53,7 +49,6 @@ public final class CachingTrainer implements Trainer {
         this.segments = new Memoizer<>(capacity, segment -> 3L * segment.end().parameters().length);
         long room = Math.max(1, capacity);
         this.runs = new Memoizer<>(room, trained -> Math.min(room, trained.parameters().length));
-        this.stepTimes = new Memoizer<>(RECIPES_KEPT, time -> 1);
         this.jobs = new AtomicInteger();
     }
 
@@ -61,7 +56,6 @@ public final class CachingTrainer implements Trainer {
         this.trainer = trainer;
         this.segments = caches.segments;
         this.runs = caches.runs;
-        this.stepTimes = caches.stepTimes;
         this.jobs = caches.jobs;
     }
 
@@ -138,7 +132,12 @@ public final class CachingTrainer implements Trainer {
 
     @Override
     public CompletionStage<Duration> stepTime(TrainingPlan recipe) {
-        return stepTimes.get(recipe.withSeed(0), () -> counted(trainer.stepTime(recipe)));
+        return counted(trainer.stepTime(recipe));
+    }
+
+    @Override
+    public CompletionStage<Duration> exampleTime(TrainingPlan recipe) {
+        return counted(trainer.exampleTime(recipe));
     }
 
     @Override

@@ -1,16 +1,10 @@
 package computer.autonet.engine.work.training;
 
 import computer.autonet.port.training.EncodedExamples;
-import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
-import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.protocol.project.Recipe;
-import computer.autonet.protocol.project.RoundPolicies;
-import computer.autonet.protocol.role.Role;
-import computer.autonet.protocol.task.VerificationPolicy;
 import java.util.Collection;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -29,15 +23,17 @@ import java.util.stream.IntStream;
 public record DatasetSize(double shard, double validation, double stepFactor) {
     public static final DatasetSize NONE = new DatasetSize(0, 0, 1);
 
-    /** Multiply-adds per millisecond that are assumed of any machine: a fraction of what one core does. */
-    private static final long FORWARD_SPEED = 5_000_000;
-
     /**
      * The costs of a shard's examples.
      *
      * @param drawn the mean cost of a drawn example. Steps may prefer one level of tasks (GRPO-06), so it is the costliest level's
      */
     record Costs(double sum, double max, double drawn) {}
+
+    /** The size of these sets, under a seed that the network draws. */
+    public static DatasetSize of(ModelDefinition model, List<? extends Examples> shards, Examples validation) {
+        return of(shards.stream().map(shard -> costs(model, shard)).toList(), costs(model, validation), false);
+    }
 
     /** @param ownerChoosesSeed if so, it can arrange that the longest texts are drawn */
     static DatasetSize of(List<Costs> shards, Costs validation, boolean ownerChoosesSeed) {
@@ -69,26 +65,5 @@ public record DatasetSize(double shard, double validation, double stepFactor) {
                             .reduce(0, Math::max));
         }
         return new Costs(examples.count(), 1, 1);
-    }
-
-    /**
-     * The time for a round's forward passes. A frozen encoder makes one over the examples that a training draws, which timed steps do
-     * not show, and trees pass over the shard. A seat may also validate the base, each group of updates and two averages (OWNED-15).
-     */
-    public long forwardMillis(ProjectTerms terms, Role role) {
-        Recipe recipe = terms.recipe();
-        boolean encodes = Recipes.model(recipe) instanceof ModelManifest manifest
-                && !manifest.frozen().isEmpty()
-                && !(manifest.schema().target() instanceof ExampleSchema.NextToken);
-        double encoded = encodes ? Math.min(shard, stepFactor * recipe.steps() * recipe.batch()) : 0;
-        VerificationPolicy verification = RoundPolicies.verification(terms);
-        int replays = verification.seatsReplay() ? terms.solvers() : 1;
-        double examples = role == Role.SOLVER
-                ? encoded
-                : replays * encoded + (AverageSelector.groups(verification, terms.solvers()) + 3) * validation;
-
-        long boosting = (role == Role.SOLVER ? 1 : replays)
-                * BoostingTime.millis(Recipes.model(recipe), (long) shard, recipe.steps());
-        return boosting + (long) (examples * terms.recipe().forwardCost() / FORWARD_SPEED);
     }
 }

@@ -118,6 +118,11 @@ final class DecryptingTrainer implements Trainer {
     }
 
     @Override
+    public CompletionStage<Duration> exampleTime(TrainingPlan recipe) {
+        return trainer.exampleTime(plan(recipe));
+    }
+
+    @Override
     public CompletionStage<Void> warmUp() {
         return trainer.warmUp();
     }

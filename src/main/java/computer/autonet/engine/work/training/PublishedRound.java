@@ -107,20 +107,6 @@ record PublishedRound(
                         "challenge the average of the round before"));
     }
 
-    /** The time to grow a solver's trees again, estimated from the size of its shard; 0 for other models. */
-    long boostingMillis(Identity solver) {
-        if (!terms().safeguardsOrNone().aggregation().appendsTrees()) {
-            return 0;
-        }
-        int bytes = blob(terms().shardOf(solver), ShardCodec.maxBytes(model()))
-                .map(shard -> shard.length)
-                .orElse(0);
-        return BoostingTime.millis(
-                model(),
-                bytes / (Float.BYTES + model().schema().input().maxBytes()),
-                terms().recipe().steps());
-    }
-
     Optional<byte[]> ciphertext(Update update) {
         return blob(update.ciphertext(), Recipes.updateFormat(terms()).updateSize(parameterCount()));
     }

@@ -1,10 +1,13 @@
 package computer.autonet.engine.work.training;
 
 import computer.autonet.base.Causes;
+import computer.autonet.base.Hash;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
 import computer.autonet.engine.challenge.ChallengeExaminer;
 import computer.autonet.engine.challenge.Examination;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.ModelTiming;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.challenge.ChallengeOutcome;
@@ -46,7 +49,7 @@ public final class RoundAuditor {
         if (work.solver().isEmpty()) {
             return examineAverage(round, needed -> needed.compareTo(limit) <= 0);
         }
-        Duration needed = replayTime(round, work);
+        Duration needed = replayTime(round, work, challenge.dataKey());
         return needed.compareTo(limit) > 0
                 ? Examination.of(
                         ChallengeOutcome.UNDECIDED,
@@ -54,11 +57,16 @@ public final class RoundAuditor {
                 : audit(round, work).examine(challenge);
     }
 
-    private Duration replayTime(PublishedRound round, ContestedWork work) {
+    /** WORK-25. The time of a built-in network does not depend on its data. */
+    private Duration replayTime(PublishedRound round, ContestedWork work, Optional<Hash> dataKey) {
         TrainingPlan plan = Recipes.toTrainer(round.terms().recipe());
-        return await(round.trainer().stepTime(plan))
-                .multipliedBy(work.segment() == 0 ? plan.steps() : plan.segmentSteps())
-                .plusMillis(round.boostingMillis(work.solver().orElseThrow()));
+        DatasetSize size =
+                plan.model() instanceof ModelManifest ? audit(round, work).dataSize(dataKey) : DatasetSize.NONE;
+        var timing = new ModelTiming(
+                await(round.trainer().stepTime(plan)),
+                DutyTimes.embeds(plan.model()) ? await(round.trainer().exampleTime(plan)) : Duration.ZERO);
+        return Duration.ofMillis(new DutyTimes(plan, size, timing)
+                .replayMillis(work.segment() == 0 ? plan.steps() : plan.segmentSteps()));
     }
 
     /** CHAL-10: restores lost inputs if there is time, so that they cannot shield a false average. */
@@ -74,8 +82,9 @@ public final class RoundAuditor {
                 .filter(update -> round.ciphertext(update).isEmpty())
                 .map(update -> ContestedWork.update(round.task(), update.solver()))
                 .toList();
-        if (!affordable.test(
-                lost.stream().map(work -> replayTime(round, work)).reduce(Duration.ZERO, Duration::plus))) {
+        if (!affordable.test(lost.stream()
+                .map(work -> replayTime(round, work, Optional.empty()))
+                .reduce(Duration.ZERO, Duration::plus))) {
             return found;
         }
         lost.forEach(work -> audit(round, work).restore());

@@ -16,6 +16,7 @@ import computer.autonet.protocol.project.ProjectAccess;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
 import computer.autonet.protocol.task.Update;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -73,6 +74,12 @@ public final class SharedResults {
 
     /** The size of each data set that passed all checks. */
     final Memoizer<ProcessId, DatasetSize> checkedDatasets = new Memoizer<>(MOST_APPRAISALS, size -> 1);
+
+    /** @param repeat 0 for the first timing of this project's model */
+    record TimingRun(ProcessId project, int repeat) {}
+
+    final Memoizer<TimingRun, Duration> stepTimes = new Memoizer<>(MAX_TASKS, time -> 1);
+    final Memoizer<TimingRun, Duration> exampleTimes = new Memoizer<>(MAX_TASKS, time -> 1);
 
     /** One round's average is the next round's base, so it is measured once. */
     final Memoizer<Validated, Trainer.Measured> validations =

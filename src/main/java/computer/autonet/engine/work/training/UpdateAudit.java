@@ -262,6 +262,14 @@ final class UpdateAudit {
     }
 
     /** Applies {@code use} to the data, or {@code fault} to the finding that its absence leads to. */
+    /** The size of the solver's data; none if it cannot be read, in which case nothing is replayed. */
+    DatasetSize dataSize(Optional<Hash> disclosed) {
+        return withData(
+                disclosed,
+                fault -> DatasetSize.NONE,
+                data -> DatasetSize.of(round.model(), List.of(data.examples()), data.examples()));
+    }
+
     private <T> T withData(Optional<Hash> disclosed, Function<Examination, T> fault, Function<AuditData, T> use) {
         return source.withAuditData(round, claim.update(), share, disclosed, fault, use);
     }

@@ -193,6 +193,12 @@ record GrpoModel(TrainableModel language, GroupSampler sampler, ExampleSchema sc
     }
 
     @Override
+    public Duration slowestAnswer(Function<TrainableModel, Duration> timer) {
+        return timer.apply(new GrpoModel(language, sampler.inWorstCase(), schema))
+                .plus(Environment.slowestCall(sampler.settings().gas()));
+    }
+
+    @Override
     public float[][] predict(float[] parameters, EncodedExamples inputs) {
         throw new TrainingException(
                 TrainingException.Reason.EXAMPLES_MISMATCH,

@@ -159,6 +159,21 @@ class GrpoFamilyTest {
     }
 
     @Test
+    void grpo08AValidationTaskIsTimedAndAllowedAllTheGas() {
+        SavedModel saved = SampleGrpo.model();
+
+        Duration task = DispatchingTrainer.withLazyPyTorch(1)
+                .withBlobs(saved.frozenSource())
+                .exampleTime(new TrainingPlan(saved.manifest(), 1, 10, 3, 1_000))
+                .toCompletableFuture()
+                .join();
+
+        assertThat(task)
+                .isGreaterThan(Environment.slowestCall(
+                        GrpoSettings.of(saved.manifest()).gas()));
+    }
+
+    @Test
     void grpo08AStepIsTimedWithAnswersOfFullLengthAndAllTheGas() {
         SavedModel saved = SampleGrpo.model();
         var plan = new TrainingPlan(saved.manifest(), 1, 10, 3, 1_000);

@@ -1,0 +1,120 @@
+package computer.autonet.engine.work.training;
+
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.ModelTiming;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.project.TaskProposers;
+import computer.autonet.protocol.task.VerificationPolicy;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.time.Duration;
+
+/**
+ * How long a machine computes for each duty of a round. Owners derive deadlines from these times, and workers compare their own with
+ * those deadlines (WORK-25).
+ *
+ * @param slowdown multiplies every time; 1 for the machine that was timed
+ */
+public record DutyTimes(TrainingPlan plan, DatasetSize size, ModelTiming timing, double slowdown) {
+    private static final double NANOS_PER_MILLI = 1e6;
+    private static final MathContext SHOWN_DIGITS = new MathContext(3);
+
+    /** The base and the average. */
+    private static final int USUAL_VALIDATIONS = 2;
+
+    public DutyTimes(TrainingPlan plan, DatasetSize size, ModelTiming timing) {
+        this(plan, size, timing, 1);
+    }
+
+    /** Whether a training may begin by embedding its examples, which timed steps find in a cache. */
+    public static boolean embeds(ModelDefinition model) {
+        return model instanceof ModelManifest manifest
+                && !manifest.frozen().isEmpty()
+                && !manifest.schema().hasRewards()
+                && !(manifest.schema().target() instanceof ExampleSchema.NextToken);
+    }
+
+    /** Examples per second over a whole training. */
+    public double speed() {
+        return 1e3 * plan.steps() * plan.batch() / (slowdown * timedMillis(plan.steps()));
+    }
+
+    /** A speed with three significant digits and its unit. */
+    public static String describe(double speed) {
+        return BigDecimal.valueOf(speed)
+                        .round(SHOWN_DIGITS)
+                        .stripTrailingZeros()
+                        .toPlainString() + " examples/s";
+    }
+
+    /** The times of a machine with that speed, assuming that all duties scale alike. */
+    public DutyTimes at(double speed) {
+        return new DutyTimes(plan, size, timing, slowdown * speed() / speed);
+    }
+
+    public Duration step() {
+        return Duration.ofNanos(Math.round(slowdown * timing.step().toNanos()));
+    }
+
+    public long trainingMillis() {
+        return replayMillis(plan.steps());
+    }
+
+    /** The time for some steps of a training, with its passes over the shard. */
+    long replayMillis(long steps) {
+        return Math.round(slowdown * timedMillis(steps));
+    }
+
+    /** At least 1, because a coarse clock can time a small step as 0. */
+    private double timedMillis(long steps) {
+        double embedded = embeds(plan.model()) ? Math.min(size.shard(), size.stepFactor() * steps * plan.batch()) : 0;
+        return Math.max(
+                1,
+                millis(timing.step()) * steps * size.stepFactor()
+                        + embedded * millis(timing.example())
+                        + BoostingTime.millis(plan.model(), (long) size.shard(), (int) steps));
+    }
+
+    /** The time for one model on the validation set. */
+    public long validationMillis() {
+        return Math.round(slowdown
+                * (size.validation() * millis(timing.example())
+                        + BoostingTime.scoringMillis(plan.model(), size.validation())));
+    }
+
+    public HiddenTaskTime hiddenTasks(TaskProposers proposers) {
+        return new HiddenTaskTime(proposers, step(), plan.batch());
+    }
+
+    /** A vote if every update is readable and the average does no harm. */
+    public long usualVoteMillis(ProjectTerms terms) {
+        return voteMillis(terms, RoundPolicies.verification(terms).scope().replayedSteps(), USUAL_VALIDATIONS);
+    }
+
+    /** A vote with every possible replay, which also validates each group of updates and a second average (OWNED-15). */
+    long longestVoteMillis(ProjectTerms terms) {
+        VerificationPolicy verification = RoundPolicies.verification(terms);
+        return voteMillis(
+                terms,
+                verification.maxReplayedSteps(),
+                USUAL_VALIDATIONS + AverageSelector.groups(verification, terms.solvers()) + 1);
+    }
+
+    private long voteMillis(ProjectTerms terms, long stepsPerUpdate, int validations) {
+        boolean replays =
+                stepsPerUpdate > 0 && RoundPolicies.verification(terms).seatsReplay();
+        return (replays ? terms.solvers() * replayMillis(stepsPerUpdate) : 0)
+                + validations * validationMillis()
+                + terms.taskProposers()
+                        .map(proposers -> hiddenTasks(proposers).seatMillis())
+                        .orElse(0L);
+    }
+
+    private static double millis(Duration time) {
+        return time.toNanos() / NANOS_PER_MILLI;
+    }
+}
