@@ -30,6 +30,15 @@ class Jvm:
                 )
         table = (HOME / "jvm-options").read_text(encoding="utf-8")
         self.options = Options(table, words, self._build["java"], os.environ)
+        if "@chained-signals" in self.options.facts:
+            self._preload(HOME / "jre" / "lib" / "libjsig.so")
+
+    def _preload(self, library: Path) -> None:
+        if library.is_file():
+            # LD_PRELOAD cannot quote its separators. Java finds a bare name in its own lib folder.
+            name = library.name if {" ", ":"} & set(str(library)) else str(library)
+            others = self.options.environment.get("LD_PRELOAD")
+            self.options.environment["LD_PRELOAD"] = f"{name}:{others}" if others else name
 
     def command(self, more_jars: Sequence[Path] = ()) -> list[str]:
         """Everything before the main class. More folders come last, so that the class archive still fits."""

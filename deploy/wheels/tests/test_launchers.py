@@ -99,6 +99,16 @@ class Launchers(unittest.TestCase):
         for words in (["train", "my *.csv", "--label=płeć", "", "$(x)"], ["serve"], ["--pipe=1", "--engine=djl"]):
             self.assertEqual(started(self.shell, words), started(self.python, words))
 
+    def test_both_chain_signals_only_for_opencl(self):
+        self.write("jre/lib/libjsig.so", "")
+        self.write("jre/bin/java", '#!/bin/sh\necho "preloads $LD_PRELOAD"\nexit 7\n')
+        for launcher in (self.shell, self.python):
+            for line in ("device check", "train a --engine OpenCL", "--pipe=1 2 --engine=opencl"):
+                started = self.start(*launcher, *line.split(), LD_PRELOAD="libm.so.6")
+                self.assertIn("preloads libjsig.so:libm.so.6", started)
+            for line in ("node", "worker", "train opencl --engine cpu"):
+                self.assertIn("preloads ", self.start(*launcher, *line.split()))
+
     def test_mcp_runs_like_the_pipe(self):
         mcp, pipe = (self.start(*self.shell, "--jvm-options", word, status=0) for word in ("mcp", "--pipe=1"))
         self.assertEqual([line for line in mcp if "stderr" not in line.lower() and line != "-Xlog:disable"], pipe)

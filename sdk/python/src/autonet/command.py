@@ -17,8 +17,8 @@ from .progress import Listener
 
 PathLike = str | os.PathLike[str]
 
-# The launcher chooses the JVM's environment by this flag.
-DJL = "--engine=djl"
+# The launcher chooses the JVM's environment by these flags.
+ENGINES = ("--engine=djl", "--engine=opencl")
 
 
 @dataclass(frozen=True)
@@ -111,7 +111,7 @@ def run(
     """Runs a command with --json, and returns its result. With outputs, predict returns only vectors and warnings."""
     words = [command, "--json", *_flags(program, command, options), "--", *map(_word, arguments)]
     piped = [value for value in (*arguments, *options.values()) if isinstance(value, Piped)]
-    with opened(program, [DJL] if DJL in words else [], progress) as call:
+    with opened(program, [word for word in map(str.lower, words) if word in ENGINES], progress) as call:
         for argument in piped:
             for name, parts in argument.files.items():
                 call.upload(name, parts)

@@ -651,6 +651,17 @@ class ArchitectureTest {
             .because("an adapter needs a rule of its own here that says which vendor it may use");
 
     @ArchTest
+    static final ArchRule noNodeLoadsAnOpenClDriver = noClasses()
+            .that()
+            .resideOutsideOfPackage(ROOT + "ml.training..")
+            .and()
+            .haveNameNotMatching(".*[.](EngineOption|DeviceCommand|TrainingRun)")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching(".*[.](DeviceAdmission|OpenClDevice)")
+            .because("a driver can crash its process (DEVICE-06): use a device through a worker");
+
+    @ArchTest
     static final ArchRule nobodyImportsApp = noClasses()
             .that()
             .resideOutsideOfPackage(ROOT + "app..")

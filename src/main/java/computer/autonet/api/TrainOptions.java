@@ -8,6 +8,7 @@ import computer.autonet.ml.selection.ClassWeighting;
 import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainSettings;
+import computer.autonet.service.train.TrainingEngine;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Session;
 import java.nio.file.Path;
@@ -65,6 +66,19 @@ public final class TrainOptions {
     /** Threads for training. The model does not depend on them. */
     public TrainOptions threads(int value) {
         return with(TrainOption.THREADS, value);
+    }
+
+    /**
+     * {@code cpu}, or the experimental {@code opencl} for LoRA on a GPU. The model does not depend on it. For OpenCL the JVM must
+     * start with the JDK's {@code lib/libjsig.so} in {@code LD_PRELOAD}.
+     */
+    public TrainOptions engine(String name) {
+        return with(TrainOption.ENGINE, choose(TrainOption.ENGINE, name, EnumSet.allOf(TrainingEngine.class)));
+    }
+
+    /** The OpenCL device, by its number in {@code autonet device check}. */
+    public TrainOptions device(int number) {
+        return with(TrainOption.DEVICE, number);
     }
 
     /** The column to predict. */

@@ -18,6 +18,7 @@ import computer.autonet.cli.node.CassandraCommand;
 import computer.autonet.cli.node.ChainCommand;
 import computer.autonet.cli.node.ChallengeCommand;
 import computer.autonet.cli.node.ClusterCommand;
+import computer.autonet.cli.node.DeviceCommand;
 import computer.autonet.cli.node.GrowCommand;
 import computer.autonet.cli.node.JudgeCommand;
 import computer.autonet.cli.node.JudgeModelCommand;
@@ -159,6 +160,7 @@ public final class Main implements Runnable {
         commands.put("cassandra", CassandraCommand::new);
         commands.put("chain", ChainCommand::new);
         commands.put("worker", WorkerCommand::new);
+        commands.put("device", DeviceCommand::new);
         commands.put("watchdog", WatchdogCommand::new);
         commands.put("node", NodeCommand::new);
         commands.put("cluster", ClusterCommand::new);

@@ -189,9 +189,9 @@ public final class WorkerCommand implements Callable<Integer> {
         KeyFiles.Store keys = signer.open(new Pkcs12KeyFiles());
         SigningKey key = keys.signer(signer.name());
         Identity me = key.identity();
-        var trainer = compute.trainer(trainingThreads);
-        ExecutorService threads = Executors.newFixedThreadPool(2, DaemonThreads.named("autonet-work"));
         var console = new Console(output, true);
+        var trainer = compute.trainer(trainingThreads, console);
+        ExecutorService threads = Executors.newFixedThreadPool(2, DaemonThreads.named("autonet-work"));
         var doings = new WorkReporter(console, true);
         var ending = new Ending(console, new AtomicBoolean(), new CompletableFuture<>());
         if (!new GivenFlags(spec).has("--work-dir")) {

@@ -43,6 +43,8 @@ final class FlagBinding {
         set("--probe", command.probe, TrainOptions::probe);
         set("--data-dir", command.dataDir, TrainOptions::dataDir);
         set("--threads", command.threads, TrainOptions::threads);
+        set("--engine", word(command.engine), TrainOptions::engine);
+        set("--device", command.device, TrainOptions::device);
         set("--label", reading.label, TrainOptions::label);
         set("--text", reading.text, TrainOptions::text);
         set("--task", word(reading.task), TrainOptions::task);

@@ -7,6 +7,7 @@ import computer.autonet.api.TrainOptions;
 import computer.autonet.cli.progress.TrainingScreen;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainSettings;
+import computer.autonet.service.train.TrainingEngine;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.KeystoreOptions;
 import computer.autonet.terminal.LocalByDefault;
@@ -117,6 +118,20 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
             paramLabel = "N",
             description = "Threads for training; the model does not depend on them. Default: one per core, at most 8.")
     int threads = TrainSettings.DEFAULTS.get(TrainOption.THREADS);
+
+    @Option(
+            names = "--engine",
+            paramLabel = "NAME",
+            description =
+                    "cpu, or opencl for LoRA on a GPU (experimental); both give the same model (default: ${DEFAULT-VALUE}).")
+    TrainingEngine engine = TrainSettings.DEFAULTS.get(TrainOption.ENGINE);
+
+    @Option(
+            names = "--device",
+            paramLabel = "N",
+            description = "With --engine opencl: a number from device check. Default: the first GPU.")
+    @Nullable
+    Integer device;
 
     @Option(
             names = "--estimate",

@@ -2,12 +2,14 @@ package computer.autonet.ml.training;
 
 import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.CpuReference;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.EnvironmentModel;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainedSegment;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingException;
@@ -16,15 +18,18 @@ import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.support.ProgressScope;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** The trainer of nodes and workers: built-in cpu-1 networks go to PyTorch, and manifests to their model family (SEAM-04). */
 public final class DispatchingTrainer implements Trainer {
     private final Supplier<Trainer> builtIn;
     private final OpenModels models;
     private final BlobSource blobs;
+    private final boolean cpuOnly;
 
     /** A trainer whose model families may use {@code threads} threads. */
     public DispatchingTrainer(Trainer builtIn, int threads) {
@@ -32,6 +37,11 @@ public final class DispatchingTrainer implements Trainer {
     }
 
     private DispatchingTrainer(Supplier<Trainer> builtIn, OpenModels models, BlobSource blobs) {
+        this(builtIn, models, blobs, false);
+    }
+
+    private DispatchingTrainer(Supplier<Trainer> builtIn, OpenModels models, BlobSource blobs, boolean cpuOnly) {
+        this.cpuOnly = cpuOnly;
         this.builtIn = builtIn;
         this.models = models;
         this.blobs = blobs;
@@ -53,6 +63,13 @@ public final class DispatchingTrainer implements Trainer {
         return new DispatchingTrainer(new PyTorchTrainer(PyTorchTrainer.defaultCache()), threads);
     }
 
+    /** Like {@link #withThreads}, but the models that the device supports run there. */
+    public static DispatchingTrainer onDevice(int threads, GuardedDevice device) {
+        var builtIn = new PyTorchTrainer(PyTorchTrainer.defaultCache());
+        var models = new OpenModels(threads, ComputeEngine.CPU, Optional.of(device), UnaryOperator.identity());
+        return new DispatchingTrainer(() -> builtIn, models, BlobSource.of(List.of()));
+    }
+
     /** For a caller without a stake: the environment is checked only when a built-in network is used. */
     public static DispatchingTrainer withLazyPyTorch(int threads) {
         return withLazyPyTorch(new OpenModels(threads, ComputeEngine.CPU));
@@ -60,7 +77,12 @@ public final class DispatchingTrainer implements Trainer {
 
     /** Like {@link #withLazyPyTorch}, for one training: the work of all its roles reports to this thread's {@link ProgressScope}. */
     public static DispatchingTrainer withProgress(int threads) {
-        return withLazyPyTorch(new OpenModels(threads, ComputeEngine.CPU, ProgressScope::carryTo));
+        return withProgress(threads, Optional.empty());
+    }
+
+    /** {@link #shutDown} closes the device. */
+    public static DispatchingTrainer withProgress(int threads, Optional<GuardedDevice> device) {
+        return withLazyPyTorch(new OpenModels(threads, ComputeEngine.CPU, device, ProgressScope::carryTo));
     }
 
     private static DispatchingTrainer withLazyPyTorch(OpenModels models) {
@@ -75,7 +97,28 @@ public final class DispatchingTrainer implements Trainer {
 
     @Override
     public Trainer withBlobs(BlobSource source) {
-        return new DispatchingTrainer(builtIn, models, source);
+        return new DispatchingTrainer(builtIn, models, source, cpuOnly);
+    }
+
+    @Override
+    public Optional<CpuReference> reference(ModelDefinition model) {
+        return models.device()
+                .filter(device -> !cpuOnly && device.supports(model))
+                .map(device -> new CpuReference(
+                        new DispatchingTrainer(builtIn, models, blobs, true), device::isEnabled, device::disable));
+    }
+
+    private <T> CompletionStage<T> run(ModelManifest manifest, Function<TrainableModel, T> job) {
+        return models.run(manifest, blobs, guarded(job));
+    }
+
+    private <T> Function<TrainableModel, T> guarded(Function<TrainableModel, T> job) {
+        return open -> {
+            if (open instanceof DeviceModel onDevice) {
+                return cpuOnly ? job.apply(onDevice.cpu()) : onDevice.run(job);
+            }
+            return job.apply(open);
+        };
     }
 
     @Override
@@ -88,7 +131,7 @@ public final class DispatchingTrainer implements Trainer {
     @Override
     public float[] initial(ModelDefinition model, long seed) {
         return model instanceof ModelManifest manifest
-                ? models.run(manifest, blobs, open -> open.initial(seed))
+                ? run(manifest, open -> open.initial(seed))
                         .toCompletableFuture()
                         .join()
                 : builtIn.get().initial(model, seed);
@@ -100,7 +143,8 @@ public final class DispatchingTrainer implements Trainer {
                 ? models.train(
                         manifest,
                         blobs,
-                        open -> new TracedTraining(open, plan, checked(manifest, examples, base)).from(base, watcher))
+                        guarded(open ->
+                                new TracedTraining(open, plan, checked(manifest, examples, base)).from(base, watcher)))
                 : builtIn.get().train(plan, base, examples, watcher);
     }
 
@@ -112,9 +156,8 @@ public final class DispatchingTrainer implements Trainer {
     @Override
     public CompletionStage<TrainedSegment> segment(TrainingPlan plan, TrainingPoint from, Examples examples) {
         return plan.model() instanceof ModelManifest manifest
-                ? models.run(
+                ? run(
                         manifest,
-                        blobs,
                         open -> new TracedTraining(
                                         open,
                                         plan,
@@ -126,8 +169,7 @@ public final class DispatchingTrainer implements Trainer {
     @Override
     public CompletionStage<Measured> measure(ModelDefinition model, float[] parameters, Examples examples) {
         return model instanceof ModelManifest manifest
-                ? models.run(
-                        manifest, blobs, open -> open.evaluate(parameters, checked(manifest, examples, parameters)))
+                ? run(manifest, open -> open.evaluate(parameters, checked(manifest, examples, parameters)))
                 : builtIn.get().measure(model, parameters, examples);
     }
 
@@ -138,12 +180,12 @@ public final class DispatchingTrainer implements Trainer {
 
     @Override
     public CompletionStage<float[][]> predict(ModelManifest model, float[] parameters, EncodedExamples inputs) {
-        return models.run(model, blobs, open -> open.predict(parameters, checked(model, inputs, parameters)));
+        return run(model, open -> open.predict(parameters, checked(model, inputs, parameters)));
     }
 
     @Override
     public <T> CompletionStage<T> withEnvironment(ModelManifest model, Function<EnvironmentModel, T> work) {
-        return models.run(model, blobs, open -> {
+        return run(model, open -> {
             if (open instanceof EnvironmentModel rewarded) {
                 return work.apply(rewarded);
             }
@@ -162,21 +204,21 @@ public final class DispatchingTrainer implements Trainer {
     @Override
     public CompletionStage<Void> warmUp(ModelDefinition model) {
         return model instanceof ModelManifest manifest
-                ? models.run(manifest, blobs, open -> open).thenAccept(open -> {})
+                ? run(manifest, open -> open).thenAccept(open -> {})
                 : builtIn.get().warmUp();
     }
 
     @Override
     public CompletionStage<Duration> stepTime(TrainingPlan plan) {
         return plan.model() instanceof ModelManifest manifest
-                ? models.run(manifest, blobs, open -> TracedTraining.stepTime(open, plan))
+                ? run(manifest, open -> TracedTraining.stepTime(open, plan))
                 : builtIn.get().stepTime(plan);
     }
 
     @Override
     public CompletionStage<Duration> exampleTime(TrainingPlan plan) {
         return plan.model() instanceof ModelManifest manifest
-                ? models.run(manifest, blobs, open -> ValidationTimer.exampleTime(open, manifest))
+                ? run(manifest, open -> ValidationTimer.exampleTime(open, manifest))
                 : builtIn.get().exampleTime(plan);
     }
 

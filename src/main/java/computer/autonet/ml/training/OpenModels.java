@@ -11,6 +11,7 @@ import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.ProgressScope;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -39,6 +40,7 @@ final class OpenModels {
 
     private final int threads;
     private final ComputeEngine engine;
+    private final Optional<GuardedDevice> device;
     private final Map<ModelManifest, CompletableFuture<TrainableModel>> models = new LinkedHashMap<>(MAX_OPEN, 1, true);
     private final ThreadPoolExecutor executor = pool(1);
     private final ThreadPoolExecutor concurrentTrainings;
@@ -48,11 +50,12 @@ final class OpenModels {
     private final Executor loaders;
 
     OpenModels(int threads, ComputeEngine engine) {
-        this(threads, engine, UnaryOperator.identity());
+        this(threads, engine, Optional.empty(), UnaryOperator.identity());
     }
 
     /** @param context wraps each executor that opens or runs models */
-    OpenModels(int threads, ComputeEngine engine, UnaryOperator<Executor> context) {
+    OpenModels(int threads, ComputeEngine engine, Optional<GuardedDevice> device, UnaryOperator<Executor> context) {
+        this.device = device;
         this.jobs = context.apply(executor);
         this.loaders = context.apply(work -> DaemonThreads.start("autonet-model-loader", work));
         this.engine = engine;
@@ -91,6 +94,11 @@ final class OpenModels {
         concurrentTrainings.shutdownNow();
         executor.shutdownNow();
         models.clear();
+        device.ifPresent(GuardedDevice::close);
+    }
+
+    Optional<GuardedDevice> device() {
+        return device;
     }
 
     private synchronized CompletableFuture<TrainableModel> model(ModelManifest manifest, BlobSource blobs) {
@@ -118,14 +126,23 @@ final class OpenModels {
     }
 
     private CompletableFuture<TrainableModel> open(ModelManifest manifest, BlobSource blobs) {
+        try {
+            device.ifPresent(target -> target.requireRoom(manifest));
+        } catch (TrainingException tooLarge) {
+            return CompletableFuture.failedFuture(tooLarge);
+        }
         return blobs.stream(manifest.frozen())
                 .thenCompose(frozen -> frozen instanceof LazyBlobs
                         // Streamed weights are downloaded while the model is built, which must not hold up other
                         // models' work.
                         ? CompletableFuture.supplyAsync(() -> build(manifest, frozen), loaders)
-                                .thenCompose(model -> submit(() -> engine.apply(model, threads)))
-                        : submit(() -> engine.apply(build(manifest, frozen), threads)))
+                                .thenCompose(model -> submit(() -> place(manifest, model)))
+                        : submit(() -> place(manifest, build(manifest, frozen))))
                 .toCompletableFuture();
+    }
+
+    private TrainableModel place(ModelManifest manifest, TrainableModel model) {
+        return device.isPresent() ? device.get().place(manifest, model) : engine.apply(model, threads);
     }
 
     private TrainableModel build(ModelManifest manifest, Map<String, byte[]> frozen) {

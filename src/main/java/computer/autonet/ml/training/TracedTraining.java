@@ -15,11 +15,11 @@ import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.support.ProgressMeter;
 import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntToLongFunction;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 /** Trains a manifest's model segment by segment, records the trace and detects divergence (SEAM-04). */
@@ -68,23 +68,30 @@ record TracedTraining(TrainableModel model, TrainingPlan plan, EncodedExamples e
 
     /** The time to allow for one step (WORK-25). */
     static Duration stepTime(TrainableModel model, TrainingPlan plan) {
+        if (model instanceof DeviceModel device) {
+            return device.time(plan.steps(), (timed, clock) -> timeStep(timed, plan, clock));
+        }
         return model instanceof EnvironmentModel rewarded
-                ? rewarded.slowestStep(plan, slowest -> timeStep(slowest, plan))
-                : timeStep(model, plan);
+                ? rewarded.slowestStep(plan, slowest -> timeStep(slowest, plan, threadClock()))
+                : timeStep(model, plan, threadClock());
+    }
+
+    /** The calling thread's CPU time in nanoseconds, which other programs do not inflate. */
+    static LongSupplier threadClock() {
+        return ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime;
     }
 
     /** The fastest of several single steps on a batch of made-up examples. */
-    private static Duration timeStep(TrainableModel model, TrainingPlan plan) {
+    private static Duration timeStep(TrainableModel model, TrainingPlan plan, LongSupplier clock) {
         var oneStep = new TracedTraining(model, plan.withSteps(1), batch(plan));
         TrainingPoint start = TrainingPoint.start(model.initial(0));
-        ThreadMXBean clock = ManagementFactory.getThreadMXBean();
         long fastest = Long.MAX_VALUE;
         long total = 0;
         try (var meter = ProgressMeter.start("timing", MIN_TIMED_STEPS, "steps")) {
             for (int i = 0; i < MIN_TIMED_STEPS || (i < MAX_TIMED_STEPS && total < TIMING.toNanos()); i++) {
-                long began = clock.getCurrentThreadCpuTime();
+                long began = clock.getAsLong();
                 var unused = meter.part(1, () -> oneStep.segment(start));
-                long took = clock.getCurrentThreadCpuTime() - began;
+                long took = clock.getAsLong() - began;
                 fastest = Math.min(fastest, took);
                 total += took;
             }

@@ -7,7 +7,6 @@ import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.support.ProgressMeter;
-import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.function.IntToLongFunction;
@@ -42,7 +41,11 @@ final class ValidationTimer {
     /** The time for one example of the manifest's declared cost. */
     static Duration exampleTime(TrainableModel model, ModelManifest manifest) {
         var timer = new ValidationTimer(manifest);
-        LongSupplier clock = ManagementFactory.getThreadMXBean()::getCurrentThreadCpuTime;
+        if (model instanceof DeviceModel device) {
+            // The size of the validation set is unknown here, so a small one is assumed.
+            return device.time(MAX_EXAMPLES, timer::fastest);
+        }
+        LongSupplier clock = TracedTraining.threadClock();
         return model instanceof EnvironmentModel rewarded
                 ? rewarded.slowestAnswer(slowest -> timer.fastest(slowest, clock))
                 : timer.fastest(model, clock);

@@ -5,7 +5,7 @@ import java.util.concurrent.CompletionStage;
 
 /** Measures this machine's training speed, from which deadlines are derived. */
 public interface StepTimer {
-    /** The CPU time of one step, including its share of the trace: the shortest of a few. It varies between calls. */
+    /** The CPU time of one step with its share of the trace, or on a device the elapsed time: the shortest of a few. */
     CompletionStage<Duration> stepTime(TrainingPlan recipe);
 
     /**

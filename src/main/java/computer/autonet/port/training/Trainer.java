@@ -1,5 +1,6 @@
 package computer.autonet.port.training;
 
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -9,6 +10,11 @@ public interface Trainer extends TrainingRunner, ModelEvaluator, ModelPredictor,
     @Override
     default Trainer withBlobs(BlobSource source) {
         return this;
+    }
+
+    /** Present if this trainer was given a device that can run the model, even after that device has failed. */
+    default Optional<CpuReference> reference(ModelDefinition model) {
+        return Optional.empty();
     }
 
     /** Runs {@code work} on the training thread, with the open model of a manifest whose target is {@link ExampleSchema.Reward}. */
@@ -68,7 +74,7 @@ public interface Trainer extends TrainingRunner, ModelEvaluator, ModelPredictor,
         Watcher NONE = (point, steps, loss) -> true;
 
         /**
-         * Called on the training thread; keep it short.
+         * Called on the training thread; keep it short. If a device fails, the run starts again from its first point.
          *
          * @param point where the run stands; its arrays change with the next step
          * @param steps steps in all

@@ -101,6 +101,10 @@ public record TrainingPlan(
                 model, seed, other, batch, learningRateMicros, segmentSteps, optimization, levelWeights);
     }
 
+    public TrainingPlan withSegmentSteps(int other) {
+        return new TrainingPlan(model, seed, steps, batch, learningRateMicros, other, optimization, levelWeights);
+    }
+
     /** The relative epsilon that a trainer uses, in millionths; 0 for standard Adam (KERNEL-10). */
     public int relativeEpsilonMicros() {
         return optimization.relativeEpsilonMicros();

@@ -70,6 +70,7 @@ record OptionRules(TrainSettings settings) {
                 "applies only to --federation",
                 "use --estimate to preview another training");
         refuse(MemberOptions.OWN, "applies only to --federation", "name a study file, or leave it out");
+        checkEngine();
         boolean estimate = settings.has(TrainOption.ESTIMATE);
         if (settings.has(TrainOption.DETACH) && settings.isSearch()) {
             throw new UserError(
@@ -129,6 +130,19 @@ record OptionRules(TrainSettings settings) {
                     "FLAG_INVALID",
                     "--worker-speed " + speed + " is out of range",
                     "give 0.001 to 1e9 examples per second; --estimate prints a machine's speed");
+        }
+    }
+
+    private void checkEngine() {
+        if (settings.get(TrainOption.ENGINE) == TrainingEngine.CPU) {
+            refuse(List.of(TrainOption.DEVICE), "applies only to --engine opencl", "add that, or leave it out");
+        } else if (settings.has(TrainOption.ESTIMATE)) {
+            throw new UserError("FLAG_INVALID", "--estimate times only the CPU", "leave out --engine");
+        } else if (settings.isRemote()) {
+            throw new UserError(
+                    "FLAG_INVALID",
+                    "--engine opencl applies only to a local run, because a network's workers choose their own engines",
+                    "leave it out, and set deadlines for faster workers with --worker-speed");
         }
     }
 

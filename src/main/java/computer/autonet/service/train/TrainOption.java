@@ -32,6 +32,8 @@ public record TrainOption<T>(
     public static final TrainOption<Path> DATA_DIR = other("--data-dir", null);
     public static final TrainOption<Integer> THREADS =
             other("--threads", Math.min(8, Runtime.getRuntime().availableProcessors()));
+    public static final TrainOption<TrainingEngine> ENGINE = other("--engine", TrainingEngine.CPU);
+    public static final TrainOption<Integer> DEVICE = other("--device", null);
     public static final TrainOption<String> LABEL = other("--label", null);
     public static final TrainOption<String> TEXT = other("--text", null);
     public static final TrainOption<LearningTask> TASK = other("--task", null);

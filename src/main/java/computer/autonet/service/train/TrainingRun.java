@@ -3,7 +3,9 @@ package computer.autonet.service.train;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.training.DeviceAdmission;
 import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.ml.training.GuardedDevice;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.service.local.EmbeddedHost;
 import computer.autonet.support.UserError;
@@ -26,7 +28,7 @@ public record TrainingRun(TrainSettings settings, TrainingListener listener) {
                     ? member.dryRun()
                     : member.run(owner().orElseThrow(), this::connect);
         }
-        DispatchingTrainer trainer = DispatchingTrainer.withProgress(settings.get(TrainOption.THREADS));
+        DispatchingTrainer trainer = DispatchingTrainer.withProgress(settings.get(TrainOption.THREADS), device());
         try (var importer = new DataImporter(settings.reading(), settings.splitting(), listener::relay)) {
             var locations = new TrainWorkflow.Locations(
                     settings.get(TrainOption.OUT),
@@ -73,6 +75,14 @@ public record TrainingRun(TrainSettings settings, TrainingListener listener) {
         try (Session session = connect()) {
             return training.estimate(Optional.of(session));
         }
+    }
+
+    private Optional<GuardedDevice> device() {
+        if (settings.get(TrainOption.ENGINE) == TrainingEngine.CPU) {
+            return Optional.empty();
+        }
+        listener.status("checking the device");
+        return Optional.of(DeviceAdmission.admit(settings.find(TrainOption.DEVICE), listener::notice));
     }
 
     private Session connect() {

@@ -3,6 +3,7 @@ package computer.autonet.engine.work.training;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.CpuReference;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.EnvironmentModel;
 import computer.autonet.port.training.Examples;
@@ -15,6 +16,7 @@ import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.protocol.learning.Parameters;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -84,6 +86,11 @@ public final class CachingTrainer implements Trainer {
                         trained.parameters().clone(),
                         trained.trace(),
                         trained.losses().clone()));
+    }
+
+    @Override
+    public Optional<CpuReference> reference(ModelDefinition model) {
+        return trainer.reference(model);
     }
 
     @Override

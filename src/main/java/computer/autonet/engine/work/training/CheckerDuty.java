@@ -1,5 +1,6 @@
 package computer.autonet.engine.work.training;
 
+import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.process.Command;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** A checker's duty: replays another solver's training and reports, or votes on a dispute about it (WORK-30). */
 public class CheckerDuty {
@@ -18,6 +20,11 @@ public class CheckerDuty {
      * @param background whether it yields to the machine's other work
      */
     public record Scheduling(BooleanSupplier wanted, boolean background) {}
+
+    /** A worker that was admitted at its device's speed cannot replay on the CPU before the deadline. */
+    private static final class CpuTooSlow extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+    }
 
     protected final ParticipantContext context;
     private final OwnerDataset dataset;
@@ -31,14 +38,11 @@ public class CheckerDuty {
     public CompletionStage<Void> perform(CheckJob job, Scheduling scheduling) {
         return switch (job.action()) {
             case CHECK ->
-                dataset.orAbstain(
+                orDecline(
+                        job,
                         find(job, scheduling)
-                                .thenCompose(found -> submit(job.report(found)).thenRun(() -> tell(job, found))),
-                        () -> submit(job.decline()));
-            case SEAL ->
-                dataset.orAbstain(
-                        vote(job, scheduling).thenCompose(found -> submit(job.seal(found, salt(job)))),
-                        () -> submit(job.decline()));
+                                .thenCompose(found -> submit(job.report(found)).thenRun(() -> tell(job, found))));
+            case SEAL -> orDecline(job, vote(job, scheduling).thenCompose(found -> submit(job.seal(found, salt(job)))));
             case OPEN ->
                 vote(job, scheduling)
                         .thenCompose(found -> submit(job.open(found, salt(job))).thenRun(() -> tell(job, found)));
@@ -46,6 +50,13 @@ public class CheckerDuty {
             case PLEAD -> submit(job.plead(true));
             case WAIT -> Duty.NOTHING;
         };
+    }
+
+    private CompletionStage<Void> orDecline(CheckJob job, CompletionStage<Void> work) {
+        return dataset.orAbstain(work, () -> submit(job.decline()))
+                .exceptionallyCompose(failure -> Causes.of(failure) instanceof CpuTooSlow
+                        ? submit(job.decline())
+                        : CompletableFuture.failedFuture(failure));
     }
 
     /** The proof of replay if the training gives the revealed update; empty if the update is forged. */
@@ -57,7 +68,38 @@ public class CheckerDuty {
                         .thenCombine(
                                 dataset.shard(terms, terms.shardOf(solver)),
                                 (round, shard) -> new ShardTraining(context, terms, solver, round.start(), shard)))
-                .thenCompose(training -> scheduling.background()
+                .thenCompose(training -> confirmed(training, job, scheduling));
+    }
+
+    /** DEVICE-04: a device may approve an update. Only the CPU disputes one, or votes on a dispute. */
+    private CompletionStage<Optional<Hash>> confirmed(ShardTraining training, CheckJob job, Scheduling scheduling) {
+        var confirmation = new CpuConfirmation(context, training.terms());
+        if (!confirmation.hasDevice()) {
+            return proof(training, job, scheduling);
+        }
+        ShardTraining repetition = training.in(confirmation.cpu());
+        Supplier<CompletionStage<Optional<Hash>>> onCpu =
+                () -> requireTime(repetition, job).thenCompose(enough -> proof(repetition, job, scheduling));
+        return job.action() == CheckJob.Action.CHECK
+                ? confirmation.confirm(() -> proof(training, job, scheduling), onCpu, Optional::isEmpty)
+                : onCpu.get();
+    }
+
+    private CompletionStage<Void> requireTime(ShardTraining training, CheckJob job) {
+        return training.duration()
+                .thenCompose(needed -> context.network()
+                        .network()
+                        .thenAcceptAsync(
+                                network -> {
+                                    if (network.nowMillis() + needed.toMillis() > job.deadlineMillis()) {
+                                        throw new CpuTooSlow();
+                                    }
+                                },
+                                context.executor()));
+    }
+
+    private CompletionStage<Optional<Hash>> proof(ShardTraining training, CheckJob job, Scheduling scheduling) {
+        return (scheduling.background()
                         ? inBackground(training, job, scheduling.wanted())
                         : training.replay(scheduling.wanted()))
                 .thenApply(

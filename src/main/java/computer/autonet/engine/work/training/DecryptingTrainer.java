@@ -4,6 +4,7 @@ import computer.autonet.base.BlobId;
 import computer.autonet.client.BlobCipher;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.CpuReference;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.EnvironmentModel;
 import computer.autonet.port.training.Examples;
@@ -17,6 +18,7 @@ import computer.autonet.port.training.TrainingPoint;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,10 +31,12 @@ import java.util.function.Function;
 final class DecryptingTrainer implements Trainer {
     private final Trainer trainer;
     private final BlobCipher cipher;
+    private final BlobSource stored;
     private final Map<BlobId, BlobRef> storedByName = new ConcurrentHashMap<>();
 
     private DecryptingTrainer(Trainer shared, BlobCipher cipher, BlobSource stored) {
         this.cipher = cipher;
+        this.stored = stored;
         this.trainer = shared.withBlobs(named -> {
             BlobRef blob = Objects.requireNonNull(storedByName.get(named.id()));
             return stored.read(blob)
@@ -65,6 +69,12 @@ final class DecryptingTrainer implements Trainer {
 
     private TrainingPlan plan(TrainingPlan plan) {
         return EncryptedModels.withModel(plan, definition(plan.model()));
+    }
+
+    @Override
+    public Optional<CpuReference> reference(ModelDefinition model) {
+        return trainer.reference(definition(model))
+                .map(cpu -> cpu.withTrainer(new DecryptingTrainer(cpu.trainer(), cipher, stored)));
     }
 
     @Override

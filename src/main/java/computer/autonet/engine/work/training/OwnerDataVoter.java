@@ -92,28 +92,42 @@ final class OwnerDataVoter {
                 .toList();
     }
 
+    /** DEVICE-04: the CPU decides if an update is left out, or if the device failed after some of the measurements. */
     private CompletionStage<AverageSelector.Selection> select(
             TaskState.Evidence evidence, RoundUpdates updates, List<Identity> slots) {
+        var confirmation = new CpuConfirmation(context, evidence.terms());
+        return confirmation.confirm(
+                computing -> select(computing, evidence, updates, slots),
+                selection -> !selection.averaged().equals(slots) || !confirmation.usesDevice());
+    }
+
+    private CompletionStage<AverageSelector.Selection> select(
+            ParticipantContext computing, TaskState.Evidence evidence, RoundUpdates updates, List<Identity> slots) {
         TaskTerms terms = evidence.terms();
         var selector = new AverageSelector(
                 terms.law(),
-                solvers -> updates.average(updatesOf(evidence, solvers)).thenCompose(model -> validate(terms, model)));
+                solvers -> updates.average(updatesOf(evidence, solvers))
+                        .thenCompose(model -> validate(computing, terms, model)));
         return Recipes.model(terms.recipe()).schema().learnsEmbeddings()
                 ? selector.selectAll(slots)
                 : selector.select(slots, AverageSelector.groups(RoundPolicies.verification(terms), slots.size()));
     }
 
     CompletionStage<Trainer.Measured> validateBase(TaskTerms terms) {
-        return dataset.open(terms).thenCompose(round -> validate(terms, round.base()));
+        return dataset.open(terms)
+                .thenCompose(round -> validate(new CpuConfirmation(context, terms).fastest(), terms, round.base()));
     }
 
-    private CompletionStage<Trainer.Measured> validate(TaskTerms terms, Parameters model) {
-        return context.outcomes()
+    private CompletionStage<Trainer.Measured> validate(
+            ParticipantContext computing, TaskTerms terms, Parameters model) {
+        return computing
+                .outcomes()
                 .validations
                 .get(
                         new SharedResults.Validated(terms.project(), model.id()),
                         () -> dataset.validation(terms)
-                                .thenCompose(examples -> context.trainer()
+                                .thenCompose(examples -> computing
+                                        .trainer()
                                         .measure(Recipes.model(terms.recipe()), model.toArray(), examples)))
                 .thenApplyAsync(measured -> measured, context.executor());
     }

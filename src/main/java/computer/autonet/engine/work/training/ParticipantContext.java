@@ -74,6 +74,11 @@ public record ParticipantContext(
                 .apply(trainer);
     }
 
+    ParticipantContext computingWith(Trainer other, SharedResults results) {
+        return new ParticipantContext(
+                key, role, project, network, other, store, results, misses, executor, listener, working, recorded);
+    }
+
     public Identity me() {
         return key.identity();
     }

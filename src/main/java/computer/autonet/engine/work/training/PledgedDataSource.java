@@ -36,7 +36,7 @@ final class PledgedDataSource extends SolverDataSource {
     }
 
     @Override
-    SeatVoter voter(ParticipantContext context) {
+    Measurement measurement(ParticipantContext context) {
         return new Measurement(context, new TrainingReplay(context)::of);
     }
 

@@ -42,7 +42,7 @@ final class PrivateDataSource extends SolverDataSource {
     }
 
     @Override
-    SeatVoter voter(ParticipantContext context) {
+    Measurement measurement(ParticipantContext context) {
         return new Measurement(
                 context,
                 (task, evidence, update, base, seen) ->

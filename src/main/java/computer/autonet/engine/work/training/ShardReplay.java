@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * A seat's replay of the updates of one task on owner-supplied data (OWNED-14).
@@ -56,13 +57,23 @@ record ShardReplay(
             return CompletableFuture.completedFuture(
                     new Checked(solver, readable ? claimed : Verdict.UNREADABLE, LossDigest.of(List.of())));
         }
-        return (readable ? replay(claim) : unreadable(claim))
-                .thenApply(found -> found.verdict() == Verdict.FORGED
-                                || found.verdict() == Verdict.UNREADABLE
-                                || LossDigest.fitsChecks(evidence, solver, found.witness())
-                        ? found
-                        : Replayed.UNREADABLE)
+        var confirmation = new CpuConfirmation(context, evidence.terms());
+        Function<ParticipantContext, CompletionStage<Replayed>> replay = computing -> {
+            var seat = new ShardReplay(computing, dataset, task, evidence, base, onAppeal);
+            return readable ? seat.replay(claim) : seat.unreadable(claim);
+        };
+        CompletionStage<Replayed> replayed = onAppeal
+                ? replay.apply(confirmation.cpu())
+                : confirmation.confirm(
+                        replay, found -> found.verdict() == Verdict.FORGED || failsChecks(solver, found));
+        return replayed.thenApply(found -> failsChecks(solver, found) ? Replayed.UNREADABLE : found)
                 .thenApply(found -> new Checked(solver, found.verdict(), found.witness()));
+    }
+
+    private boolean failsChecks(Identity solver, Replayed found) {
+        return found.verdict() != Verdict.FORGED
+                && found.verdict() != Verdict.UNREADABLE
+                && !LossDigest.fitsChecks(evidence, solver, found.witness());
     }
 
     private boolean claimsDivergence(TrainingReplay.Claim claim) {

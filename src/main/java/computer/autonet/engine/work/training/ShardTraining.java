@@ -11,6 +11,7 @@ import computer.autonet.port.training.TrainingPoint;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.task.TaskTerms;
 import java.nio.FloatBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -24,6 +25,15 @@ record ShardTraining(ParticipantContext context, TaskTerms terms, Identity solve
     /** Records the result of the honest training. */
     void remember(Trainer.Trained trained) {
         context.outcomes().trainings.put(key(), TrainingDigest.of(terms, start, trained));
+    }
+
+    ShardTraining in(ParticipantContext other) {
+        return new ShardTraining(other, terms, solver, start, shard);
+    }
+
+    /** An estimate from a few timed steps. */
+    CompletionStage<Duration> duration() {
+        return context.trainer().stepTime(plan()).thenApply(step -> step.multipliedBy(plan().steps()));
     }
 
     /** Replays as one job of the trainer. Fails with CANCELLED once {@code wanted} is false. */

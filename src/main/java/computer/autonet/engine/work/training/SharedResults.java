@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Deterministic results that the participants of one engine compute once and share (WORK-23). */
 public final class SharedResults {
@@ -129,6 +130,16 @@ public final class SharedResults {
 
     /** For each confidential project whose key was opened, the view of a trainer that can read its frozen weights. */
     final Map<ProcessId, UnaryOperator<Trainer>> trainerViews = new ConcurrentHashMap<>();
+
+    private @Nullable SharedResults onCpu;
+
+    /** Separate caches for an engine with a device, which hold only what the CPU has computed (DEVICE-04). */
+    synchronized SharedResults onCpu() {
+        if (onCpu == null) {
+            onCpu = new SharedResults();
+        }
+        return onCpu;
+    }
 
     /** Keeps a task's terms for its average and its checks, which come after the task has ended. */
     public void remember(ProcessId task, TaskState state) {

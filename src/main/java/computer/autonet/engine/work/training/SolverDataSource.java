@@ -53,6 +53,15 @@ abstract sealed class SolverDataSource extends TrainingSource permits PledgedDat
         return ByteBuffer.wrap(mixed.toArray()).getLong();
     }
 
+    /** DEVICE-04: these scores decide each solver's pay, so no device computes them. */
+    @Override
+    SeatVoter voter(ParticipantContext context) {
+        return (task, evidence, onAppeal) -> measurement(new CpuConfirmation(context, evidence.terms()).cpu())
+                .vote(task, evidence, onAppeal);
+    }
+
+    abstract Measurement measurement(ParticipantContext context);
+
     @Override
     Examples replayOrder(Examples examples) {
         return examples.canonical();

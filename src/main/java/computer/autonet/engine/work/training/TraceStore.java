@@ -69,6 +69,7 @@ public final class TraceStore {
         private final int segments;
         private final SortedMap<Integer, TrainingPoint> points = new TreeMap<>();
         private int place;
+        private int step;
 
         private Recording(ProcessId task, Parameters base, int segments) {
             this.task = task;
@@ -77,7 +78,9 @@ public final class TraceStore {
         }
 
         void add(TrainingPoint point) {
-            place++;
+            // A training starts again if its device fails.
+            place = point.step() > step ? place + 1 : 1;
+            step = point.step();
             if (isSmall(segments, base.count())) {
                 points.put(place, point.copy());
             } else {

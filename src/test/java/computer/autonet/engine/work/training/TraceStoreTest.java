@@ -41,8 +41,22 @@ class TraceStoreTest {
                 Town.key(1).identity());
     }
 
+    @Test
+    void aTrainingThatStartsAgainReplacesItsEarlierPoints() {
+        TraceStore.Recording recording = traces(folder).begin(TASK, BASE, SEGMENTS);
+        TrainingPoint wrong = next(TrainingPoint.start(BASE.toArray()));
+        wrong.parameters()[0] = 2;
+        recording.add(wrong);
+        record(recording);
+
+        assertThat(segmentsRecomputedToShow(TASK, 0)).isZero();
+    }
+
     private void train(WorkStore store) {
-        TraceStore.Recording recording = traces(store).begin(TASK, BASE, SEGMENTS);
+        record(traces(store).begin(TASK, BASE, SEGMENTS));
+    }
+
+    private void record(TraceStore.Recording recording) {
         TrainingPoint point = TrainingPoint.start(BASE.toArray());
         roots.add(point.root());
         while (point.step() < SEGMENTS) {

@@ -1,0 +1,131 @@
+package computer.autonet.cli.node;
+
+import computer.autonet.ml.training.DeviceAdmission;
+import computer.autonet.ml.training.opencl.DeviceException;
+import computer.autonet.ml.training.opencl.DeviceInfo;
+import computer.autonet.ml.training.opencl.OpenClDevice;
+import computer.autonet.ml.training.opencl.OperatorComparison;
+import computer.autonet.ml.training.opencl.ProductSpeed;
+import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.Report;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** {@code autonet device}: shows whether this machine's OpenCL devices can do verified work. */
+@Command(
+        name = "device",
+        mixinStandardHelpOptions = true,
+        description = "Check GPUs for --engine opencl (experimental).")
+public final class DeviceCommand implements Runnable {
+    private record Checked(boolean exact, Report report) {}
+
+    @Spec
+    CommandSpec spec = CommandSpec.create();
+
+    @Override
+    public void run() {
+        throw new ParameterException(spec.commandLine(), "give a command: check");
+    }
+
+    @Command(
+            name = "check",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Compare every operator of each OpenCL device with the Java kernels, and measure its speed. Exits with 1 if no device is exact.",
+            footer = "Example: autonet device check --json")
+    int check(
+            @Mixin OutputOptions output,
+            @Option(names = "--device", paramLabel = "N", description = "Check only the device with this number.")
+                    @Nullable
+                    Integer number) {
+        List<Checked> results = new ArrayList<>();
+        for (DeviceInfo info : DeviceAdmission.devices(Optional.ofNullable(number))) {
+            output.progress("checking device " + info.index());
+            results.add(examine(info, output.json()));
+        }
+        List<Report> reports = results.stream().map(Checked::report).toList();
+        output.lines(
+                reports.stream()
+                        .map(Report::text)
+                        .collect(Collectors.joining("\n"))
+                        .lines()
+                        .toList(),
+                new Report()
+                        .with(
+                                "autonet",
+                                Optional.ofNullable(
+                                        DeviceCommand.class.getPackage().getImplementationVersion()))
+                        .with("java", Runtime.version().toString())
+                        .with("os", System.getProperty("os.name") + " " + System.getProperty("os.arch"))
+                        .with("devices", reports));
+        return results.stream().anyMatch(Checked::exact) ? 0 : 1;
+    }
+
+    /** One device's failure must not hide the others. */
+    private static Checked examine(DeviceInfo info, boolean json) {
+        Report report = new Report()
+                .with("device", info.index())
+                .with("name", info.name())
+                .with("type", info.type())
+                .with("vendor", info.vendor())
+                .with("platform", info.platform())
+                .with("driver", info.driver());
+        report = json
+                ? report.with("memory bytes", info.memoryBytes())
+                : report.with("memory", (info.memoryBytes() >> 20) + " MiB");
+        try (OpenClDevice device = OpenClDevice.open(info)) {
+            OperatorComparison comparison = OperatorComparison.run(device);
+            Optional<ProductSpeed> speed =
+                    comparison.exact() ? Optional.of(ProductSpeed.measure(device, 1)) : Optional.empty();
+            report = report.with("verdict", comparison.exact() ? "exact" : "inexact");
+            return new Checked(
+                    comparison.exact(),
+                    json ? withFigures(report, comparison, speed) : withSummary(report, comparison, speed));
+        } catch (DeviceException e) {
+            return new Checked(false, report.with("verdict", "failed").with("cause", String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static Report withFigures(Report report, OperatorComparison comparison, Optional<ProductSpeed> speed) {
+        return report.with("values", comparison.values())
+                .with(
+                        "operators",
+                        comparison.differences().entrySet().stream()
+                                .map(each ->
+                                        new Report().with("name", each.getKey()).with("differences", each.getValue()))
+                                .toList())
+                .with("device gflops", speed.map(ProductSpeed::deviceGflops))
+                .with("cpu core gflops", speed.map(ProductSpeed::cpuGflops));
+    }
+
+    private static Report withSummary(Report report, OperatorComparison comparison, Optional<ProductSpeed> speed) {
+        return report.with(
+                        "compared",
+                        String.format(
+                                Locale.ROOT,
+                                "%,d values of %d operators",
+                                comparison.values(),
+                                comparison.differences().size()))
+                .with(
+                        "differs in",
+                        Optional.of(String.join(", ", comparison.failedOperators()))
+                                .filter(names -> !names.isEmpty()))
+                .with(
+                        "speed",
+                        speed.map(product -> String.format(
+                                Locale.ROOT,
+                                "%.1f GFLOP/s in a matrix product; one CPU core reaches %.1f",
+                                product.deviceGflops(),
+                                product.cpuGflops())));
+    }
+}

@@ -1,0 +1,67 @@
+package computer.autonet.engine.work.training;
+
+import computer.autonet.port.training.CpuReference;
+import computer.autonet.protocol.task.TaskTerms;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Keeps a participant's device from deciding against anybody (DEVICE-04). Without a device it changes nothing. */
+final class CpuConfirmation {
+    private final ParticipantContext context;
+    private final Optional<CpuReference> reference;
+
+    /** In a confidential project, the key must already be open. */
+    CpuConfirmation(ParticipantContext context, TaskTerms terms) {
+        this.context = context;
+        this.reference = context.trainer().reference(Recipes.model(terms.recipe()));
+    }
+
+    /** The participant without its device, and without the device's cached results. */
+    ParticipantContext cpu() {
+        return reference
+                .map(cpu ->
+                        context.computingWith(cpu.trainer(), context.outcomes().onCpu()))
+                .orElse(context);
+    }
+
+    /** The participant with its device, unless that was disabled. */
+    ParticipantContext fastest() {
+        return usesDevice() ? context : cpu();
+    }
+
+    boolean hasDevice() {
+        return reference.isPresent();
+    }
+
+    boolean usesDevice() {
+        return reference.filter(cpu -> cpu.deviceEnabled().getAsBoolean()).isPresent();
+    }
+
+    <T> CompletionStage<T> confirm(Function<ParticipantContext, CompletionStage<T>> work, Predicate<T> adverse) {
+        return confirm(() -> work.apply(context), () -> work.apply(cpu()), adverse);
+    }
+
+    /** The device's result unless it is adverse to somebody, and otherwise the CPU's. If that one is not, the device is disabled. */
+    <T> CompletionStage<T> confirm(
+            Supplier<CompletionStage<T>> onDevice, Supplier<CompletionStage<T>> onCpu, Predicate<T> adverse) {
+        if (!usesDevice()) {
+            return onCpu.get();
+        }
+        return onDevice.get()
+                .thenCompose(found -> !adverse.test(found)
+                        ? CompletableFuture.completedFuture(found)
+                        : onCpu.get().thenApply(confirmed -> {
+                            if (!adverse.test(confirmed)) {
+                                reference
+                                        .orElseThrow()
+                                        .disableDevice()
+                                        .accept("it rejected an update that the CPU accepts");
+                            }
+                            return confirmed;
+                        }));
+    }
+}

@@ -1,0 +1,102 @@
+package computer.autonet.ml.training;
+
+import computer.autonet.ml.training.opencl.DeviceException;
+import computer.autonet.ml.training.opencl.DeviceInfo;
+import computer.autonet.ml.training.opencl.OpenClDevice;
+import computer.autonet.ml.training.opencl.OperatorComparison;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.support.Notice;
+import computer.autonet.support.UserError;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** Finds OpenCL devices, and admits one only if every operator gives the bits of the Java kernels (DEVICE-01). */
+public final class DeviceAdmission {
+    private DeviceAdmission() {}
+
+    /** Loads the drivers, and returns all devices or the one with that number. Throws if there is none. */
+    public static List<DeviceInfo> devices(Optional<Integer> number) {
+        SignalChaining.require();
+        try {
+            return select(OpenClDevice.list(), number);
+        } catch (DeviceException e) {
+            throw refusal(e);
+        }
+    }
+
+    static List<DeviceInfo> select(List<DeviceInfo> all, Optional<Integer> number) {
+        List<DeviceInfo> selected = all.stream()
+                .filter(device -> number.isEmpty() || number.get() == device.index())
+                .toList();
+        if (selected.isEmpty()) {
+            throw new UserError(
+                    "FLAG_INVALID",
+                    "there is no OpenCL device " + number.orElseThrow(),
+                    all.stream()
+                            .map(device -> device.index() + " for " + device.name())
+                            .collect(Collectors.joining(", or ", "give --device ", "")));
+        }
+        return selected;
+    }
+
+    /** The first GPU, or else the first device. */
+    public static DeviceInfo preferred(List<DeviceInfo> devices) {
+        return devices.stream()
+                .filter(device -> device.type().equals("GPU"))
+                .findFirst()
+                .orElse(devices.get(0));
+    }
+
+    /** Opens and checks a device. No verdict is stored, so each start checks the driver that it has loaded. */
+    public static GuardedDevice admit(Optional<Integer> number, Consumer<Notice> notices) {
+        DeviceInfo info = preferred(devices(number));
+        String name = "OpenCL device " + info.index() + " (" + info.name() + ", driver " + info.driver() + ")";
+        OpenClDevice device;
+        try {
+            device = openExact(info, name);
+        } catch (DeviceException e) {
+            throw refusal(e);
+        }
+        notices.accept(Notice.note(name + " is exact. This engine is experimental"));
+        notices.accept(
+                Notice.note("the device trains, validates and replays LoRA of Llama-family and BERT-family models;"
+                        + " other work, sampled steps and disputes run on the CPU"));
+        if (info.type().equals("CPU")) {
+            notices.accept(Notice.note("this device is a CPU, so --engine cpu is probably faster"));
+        }
+        return new GuardedDevice(Accelerator.of(device), notices, new SplittableRandom());
+    }
+
+    private static OpenClDevice openExact(DeviceInfo info, String name) {
+        OpenClDevice device = OpenClDevice.open(info);
+        try {
+            OperatorComparison comparison = OperatorComparison.run(device);
+            if (!comparison.exact()) {
+                throw new TrainingException(
+                        TrainingException.Reason.NOT_REPRODUCIBLE,
+                        name + " differs from the Java kernels in " + String.join(", ", comparison.failedOperators()),
+                        "try another driver or --device, or leave out --engine");
+            }
+            return device;
+        } catch (RuntimeException e) {
+            device.close();
+            throw e;
+        }
+    }
+
+    static TrainingException refusal(DeviceException failure) {
+        String remedy = switch (failure.kind()) {
+            case NO_DRIVER -> "install your GPU's OpenCL driver";
+            case OUT_OF_MEMORY -> "use a smaller model or a --device with more memory";
+            case FAILED -> "try another driver or --device";
+        };
+        return new TrainingException(
+                TrainingException.Reason.ENGINE_UNAVAILABLE,
+                String.valueOf(failure.getMessage()),
+                remedy + ", or compute on the CPU",
+                failure);
+    }
+}

@@ -1,0 +1,161 @@
+package computer.autonet.service.train;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.cli.train.TrainRuns;
+import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.support.JsonMappers;
+import computer.autonet.testkit.Forked;
+import computer.autonet.testkit.OpenClDriver;
+import computer.autonet.testkit.Printed;
+import computer.autonet.testkit.TinyLlama;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The commands on real drivers. They start through the launcher, which must protect the JVM by itself. */
+@Tag("devices")
+class OpenClCommandsTest {
+    private static final long SECONDS = 600;
+    private static final int NARROW = 48;
+    private static final int WIDE = 16_384;
+
+    @TempDir
+    Path folder;
+
+    private Forked start(Map<String, String> driver, Object... words) throws IOException {
+        var builder = new ProcessBuilder(TrainRuns.words("./autonet", List.of(words)));
+        builder.environment().putAll(driver);
+        builder.environment().remove("LD_PRELOAD");
+        return Forked.of(builder, Files.createTempFile(folder, "output", ".txt"));
+    }
+
+    private String run(int status, Map<String, String> driver, Object... words) throws Exception {
+        try (Forked command = start(driver, words)) {
+            assertThat(command.status(SECONDS)).as(command.text()).isEqualTo(status);
+            return command.text();
+        }
+    }
+
+    private static JsonNode json(String output) throws IOException {
+        return JsonMappers.JSON.readTree(output.substring(output.indexOf("{\"")));
+    }
+
+    private Map<String, String> noDriver() throws IOException {
+        return Map.of(
+                "OCL_ICD_VENDORS",
+                Files.createDirectories(folder.resolve("no-vendors")).toString());
+    }
+
+    private List<Object> job(int width) throws IOException {
+        return List.of(
+                DeviceProject.corpus(folder),
+                "--model",
+                TinyLlama.write(folder.resolve("base-" + width), 32, width),
+                "--rounds=2",
+                "--steps=4",
+                "--batch=1",
+                "--max-tokens=16");
+    }
+
+    @Test
+    void deviceCheckGivesAVerdictForEachDriver() throws Exception {
+        JsonNode device = json(run(0, OpenClDriver.POCL.environment(), "device", "check", "--json"))
+                .at("/devices/0");
+
+        assertThat(device.get("verdict").asText()).isEqualTo("exact");
+        assertThat(device.get("driver").asText()).isNotBlank();
+        assertThat(device.findValuesAsText("differences")).containsOnly("0");
+        assertThat(device.get("deviceGflops").asDouble()).isPositive();
+        assertThat(device.get("cpuCoreGflops").asDouble()).isPositive();
+        assertThat(run(1, OpenClDriver.RUSTICL.environment(), "device", "check"))
+                .contains("inexact", "differs in");
+        assertThat(run(2, noDriver(), "device", "check")).contains("ENGINE_UNAVAILABLE", "driver");
+    }
+
+    @Test
+    void trainWritesTheSameModelOnBothEngines() throws Exception {
+        var runs = new TrainRuns(folder);
+        String output = run(
+                0, OpenClDriver.POCL.environment(), List.of(runs.command("device", job(NARROW), "--engine", "opencl")));
+        runs.train("cpu", job(NARROW));
+
+        assertThat(output).contains("experimental", "run on the CPU").doesNotContain("disabled", "this llama model");
+        assertThat(ModelFolder.read(folder.resolve("device")).id())
+                .isEqualTo(ModelFolder.read(folder.resolve("cpu")).id());
+    }
+
+    @Test
+    void aWorkerStakesOnlyWithAUsableDeviceAndThenEarnsBesideJavaSolvers() throws Exception {
+        Map<String, String> inexact = OpenClDriver.RUSTICL.environment();
+        Map<String, String> small = new HashMap<>(OpenClDriver.INTEL.environment());
+        small.put("CL_CONFIG_CPU_FORCE_GLOBAL_MEM_SIZE", "64MB");
+        Path network = folder.resolve("net");
+        Printed.by(TrainRuns.words("network", "create", "--out", network, "--nodes", "a,b"));
+        try (Forked node = Forked.start(
+                folder.resolve("node.txt"),
+                List.of(),
+                TrainRuns.words(
+                        "node",
+                        "--auto",
+                        "--config",
+                        network.resolve("a.node.conf"),
+                        "--gateway-port=0",
+                        "--operator-port=-1"))) {
+            node.await("joined", SECONDS);
+            String gateway = "--gateway=" + node.await("gateway", 1);
+            List<Object> owner = List.of(gateway, TrainRuns.identity(network, "owner", "owner"));
+            String project = fund(job(NARROW), owner);
+            List<Object> worker = List.of(
+                    "worker",
+                    "--engine=opencl",
+                    gateway,
+                    "--work-dir",
+                    folder.resolve("work"),
+                    TrainRuns.identity(network, "b", "solver-1"),
+                    "--project");
+
+            assertThat(run(2, noDriver(), worker, project))
+                    .contains("ENGINE_UNAVAILABLE")
+                    .doesNotContain("stake");
+            assertThat(run(2, inexact, worker, project))
+                    .contains("NOT_REPRODUCIBLE")
+                    .doesNotContain("stake");
+            assertThat(run(0, OpenClDriver.POCL.environment(), worker, project))
+                    .contains("stake", "worked in 2 rounds", "charged 0 ATN")
+                    .doesNotContain("disabled");
+            assertThat(new TrainRuns(folder)
+                            .train("model", "--resume", project, gateway)
+                            .get("rounds")
+                            .findValuesAsText("accepted"))
+                    .containsExactly("4", "4");
+            assertThat(run(2, small, worker, fund(job(WIDE), owner)))
+                    .contains("the model needs", "MiB of device memory")
+                    .doesNotContain("stake");
+        }
+    }
+
+    /** The node has three solvers, so the project waits for the worker. */
+    private String fund(List<Object> job, List<Object> owner) throws IOException {
+        return new TrainRuns(folder)
+                .train(
+                        "model",
+                        job,
+                        owner,
+                        "--solvers=4",
+                        "--budget=100",
+                        "--phase-seconds=600",
+                        "--publish-data",
+                        "--detach",
+                        "--wait-for-workers")
+                .get("project")
+                .asText();
+    }
+}
