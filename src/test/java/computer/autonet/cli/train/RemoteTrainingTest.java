@@ -235,14 +235,16 @@ class RemoteTrainingTest {
                     TrainRuns.PENGUINS,
                     "--label=species",
                     "--model=trees",
+                    "--worker-speed=1000",
                     "--rounds=2",
                     "--budget=100",
                     "--publish-data",
                     "--wait-for-workers",
                     gateway(node),
                     TrainRuns.identity(network(), "owner", "owner"));
-            assertThat(runs.train("none", job, "--estimate").get("updates").asInt())
-                    .isEqualTo(6);
+            JsonNode estimate = runs.train("none", job, "--estimate");
+            assertThat(estimate.get("updates").asInt()).isEqualTo(6);
+            assertThat(estimate.get("speed").doubleValue()).isPositive();
 
             String project = runs.train("model", job, "--detach").get("project").asText();
             JsonNode result = runs.train("model", "--resume", project, gateway(node));
