@@ -63,6 +63,9 @@ class Build(unittest.TestCase):
             "librocksdbjni-linux-aarch64.so": ["linux-aarch64"],
             "librocksdbjni-linux-aarch64-musl.so": [],
             "jni/Darwin/libjffi.jnilib": ["macos-x86_64", "macos-aarch64"],
+            "com/sun/jna/win32-x86-64/jnidispatch.dll": ["windows-x86_64"],
+            "com/sun/jna/linux-x86-64/libjnidispatch.so": ["linux-x86_64"],
+            "com/sun/jna/darwin-aarch64/libjnidispatch.jnilib": ["macos-aarch64"],
             "jnilib/linux-x86_64/cu128/libdjl_torch.so": [],
         }.items():
             self.assertEqual([each for each in SPELLINGS if fits(Path("a-linux64.jar"), entry, each)], platforms, entry)

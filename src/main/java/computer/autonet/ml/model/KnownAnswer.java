@@ -74,8 +74,11 @@ public record KnownAnswer(ModelFamily.Design design, EncodedExamples examples, S
 
     /** Hashes the state after two steps on all examples, their losses, and the evaluation that follows. */
     public String compute(ReproducibleFamily family, int threads) {
-        TrainableModel model = family.build(design.manifest(), design.frozen(), threads);
-        float[] start = family.knownAnswerStart(design.manifest());
+        return hash(
+                family.build(design.manifest(), design.frozen(), threads), family.knownAnswerStart(design.manifest()));
+    }
+
+    String hash(TrainableModel model, float[] start) {
         var plan = new TrainingPlan(
                 design.manifest(), 2, 2, Math.min(examples.count(), TrainingPlan.MAX_BATCH), 10_000, 2);
         TrainedSegment segment = model.advance(plan, TrainingPoint.start(start), examples);

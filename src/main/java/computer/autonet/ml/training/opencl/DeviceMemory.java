@@ -49,6 +49,7 @@ final class DeviceMemory {
     private final Map<Weight, Long> lastUse = new LinkedHashMap<>(16, 0.75f, true);
 
     private long pass;
+    private long slackBytes;
     private long heldBytes;
     private long idleBytes;
     private long leasedBytes;
@@ -72,13 +73,29 @@ final class DeviceMemory {
     /** A buffer for {@code count} 32-bit values with undefined content, until it is released or the pass ends. */
     DeviceBuffer lease(int count) {
         long exact = (long) Float.BYTES * count;
-        long step = Math.max(Float.BYTES, Long.highestOneBit(exact) / SIZES_PER_DOUBLING);
-        long bytes = Math.max(exact, Math.min(maxBufferBytes, (exact + step - 1) / step * step));
+        long wanted = Math.max(exact, Math.min(maxBufferBytes, roundUp(exact)));
+        long bytes = bestFit(wanted);
+        slackBytes -= bytes - wanted;
         var buffer = new DeviceBuffer(idle.containsKey(bytes) ? takeIdle(bytes) : allocate(bytes), bytes);
         leased.add(buffer);
         leasedBytes += bytes;
         peakLeasedBytes = Math.max(peakLeasedBytes, leasedBytes);
         return buffer;
+    }
+
+    private static long roundUp(long bytes) {
+        long step = Math.max(Float.BYTES, Long.highestOneBit(bytes) / SIZES_PER_DOUBLING);
+        return (bytes + step - 1) / step * step;
+    }
+
+    /** The smallest idle size up to twice the wanted one, or else the wanted one. */
+    private long bestFit(long wanted) {
+        for (long bytes = wanted; bytes - wanted <= Math.min(wanted, slackBytes); bytes = roundUp(bytes + 1)) {
+            if (idle.containsKey(bytes)) {
+                return bytes;
+            }
+        }
+        return wanted;
     }
 
     /** Moves a buffer to a new lease, so that its former owner's release does nothing. */
@@ -111,6 +128,11 @@ final class DeviceMemory {
         upload.accept(weight.buffer());
         weights.put(host, weight);
         return weight;
+    }
+
+    /** Lets the pass waste up to {@code slack} bytes on the larger buffers of earlier passes, instead of allocating its own. */
+    void startPass(long slack) {
+        slackBytes = slack;
     }
 
     void endPass() {

@@ -93,8 +93,7 @@ public final class OpenClDevice implements Backend, AutoCloseable {
     /** The same model on this device, if there is room. {@code cpuModel} stays usable. Weights are uploaded on first use. */
     public TrainableModel place(ModelManifest manifest, TrainableModel cpuModel) {
         requireRoom(manifest);
-        // OpenCL does not report what other programs hold, so only half of the spare memory is used to avoid
-        // recomputation.
+        // One half may keep activations, and the other half is the slack of the pool.
         long spareBytes = (usableBytes - requiredBytes(manifest)) / 2;
         return (TrainableModel) ((BackendSwitchable<?>) cpuModel).on(backend(spareBytes, DecoderOps.MAX_LOGITS));
     }
@@ -125,6 +124,7 @@ public final class OpenClDevice implements Backend, AutoCloseable {
             throw new DeviceException(DeviceException.Kind.FAILED, info.name() + " is closed");
         }
         try {
+            memory.startPass(spareBytes);
             R result = pass.apply(new DeviceTape(queue, memory, spareBytes));
             queue.finish();
             memory.endPass();

@@ -23,7 +23,7 @@ typedef struct {
 #define WEIGHT(row, head) ((head) * squares + place.square + (row) * place.length)
 
 INLINE float4 biases(global const float *centre, int reach, int offset) {
-    int4 at = clamp(offset + (int4) (0, 1, 2, 3), -reach, reach);
+    int4 at = clamp(offset + (int4) (0, 1, 2, 3), (int4) (-reach), (int4) (reach));
     return (float4) (centre[at.x], centre[at.y], centre[at.z], centre[at.w]);
 }
 

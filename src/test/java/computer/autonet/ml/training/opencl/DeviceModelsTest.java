@@ -1,0 +1,182 @@
+package computer.autonet.ml.training.opencl;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import computer.autonet.ml.model.KnownAnswerRuns;
+import computer.autonet.ml.model.RandomExamples;
+import computer.autonet.ml.model.bert.BertFamily;
+import computer.autonet.ml.model.bert.EncoderShape;
+import computer.autonet.ml.model.llama.Architecture;
+import computer.autonet.ml.model.llama.DecoderShape;
+import computer.autonet.ml.model.llama.LlamaFamily;
+import computer.autonet.ml.model.llama.RandomDecoders;
+import computer.autonet.ml.tensor.CpuOps;
+import computer.autonet.ml.tensor.FloatMatrix;
+import computer.autonet.ml.tensor.Ops;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.TrainingPoint;
+import computer.autonet.testkit.OpenClDriver;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Small models of every variant train on a device with the CPU's bits (KERNEL-13), within the estimated memory (KERNEL-15). */
+@Tag("devices")
+class DeviceModelsTest {
+    private static final int VOCABULARY = 101;
+    private static final DecoderShape QWEN3 = decoder(2, Architecture.QWEN3);
+
+    private record Variant(ModelFamily.Design design, EncodedExamples examples) {}
+
+    /** The Llama has Qwen2's biases, an output layer of its own, and SmolLM3's layer without rotation. */
+    private static DecoderShape decoder(int layers, Architecture architecture) {
+        boolean llama = architecture == Architecture.LLAMA;
+        int keyHeads = architecture == Architecture.GPT2 ? 4 : 2;
+        return new DecoderShape(
+                layers,
+                24,
+                4,
+                keyHeads,
+                6,
+                67,
+                VOCABULARY,
+                300,
+                1e-5f,
+                !llama,
+                architecture != Architecture.QWEN3,
+                architecture,
+                llama ? 2 : 0);
+    }
+
+    private static EncodedExamples texts(int maxLength) {
+        return RandomExamples.of(
+                new ExampleSchema(new ExampleSchema.Tokens(VOCABULARY, maxLength), new ExampleSchema.NextToken()),
+                8,
+                1);
+    }
+
+    private static Variant encoder(
+            ExampleSchema.Input input, ExampleSchema.Target target, boolean mpnet, Map<String, String> more) {
+        EncodedExamples examples = RandomExamples.of(new ExampleSchema(input, target), 16, 1);
+        var design = new BertFamily()
+                .withRandomWeights(new EncoderShape(4, 20, 2, 37, VOCABULARY, 200, 1e-12f, mpnet), examples, 2);
+        ModelManifest plain = design.manifest();
+        Map<String, String> settings = new TreeMap<>(plain.settings());
+        settings.putAll(more);
+        var manifest = new ModelManifest(
+                plain.family(),
+                plain.schema(),
+                settings,
+                plain.frozen(),
+                Map.of(),
+                plain.parameterCount(),
+                plain.costPerExample());
+        return new Variant(new ModelFamily.Design(manifest, design.frozen()), examples);
+    }
+
+    private static List<Variant> variants() {
+        List<Variant> variants = new ArrayList<>();
+        for (Architecture architecture : Architecture.values()) {
+            EncodedExamples examples = texts(architecture == Architecture.LLAMA ? 300 : 60);
+            variants.add(new Variant(RandomDecoders.fullyAdapted(decoder(5, architecture), examples), examples));
+        }
+        var text = new ExampleSchema.Tokens(VOCABULARY, 50);
+        var columns = new ExampleSchema.TextAndFeatures(text, new ExampleSchema.Features(3, List.of(4)));
+        var classes = new ExampleSchema.Classes(3);
+        variants.add(encoder(text, classes, false, Map.of("pooling", "cls", "class_counts", "1,5,2")));
+        variants.add(encoder(new ExampleSchema.Tokens(VOCABULARY, 200), classes, true, Map.of()));
+        variants.add(encoder(columns, new ExampleSchema.Regression(0, 1), false, Map.of()));
+        return variants;
+    }
+
+    private static void assertSameResults(OpenClDevice device, Variant variant) {
+        var twins = TwinModels.open(device, variant.design());
+        EncodedExamples examples = variant.examples();
+        float[] start = FloatMatrix.uniform(1, twins.manifest().parameterCount(), 0.3, new SplittableRandom(1))
+                .values();
+        twins.assertSameEvaluation(twins.cpu().initial(1), examples.select(new int[] {0}));
+        twins.assertSameEvaluation(twins.assertSameSteps(start, examples, 1, examples.count()), examples);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"POCL", "INTEL"})
+    void knownAnswersEveryVariantAndThreeHundredStepsAreUnchanged(OpenClDriver driver) throws Exception {
+        DriverJvm.onDevice(driver, device -> {
+            KnownAnswerRuns.assertUnchanged(new LlamaFamily(), device::place);
+            KnownAnswerRuns.assertUnchanged(new BertFamily(), device::place);
+            variants().forEach(variant -> assertSameResults(device, variant));
+            var twins = TwinModels.open(device, new LlamaFamily().withRandomWeights(QWEN3, texts(20), 3));
+            twins.assertSameSteps(twins.cpu().initial(1), texts(20), 300, 2);
+        });
+    }
+
+    /** With no memory to spare, every layer of a decoder is recomputed. */
+    @Test
+    void everyVariantRunsInExactlyItsEstimatedMemory() throws Exception {
+        DriverJvm.run(OpenClDriver.POCL, info -> {
+            for (Variant variant : variants()) {
+                long estimate = OpenClDevice.requiredBytes(variant.design().manifest());
+                try (var device = OpenClDevice.open(info, "", estimate)) {
+                    assertSameResults(device, variant);
+                    assertThat(device.counters().heldBytes()).isBetween(estimate / 3, estimate);
+                }
+            }
+        });
+    }
+
+    @Test
+    void tooLittleMemoryIsRefusedWithItsCauseAndLeavesTheDeviceUsable() throws Exception {
+        DriverJvm.run(OpenClDriver.POCL, info -> {
+            Variant large = variants().get(0);
+            var device = OpenClDevice.open(info, "", 1 << 20);
+
+            assertThatThrownBy(() -> device.requireRoom(large.design().manifest()))
+                    .hasMessageMatching("the model needs \\d+ MiB of device memory, and .+ offers 1");
+            assertThatThrownBy(() -> device.run(ops -> relu(ops, 100_000)))
+                    .isInstanceOfSatisfying(
+                            DeviceException.class,
+                            e -> assertThat(e.kind()).isEqualTo(DeviceException.Kind.OUT_OF_MEMORY));
+            assertThat(device.counters().heldBytes()).isZero();
+            assertThat(device.<float[]>run(ops -> relu(ops, 9))).isEqualTo(relu(CpuOps.scalar(), 9));
+            device.close();
+            assertThatThrownBy(() -> device.run(ops -> relu(ops, 9)))
+                    .isInstanceOf(DeviceException.class)
+                    .hasMessageEndingWith("is closed");
+        });
+    }
+
+    private static <T> float[] relu(Ops<T> ops, int size) {
+        return ops.values(ops.relu(ops.constant(FloatMatrix.uniform(1, size, 1, new SplittableRandom(1)))));
+    }
+
+    @Test
+    void memoryStaysFlatOverAThousandStepsOfVaryingLength() throws Exception {
+        DriverJvm.onDevice(OpenClDriver.POCL, device -> {
+            EncodedExamples examples = texts(20);
+            var twins = TwinModels.open(device, new LlamaFamily().withRandomWeights(QWEN3, examples, 3));
+            TrainingPoint point = TrainingPoint.start(twins.cpu().initial(1));
+            List<DeviceCounters> counters = new ArrayList<>();
+            while (point.step() < 1_100) {
+                point = twins.placed()
+                        .advance(twins.plan(1_100, 2), point, examples)
+                        .end();
+                counters.add(device.counters());
+            }
+            DeviceCounters warm = counters.get(99);
+            System.out.println(warm + "\n" + device.counters());
+
+            assertThat(device.counters().heldBytes()).isEqualTo(warm.heldBytes());
+            assertThat(device.counters().allocations()).isEqualTo(warm.allocations());
+        });
+    }
+}
