@@ -141,7 +141,8 @@ class DeviceOperatorsTest {
         DriverJvm.onDevice(OpenClDriver.RUSTICL, device -> {
             List<Size> sizes = OperatorComparison.SIZES.subList(0, 3);
             List<Values> refused = Stream.of(Values.values())
-                    .filter(kind -> !OperatorComparison.run(device, List.of("linear"), sizes, List.of(kind)).exact())
+                    .filter(kind -> !OperatorComparison.run(device, List.of("linear"), sizes, List.of(kind))
+                            .exact())
                     .toList();
             System.out.println(refused);
 
