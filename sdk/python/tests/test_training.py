@@ -310,6 +310,15 @@ class RoundTrip(InFolder):
         self.assertGreater((predicted == frame["y"]).mean(), 0.9)
         self.assertEqual(from_file.predict("table.csv"), predicted.tolist())
 
+        self.assertFalse(model.verify()["reproduced"])
+        self.assertTrue(model.in_memory().verify(frame, progress=False)["reproduced"])
+        self.assertTrue(from_file.verify("table.csv", progress=False)["reproduced"])
+        self.refusal("DOES_NOT_HOLD", model.verify, frame.iloc[1:])
+        saved = json.loads(Path("model/python.json").read_bytes())
+        saved["labels"]["values"].reverse()
+        Path("model/python.json").write_text(json.dumps(saved))
+        self.refusal("DOES_NOT_HOLD", autonet.load("model").verify)
+
 
 class OneProgram(InFolder):
     def test_a_prediction_during_a_training_and_a_cancellation_use_the_same_program(self):

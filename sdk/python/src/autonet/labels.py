@@ -78,6 +78,10 @@ class Labels:
         draft.write_bytes(json.dumps({"model": model, "names": list(names), "labels": asdict(self)}).encode() + b"\n")
         draft.replace(folder / FILE)
 
+    def stand_for(self, names: Sequence[str]) -> bool:
+        """Whether these are the model's classes in order, in whatever type."""
+        return list(map(_key, self.values)) == list(map(_key, names))
+
     def series(self) -> pd.Series:
         import pandas as pd
 

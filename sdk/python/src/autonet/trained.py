@@ -14,8 +14,9 @@ from typing import TYPE_CHECKING, Any, TypeGuard, overload
 from .columns import column_key
 from .command import PathLike, Piped, find_program, run
 from .errors import AutonetError, warn
+from .labels import FILE as LABELS_FILE
 from .labels import Labels
-from .progress import listener
+from .progress import Listener, listener
 
 if TYPE_CHECKING:
     import pandas as pd
@@ -130,6 +131,39 @@ class TrainedModel:
     def generate(self, prompt: str, **options: Any) -> str:
         """A language model's continuation of the prompt, or with chat=True its answer."""
         return str(self._run([], {**options, "prompt": prompt})["text"])
+
+    def verify(
+        self, data: PathLike | pd.DataFrame | None = None, *, progress: bool | Listener = True, **options: Any
+    ) -> dict[str, Any]:
+        """Compares the model's files with its record and, given the data, trains it again.
+
+        Args:
+            data: The training data, or the environment.
+            progress: Whether to show progress, or a function that receives each Progress.
+            **options: The training's other inputs: validation, test, probe, reward, from_ and base; and threads.
+
+        Returns:
+            The output of verify --json. Its list "notShown" says what remains unproven.
+
+        Raises:
+            AutonetError: DOES_NOT_HOLD with the first difference, or the reason why the model cannot be checked.
+        """
+        self._require_unchanged()
+        options |= {name: data_argument(value, name) for name, value in options.items() if is_frame(value)}
+        if data is not None:
+            options["data"] = data_argument(data, "frame")
+        model = self._argument()
+        if isinstance(model, Piped):
+            model = Piped(model.name, {**model.files, **model.on_request})
+        result = run(find_program(self._program), "verify", [model], options, listener(progress))
+        self._require_unchanged()
+        if not result["holds"] or not self._labels.stand_for(self._names):
+            problem = result.get("problem", f"{LABELS_FILE} renames the model's classes")
+            raise AutonetError(
+                "DOES_NOT_HOLD",
+                f"{problem}; check that you have the original files, and otherwise do not rely on this model",
+            )
+        return result
 
     def save(self, folder: PathLike) -> TrainedModel:
         """Copies the model to a new or empty folder, and returns the copy."""

@@ -1,9 +1,11 @@
 package computer.autonet.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.service.train.ModelVerification;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.support.JsonMappers;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -74,6 +76,26 @@ public final class Autonet {
     public static FundedProject submit(TrainOptions options, Consumer<? super Progress> listener) {
         String json = new TrainingCall(listener).run(options.settings.with(TrainOption.DETACH, true));
         return new FundedProject(parse(json).required("project").asText(), json);
+    }
+
+    /** Trains a saved model again on {@code data}, and compares its weights, metrics and files. */
+    public static VerifyResult verify(Path model, Path data) {
+        return verify(model, VerifyOptions.defaults().data(data), event -> {});
+    }
+
+    /**
+     * Checks a model folder, or a zip archive of it, against its record and any given data. A difference is a result. A model that
+     * cannot be checked throws {@code RECORD_MISSING}, {@code RECORD_MALFORMED} or {@code NOT_REPEATABLE}.
+     */
+    public static VerifyResult verify(Path model, VerifyOptions options, Consumer<? super Progress> listener) {
+        var call = new TrainingCall(listener);
+        String json = call.run(new ModelVerification(model, options.files, options.threads, call)::run);
+        JsonNode result = parse(json);
+        return new VerifyResult(
+                Optional.ofNullable(result.path("problem").textValue()),
+                result.required("reproduced").asBoolean(),
+                result.path("notShown").valueStream().map(JsonNode::asText).toList(),
+                json);
     }
 
     private static JsonNode parse(String json) {

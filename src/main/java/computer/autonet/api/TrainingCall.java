@@ -9,11 +9,13 @@ import computer.autonet.service.train.TrainingRun;
 import computer.autonet.support.Activity;
 import computer.autonet.support.Notice;
 import computer.autonet.support.ProgressScope;
+import computer.autonet.terminal.Report;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -33,9 +35,12 @@ final class TrainingCall implements TrainingListener {
 
     /** Returns the JSON result. */
     String run(TrainSettings settings) {
+        return run(new TrainingRun(settings, this)::run);
+    }
+
+    String run(Callable<Report> work) {
         try (var scope = ProgressScope.open(this::metered)) {
-            return AutonetException.guard(
-                    () -> new TrainingRun(settings, this).run().json());
+            return AutonetException.guard(() -> work.call().json());
         } finally {
             end();
         }

@@ -38,6 +38,7 @@ import computer.autonet.cli.pipe.PipeServer;
 import computer.autonet.cli.project.InferCommand;
 import computer.autonet.cli.serve.ServeCommand;
 import computer.autonet.cli.train.DataCommand;
+import computer.autonet.cli.train.ModelVerifyFlags;
 import computer.autonet.cli.train.PredictCommand;
 import computer.autonet.cli.train.TrainCommand;
 import computer.autonet.codec.UnfitKindException;
@@ -176,7 +177,7 @@ public final class Main implements Runnable {
         commands.put("market", () -> new MarketCommands(context));
         commands.putAll(ClientCommands.commands(context));
         commands.put("infer", () -> new InferCommand(context, new MarketInferOptions(context)));
-        commands.put("verify", () -> new VerifyCommand(BridgeCommands::readChain));
+        commands.put("verify", () -> new VerifyCommand(BridgeCommands::readChain).with(new ModelVerifyFlags()));
         return commands;
     }
 

@@ -1,6 +1,7 @@
 package computer.autonet.support;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.core.util.DefaultIndenter;
 import com.fasterxml.jackson.core.util.DefaultPrettyPrinter;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -13,9 +14,10 @@ public final class JsonMappers {
     /** Has Jackson's default settings, and must not be reconfigured. */
     public static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Writes indented JSON, with the same line ends on every system. */
-    public static final ObjectWriter PRETTY_JSON =
-            JSON.writer(new DefaultPrettyPrinter().withObjectIndenter(new DefaultIndenter("  ", "\n")));
+    /** Writes indented JSON, with the same line ends on every system and the same digits on every JDK. */
+    public static final ObjectWriter PRETTY_JSON = JSON.writer(
+                    new DefaultPrettyPrinter().withObjectIndenter(new DefaultIndenter("  ", "\n")))
+            .with(StreamWriteFeature.USE_FAST_DOUBLE_WRITER);
 
     private JsonMappers() {}
 

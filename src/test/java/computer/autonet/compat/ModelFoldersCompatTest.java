@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import computer.autonet.api.Autonet;
 import computer.autonet.codec.GenesisCodec;
+import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.Printed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,6 +59,17 @@ class ModelFoldersCompatTest {
         assertContains("train", result, command.required("expect"));
         String genesis = Files.readString(Path.of(result.path("export").asText(), "genesis.json"));
         assertThat(GenesisCodec.fromJson(genesis).law().rulesVersion()).isEqualTo(3);
+        assertThat(Autonet.verify(Path.of(result.path("out").asText()), LocalModels.PENGUINS)
+                        .problem())
+                .isEmpty();
+    }
+
+    /** Recipients keep their folders, so a change to the readers, the arithmetic or the wording of a card must keep this one valid. */
+    @Test
+    void prov04AStoredFolderWithTheFirstPredicateTypeIsStillReproduced() {
+        assertThat(Autonet.verify(Path.of("src/test/resources/provenance/training-v1.zip"), LocalModels.PENGUINS)
+                        .problem())
+                .isEmpty();
     }
 
     /** Runs a recorded command, whose paths are relative to the unpacked archive. */

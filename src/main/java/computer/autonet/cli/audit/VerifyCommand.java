@@ -23,29 +23,59 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code autonet verify}: verifies an export offline (CLI-03). */
+/** {@code autonet verify}: verifies an export offline (CLI-03), or a model folder. */
 @Command(
         name = "verify",
         mixinStandardHelpOptions = true,
         description = {
-            "Check an export without a node.",
-            "Checks every signature, hash, decision, state root and blob, and that no money appeared or vanished.",
+            "Check a model folder or an export, without a node.",
+            "A model's files are compared with its record. With --data it is also trained again.",
+            "An export's signatures, hashes, decisions, state roots, blobs and sums of money are checked.",
             "The export of train has only its project; the line 'not covered' says what that leaves unchecked."
         },
-        footer = {"Example: autonet verify audit", "Exit 0: valid. 1: invalid. 2: the folder is not an export."})
+        footer = {
+            "Example: autonet verify model --data examples/penguins.csv",
+            "         autonet verify audit",
+            "Exit 0: valid. 1: invalid. 2: the folder cannot be checked."
+        })
 public final class VerifyCommand implements Callable<Integer> {
+    /** The flags and the check for a model folder, which need more than a client command may load. */
+    public interface ModelCheck {
+        boolean appliesTo(Path folder);
+
+        /** Prints the verdict, and returns the exit status. */
+        int check(Path folder, OutputOptions output);
+    }
+
+    /** For a program without the training library. */
+    @Command
+    private static final class ExportsOnly implements ModelCheck {
+        @Override
+        public boolean appliesTo(Path folder) {
+            return false;
+        }
+
+        @Override
+        public int check(Path folder, OutputOptions output) {
+            throw new IllegalStateException("no folder is a model here");
+        }
+    }
+
     private static final double NANOS = 1e9;
 
     @Mixin
     OutputOptions output = new OutputOptions();
 
-    @Parameters(paramLabel = "DIR", description = "An export: the output folder of autonet export.")
+    @Parameters(
+            paramLabel = "DIR",
+            description = "A model folder or a zip of it, or the output folder of autonet export.")
     Path folder = Path.of("");
 
     @Option(
@@ -80,6 +110,9 @@ public final class VerifyCommand implements Callable<Integer> {
     @Mixin
     BridgeOption bridge = new BridgeOption();
 
+    @Mixin
+    ModelCheck models = new ExportsOnly();
+
     private final BiFunction<URI, BridgeContracts, BridgeChain> chains;
 
     /** For a program without a chain adapter. */
@@ -94,8 +127,30 @@ public final class VerifyCommand implements Callable<Integer> {
         this.chains = chains;
     }
 
+    /** Makes this command check model folders too. Call it before the command is parsed. */
+    public VerifyCommand with(ModelCheck check) {
+        models = check;
+        return this;
+    }
+
+    /** The folder, as a model. Refuses the flags that apply only to an export. */
+    public Path modelFolder() {
+        Stream.of("--network", "--certificate", "--skip-programs", "--rpc", "--bridge")
+                .filter(new GivenFlags(output.command)::has)
+                .findFirst()
+                .ifPresent(flag -> {
+                    throw CliException.users(
+                            "FLAG_INVALID", flag + " applies to an export, and not to a model", "leave it out");
+                });
+        return folder;
+    }
+
     @Override
     public Integer call() {
+        return models.appliesTo(folder) ? models.check(modelFolder(), output) : checkExport();
+    }
+
+    private int checkExport() {
         if (!network.isEmpty() && !network.matches("[0-9a-f]{8,64}")) {
             throw CliException.users(
                     "NETWORK_INVALID", "'" + network + "' is not a network id", "give 8 to 64 hex digits");

@@ -6,6 +6,8 @@ import computer.autonet.api.PredictOptions;
 import computer.autonet.api.Prediction;
 import computer.autonet.api.Progress;
 import computer.autonet.cli.ClientCommands;
+import computer.autonet.cli.audit.VerifyCommand;
+import computer.autonet.cli.train.ModelVerifyFlags;
 import computer.autonet.cli.train.PredictCommand;
 import computer.autonet.cli.train.TrainCommand;
 import computer.autonet.support.JsonMappers;
@@ -35,8 +37,7 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
                         .valueStream()
                         .map(JsonNode::asText)
                         .toArray(String[]::new);
-                var root = new CommandLine(CommandSpec.create().name("autonet"))
-                        .addSubcommand(words[0].equals("train") ? new TrainCommand() : new PredictCommand());
+                var root = new CommandLine(CommandSpec.create().name("autonet")).addSubcommand(command(words[0]));
                 ClientCommands.shape(root)
                         .registerConverter(Path.class, call::path)
                         .setOut(out)
@@ -47,6 +48,14 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
                 return errors.applyAsInt(e, err);
             }
         }
+    }
+
+    private static Object command(String name) {
+        return switch (name) {
+            case "train" -> new TrainCommand();
+            case "verify" -> new VerifyCommand().with(new ModelVerifyFlags());
+            default -> new PredictCommand();
+        };
     }
 
     private int execute(ParseResult parsed) {
@@ -63,6 +72,11 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
             if (line.getCommand() instanceof TrainCommand train) {
                 models.makeRoomForTraining();
                 line.getOut().println(train.run(call::report));
+            } else if (line.getCommand() instanceof VerifyCommand verify
+                    && line.getMixins().get("models") instanceof ModelVerifyFlags flags) {
+                models.makeRoomForTraining();
+                line.getOut()
+                        .println(flags.run(verify.modelFolder(), call::report).json());
             } else {
                 predict(line.getCommand(), line.getOut());
             }

@@ -177,8 +177,8 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
 
     private String resumeCommand(String project) {
         var command = new StringBuilder(Program.called() + " train --resume " + project);
-        var flags = new ArrayList<>(
-                List.of("--profile", "--gateway", "--ca", "--client-certificate", "--test", "--probe", "--out"));
+        var flags = new ArrayList<>(List.of(
+                "--profile", "--gateway", "--ca", "--client-certificate", "--test", "--probe", "--out", "--data-dir"));
         if (network.confidential) {
             flags.addAll(List.of("--as", "--keystore", "--password-file"));
         }

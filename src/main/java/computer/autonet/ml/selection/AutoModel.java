@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param model the equivalent value of {@code --model}
  */
 public record AutoModel(String model, String description, Optional<Download> download) {
-    static final String NAME = "auto";
+    public static final String NAME = "auto";
 
     private static final String LANGUAGE_MODEL = "HuggingFaceTB/SmolLM2-135M-Instruct";
     private static final String LOCAL_COPY = "give --model a folder that holds a copy";

@@ -1,6 +1,5 @@
 package computer.autonet.service.train;
 
-import computer.autonet.client.BlobCipher;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.data.folder.ModelFolder;
@@ -84,29 +83,44 @@ final class EnvironmentPreparation {
         }
     }
 
-    private TrainWorkflow.Prepared prepareUnlocated(Path path, JobPlanner.Scaling scaling) {
+    /** The tasks and the model, without trying either. */
+    TrainingInputs inputs(Path path) {
+        try {
+            return load(path).inputs();
+        } catch (EnvironmentException e) {
+            throw file.locate(e);
+        }
+    }
+
+    private record Loaded(TrainingInputs inputs, EnvironmentCheck check) {}
+
+    private Loaded load(Path path) {
         listener.status("starting the environment");
         Environment environment = EnvironmentRuntime.installed().open(file.program(), options.get(TrainOption.GAS));
         Environment.Description description = environment.describe();
         TaskSplit tasks = options.has(TrainOption.ENVIRONMENT) ? generate(environment, description) : read(path);
         var check = new EnvironmentCheck(environment, options.get(TrainOption.GAS), tasks.training());
         TaskImporter.Imported imported = encode(tasks, description, check);
-        SavedModel initial = imported.initial();
-        ImportedData data = imported.data();
-        List<String> summary = summary(tasks, GrpoSettings.of(initial.manifest()));
+        List<String> summary = summary(tasks, GrpoSettings.of(imported.initial().manifest()));
         summary.forEach(listener::relay);
+        return new Loaded(new TrainingInputs(imported.initial(), imported.data(), summary), check);
+    }
+
+    private TrainWorkflow.Prepared prepareUnlocated(Path path, JobPlanner.Scaling scaling) {
+        Loaded loaded = load(path);
+        SavedModel initial = loaded.inputs().initial();
+        ImportedData data = loaded.inputs().data();
         listener.line(
                 "model      %s, %,d trainable parameters",
                 initial.manifest().family(), initial.manifest().parameterCount());
         listener.status("trying the model on some tasks");
         var monitor = new AnswerMonitor(workflow.trainer(), initial, data.validation());
         listener.info("untrained  answers and their rewards:");
-        check.finish(monitor.sampled(), monitor.report(initial.parameters().toArray(), listener))
+        loaded.check()
+                .finish(monitor.sampled(), monitor.report(initial.parameters().toArray(), listener))
                 .forEach(warning -> importer.note("warning: " + file.locate(warning)));
-        return new TrainWorkflow.Prepared(
-                new TrainingOrder(planner.job(initial, data, scaling)),
-                new ModelDelivery.LocalInputs(
-                        initial, summary, data.test(), List.of(data.validation()), Optional.empty(), BlobCipher.PLAIN));
+        return workflow.prepared(
+                new TrainingOrder(planner.job(initial, data, scaling)), path, planner, scaling, loaded.inputs());
     }
 
     private TaskSplit generate(Environment environment, Environment.Description description) {

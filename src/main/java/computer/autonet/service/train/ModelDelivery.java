@@ -7,9 +7,8 @@ import computer.autonet.client.BlobCipher;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.UnreachableException;
 import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.data.folder.Provenance;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
-import computer.autonet.ml.language.LanguageModels;
-import computer.autonet.ml.report.ModelEvaluation;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelDefinition;
@@ -28,9 +27,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Turns a finished project into local files: the model folder, and an export of the logs that {@code verify} checks. */
 record ModelDelivery(Session session, Trainer trainer, TrainingListener listener, Path out, Path runFolder) {
+    /** What a model's record needs besides the project's log. */
+    record Source(Provenance.Origin origin, RecordedData data, TrainingRecord.Delivery delivery) {}
+
     /**
      * What the owner's machine knows of a project.
      *
@@ -38,6 +42,7 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
      * @param test empty without test data
      * @param validation empty if this machine cannot read it
      * @param cipher of the published models
+     * @param source empty if this machine does not know how the data was read
      */
     record LocalInputs(
             SavedModel initial,
@@ -45,7 +50,8 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
             List<EncodedExamples> test,
             List<EncodedExamples> validation,
             Optional<EncoderMonitor> encoder,
-            BlobCipher cipher) {
+            BlobCipher cipher,
+            Optional<Source> source) {
         /** The data on which the result is measured. */
         List<EncodedExamples> heldOut() {
             return test.isEmpty() ? validation : test;
@@ -56,11 +62,15 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
         }
 
         LocalInputs startingFrom(SavedModel model) {
-            return new LocalInputs(model, data, test, validation, encoder, cipher);
+            return new LocalInputs(model, data, test, validation, encoder, cipher, source);
         }
 
         LocalInputs with(BlobCipher models) {
-            return new LocalInputs(initial, data, test, validation, encoder, models);
+            return new LocalInputs(initial, data, test, validation, encoder, models, source);
+        }
+
+        LocalInputs with(Source known) {
+            return new LocalInputs(initial, data, test, validation, encoder, cipher, Optional.of(known));
         }
     }
 
@@ -126,42 +136,45 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
                     "no update improved the model, so it is unchanged; either the data has nothing more to teach it, or --learning-rate is too high");
         }
         Path export = runFolder.resolve("export-" + run.project().hash().brief());
-        listener.status("measuring the model on the %s set", inputs.heldOutName());
-        var evaluator = new LocalEvaluator(trainer, model);
-        Optional<ModelEvaluation> evaluation = evaluator.evaluate(inputs);
-        Optional<Double> reported =
-                run.result().report().filter(report -> inputs.test().isEmpty()).map(RoundReport::value);
-        Optional<Double> value = evaluation
-                .map(known -> finalScore(known.metrics(), reported))
-                .or(() -> inputs.test().isEmpty() ? reported : Optional.of(evaluator.metric(inputs.test())));
-        var result = new TrainingResult(
-                run, model, value, baselineLoss(inputs), evaluation, inputs.heldOutName(), out, export);
+
+        var scores = FinalScores.measure(trainer, model, inputs, run.result().report(), listener);
+        String verifyFlags =
+                inputs.source().map(source -> source.data().verifyFlags()).orElse("");
+        var result = new TrainingResult(run, model, scores, out, export, verifyFlags);
         listener.status("writing the model");
-        ModelFolder.write(out, model, result.card(inputs.data()));
+        var text = CardText.of(
+                run, inputs.data(), scores, model.manifest().schema().metric());
+        SortedMap<Integer, RoundReport> curve = new TreeMap<>();
+        run.rounds().forEach(round -> round.report().ifPresent(report -> curve.put(round.round(), report)));
+        var card = new ProjectCard(
+                model, RecordedRecipe.of(run.terms()), curve, run.result().round(), verifyFlags);
+        ModelFolder.write(out, model, card.withReport(text, scores), provenance(run, inputs, text));
         listener.status("the model is saved; exporting the project's logs");
         new ProjectExport(new GatewayLogSource(session), export).write(exported);
         listener.endStatus();
         return result;
     }
 
-    /**
-     * The committee's figure, which scripts may look up among the rounds. The local measurement replaces it if it is false, or if its
-     * rounding to millionths erases a tiny RMSE or lifts a constant prediction above the baseline.
-     */
-    static double finalScore(HeldOutMetrics local, Optional<Double> reported) {
-        double measured = local.score().value();
-        return reported.filter(value -> Math.abs(value - measured) <= 1e-4 * measured)
-                .filter(value -> Double.compare(value, local.baseline()) == Double.compare(measured, local.baseline()))
-                .orElse(measured);
-    }
-
-    /** A language model's loss or reward before training, on the data on which the result is measured. */
-    private Optional<Double> baselineLoss(LocalInputs inputs) {
-        if (inputs.heldOut().isEmpty()
-                || !LanguageModels.generatesText(inputs.initial().manifest())) {
-            return Optional.empty();
+    private Provenance provenance(ProjectFollower.Finished run, LocalInputs inputs, CardText text) {
+        if (run.recorded().isEmpty()) {
+            return Provenance.of(Provenance.Origin.SOLVER_DATA);
         }
-        listener.status("measuring the model before training");
-        return Optional.of(new LocalEvaluator(trainer, inputs.initial()).metric(inputs.heldOut()));
+        if (inputs.source().isEmpty()) {
+            listener.note(
+                    "the project was not created from this directory or --data-dir, so verify cannot train this model again;"
+                            + " run --resume where the project was created");
+            return Provenance.of(Provenance.Origin.DOWNLOAD);
+        }
+        Source source = inputs.source().get();
+        var training = new TrainingRecord(
+                source.data(),
+                RecordedStart.of(inputs.initial()),
+                RecordedRecipe.of(run.terms()),
+                run.recorded(),
+                run.withdrawn(),
+                run.result().round(),
+                source.delivery(),
+                text);
+        return new Provenance(source.origin(), Optional.of(RecordJson.write(training)));
     }
 }

@@ -43,6 +43,10 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
                         order -> launcher.isLaunched(order, offer)));
         List<ProcessId> projects =
                 launcher.launch(plain.order(), offer, settings.title(), settings.has(TrainOption.WAIT_FOR_WORKERS));
+        plain.inputs()
+                .source()
+                .ifPresent(source -> projects.forEach(
+                        each -> LaunchNote.of(workflow.locations(), each).save(source.data(), listener)));
         ProcessId project = projects.get(0);
         var prepared = new TrainWorkflow.Prepared(plain.order(), plain.inputs().with(launcher.modelCipher(project)));
         if (offer.confidential()) {

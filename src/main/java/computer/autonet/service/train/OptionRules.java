@@ -13,7 +13,7 @@ import java.util.List;
 
 /** Refuses options that contradict each other or are out of range, before any data is read. */
 record OptionRules(TrainSettings settings) {
-    private static final int MAX_THREADS = 64;
+    static final int MAX_THREADS = 64;
 
     private static final int MAX_PARTICIPANTS = 64;
 

@@ -39,7 +39,7 @@ final class ProjectFollower {
     /** The status line needs the project's whole state, which costs too much to fetch after every entry. */
     private static final Duration STATUS_PAUSE = Duration.ofMillis(500);
 
-    /** A settled project: its valid rounds in order, the one that is delivered, the withdrawn ones, each participant's total pay, and what measured an encoder's rounds. */
+    /** A settled project: its valid rounds in order, the one that is delivered, the withdrawn ones, each participant's total pay, and what measured an encoder's rounds. {@code recorded} is empty if the solvers supplied the data. */
     record Finished(
             ProcessId project,
             ProjectTerms terms,
@@ -48,7 +48,8 @@ final class ProjectFollower {
             boolean stoppedEarly,
             List<Integer> withdrawn,
             SortedMap<MemberKey, Amount> pay,
-            Optional<EncoderMonitor> encoder) {}
+            Optional<EncoderMonitor> encoder,
+            List<RecordedRound> recorded) {}
 
     private final Session session;
     private final ProcessId project;
@@ -90,7 +91,7 @@ final class ProjectFollower {
                 SealedEntry entry = entries.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
                 if (entry != null) {
                     nextSlot++;
-                    entry.draft().events().forEach(event -> take(event, metric, measure));
+                    history.add(entry, event -> take(event, metric, measure));
                 }
                 if (entries.isEmpty() && !history.isSettled() && System.nanoTime() - statusDueNanos >= 0) {
                     statusDueNanos = System.nanoTime() + STATUS_PAUSE.toNanos();
@@ -135,7 +136,7 @@ final class ProjectFollower {
     }
 
     private void take(Event event, Metric metric, Consumer<RoundSummary> measure) {
-        history.add(event);
+
         if (event instanceof ProjectEvent.CheckRuled ruled) {
             listener.line(
                     "%5d  dispute: the update of %s is %s",

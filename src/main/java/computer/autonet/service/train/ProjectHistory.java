@@ -2,33 +2,66 @@ package computer.autonet.service.train;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
+import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.process.Event;
+import computer.autonet.protocol.process.Parcel;
+import computer.autonet.protocol.process.Payload;
+import computer.autonet.protocol.project.DataPolicy;
 import computer.autonet.protocol.project.Earning;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.project.WithdrawnModel;
+import computer.autonet.protocol.task.TaskCommand;
+import computer.autonet.protocol.task.TaskTerms;
 import computer.autonet.support.UserError;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** A project's state, published rounds and pay, folded from its events. The state alone keeps only the latest rounds. */
 final class ProjectHistory {
     private final ProcessId project;
     private final List<RoundSummary> published = new ArrayList<>();
     private final SortedMap<MemberKey, Amount> pay = new TreeMap<>();
+    private final Map<Integer, RecordedRound> recorded = new HashMap<>();
+    private final Map<ProcessId, TaskTerms> openTasks = new HashMap<>();
     private ProjectState state = new ProjectState.Unfounded();
 
     ProjectHistory(ProcessId project) {
         this.project = project;
     }
 
-    void add(Event event) {
+    /** @param observer sees each event as soon as it is folded in */
+    void add(SealedEntry entry, Consumer<Event> observer) {
+        for (Parcel parcel : entry.draft().outbox()) {
+            if (parcel.payload() instanceof Payload.Ask request && request.command() instanceof TaskCommand.Open open) {
+                openTasks.put(parcel.receiver(), open.terms());
+            }
+        }
+        for (Event event : entry.draft().events()) {
+            add(event);
+            observer.accept(event);
+        }
+    }
+
+    private void add(Event event) {
+        if (event instanceof ProjectEvent.AttemptEnded ended) {
+            ended.summary()
+                    .task()
+                    .map(openTasks::remove)
+                    .filter(task -> ended.summary().model().isPresent())
+                    .ifPresent(this::record);
+        }
         if (event instanceof ProjectEvent change) {
             state = change.evolve(state);
         }
@@ -43,6 +76,14 @@ final class ProjectHistory {
             if (ended.summary().model().isPresent()) {
                 published.add(ended.summary());
             }
+        }
+    }
+
+    private void record(TaskTerms task) {
+        DataPolicy data = RoundPolicies.data(state().terms());
+        if (data.shardCount() > 0) {
+            recorded.put(
+                    task.round(), RecordedRound.of(task, ((Stage.Averaging) state().stage()).result(), data.blobs()));
         }
     }
 
@@ -93,6 +134,16 @@ final class ProjectHistory {
                         "the project was closed before it published a model, or all its models were withdrawn",
                         "train again"));
         return new ProjectFollower.Finished(
-                project, state().terms(), rounds, result, state().hasStoppedEarly(), withdrawn, pay, encoder);
+                project,
+                state().terms(),
+                rounds,
+                result,
+                state().hasStoppedEarly(),
+                withdrawn,
+                pay,
+                encoder,
+                rounds.stream()
+                        .flatMap(round -> Stream.ofNullable(recorded.get(round.round())))
+                        .toList());
     }
 }

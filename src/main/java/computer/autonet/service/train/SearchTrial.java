@@ -222,7 +222,7 @@ final class SearchTrial {
 
     private void readLog() {
         for (SealedEntry entry : session.entries(project, nextSlot)) {
-            entry.draft().events().forEach(history::add);
+            history.add(entry, event -> {});
             nextSlot++;
             activeMillis = session.client().timer().millis();
         }

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The immutable options of a training. It knows which were given, because some may not be combined even at their defaults. */
 public final class TrainSettings {
@@ -52,6 +53,12 @@ public final class TrainSettings {
             changed.put(option, value);
         }
         return new TrainSettings(changed);
+    }
+
+    TrainSettings without(TrainOption<?>... options) {
+        Map<TrainOption<?>, Object> kept = new LinkedHashMap<>(values);
+        Stream.of(options).forEach(kept::remove);
+        return new TrainSettings(kept);
     }
 
     /** The given value. */

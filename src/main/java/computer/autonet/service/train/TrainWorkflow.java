@@ -5,15 +5,13 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.BlobCipher;
 import computer.autonet.client.ProjectCiphers;
 import computer.autonet.ml.data.DataException;
-import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.ml.data.folder.Provenance;
 import computer.autonet.ml.evaluation.LinearProbe;
 import computer.autonet.ml.selection.AutoModel;
-import computer.autonet.ml.selection.ClassWeighting;
 import computer.autonet.ml.selection.FamilyOption;
 import computer.autonet.ml.selection.LocalModelName;
-import computer.autonet.ml.selection.ModelSelection;
 import computer.autonet.port.environment.EnvironmentException;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.BoostedFamily;
@@ -41,13 +39,19 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** The steps of {@code train}: import the data, run or follow the project, and deliver the model. Returns the JSON result. */
 record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer trainer, Locations locations) {
     /** The user's {@code --out}, {@code --test}, {@code --data-dir} and {@code --probe}. */
     record Locations(Path out, Optional<Path> test, Optional<Path> dataDir, Optional<Path> probe) {
+        static Locations of(TrainSettings settings) {
+            return new Locations(
+                    settings.get(TrainOption.OUT),
+                    settings.find(TrainOption.TEST),
+                    settings.find(TrainOption.DATA_DIR),
+                    settings.find(TrainOption.PROBE));
+        }
+
         /** Runs with different output folders get different journals, so they can run side by side. */
         Path runFolder(Hash job) {
             return dataDir.orElse(Path.of(
@@ -64,34 +68,13 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
         if (planner.settings().hasRewards()) {
             return new EnvironmentPreparation(this, planner).prepare(path, scaling);
         }
-        listener.status("reading the data");
-        ModelSelection chooser = planner.selection(scaling, listener::relay);
-        DataAnalysis analysis = chooser.analyze(importer, path);
-        analysis.description().forEach(listener::relay);
-        if (planner.settings().has(TrainOption.CLASS_WEIGHT)) {
-            ClassWeighting.requireClasses(analysis.schema());
-        }
-        ImportedData data = chooser.growsTrees()
-                ? importer.splitShared(analysis, locations.test(), planner.seed())
-                : importer.split(
-                        analysis, locations.test(), planner.seed(), planner.solvers(), planner.minRoundsPerPass());
-        String split = String.format(
-                Locale.ROOT,
-                "split      %,d examples for training in %s, %,d for validation%s",
-                data.trainingCount(),
-                Report.count(data.shards().size(), "shard"),
-                data.validation().count(),
-                data.test().isEmpty() ? "" : String.format(Locale.ROOT, ", %,d for testing", data.testCount()));
-        listener.relay(split);
-        listener.status("building the model");
-        DataAnalysis fitted = analysis.fittedOn(data);
-        SavedModel created = chooser.create(fitted, data.shards().get(0), data.trainingCount());
-        UnaryOperator<SavedModel> weighting = planner.weighting(created, data);
-        TrainingJob job = planner.job(weighting.apply(created), data, scaling);
+        var read = DataPreparation.of(this, path, planner, scaling);
+        ImportedData data = read.inputs().data();
+        TrainingJob job = planner.job(read.inputs().initial(), data, scaling);
         SavedModel initial = job.initial();
         Interruptibly.join(trainer.withBlobs(initial.frozenSource()).warmUp(initial.manifest()));
         listener.line("model      %s, %s", initial.manifest().family(), size(initial.manifest()));
-        chooser.suggestAuto(importer, path, analysis);
+        read.chooser().suggestAuto(importer, path, read.analysis());
         if (job.rounds() * job.solvers() < data.shards().size()) {
             listener.warning(
                     "only %d of the shards will be used; --rounds %d uses all",
@@ -105,23 +88,37 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
         }
         TrainingOrder order = !planner.settings().isSearch()
                 ? new TrainingOrder(job)
-                : SearchSpace.trials(
-                        planner.settings().get(TrainOption.SEARCH),
-                        job,
-                        chooser.variants(fitted, data.shards().get(0), data.trainingCount()).stream()
-                                .map(weighting)
-                                .toList(),
-                        planner);
+                : SearchSpace.trials(planner.settings().get(TrainOption.SEARCH), job, read.variants(), planner);
+        return prepared(order, path, planner, scaling, read.inputs());
+    }
+
+    /** The inputs are hashed now, because they may be changed or replaced while the project runs. */
+    Prepared prepared(
+            TrainingOrder order, Path path, JobPlanner planner, JobPlanner.Scaling scaling, TrainingInputs read) {
+        TrainSettings settings = planner.settings();
+        ModelDelivery.LocalInputs inputs = localInputs(order.first().initial(), read, planner.seed());
+        if (settings.has(TrainOption.ESTIMATE)) {
+            return new Prepared(order, inputs);
+        }
         return new Prepared(
                 order,
-                new ModelDelivery.LocalInputs(
-                        initial,
-                        Stream.concat(analysis.description().stream(), Stream.of(split))
-                                .toList(),
-                        data.test(),
-                        List.of(data.validation()),
-                        monitor(initial, planner.seed(), Optional.of(data.validation())),
-                        BlobCipher.PLAIN));
+                inputs.with(new ModelDelivery.Source(
+                        settings.isRemote() ? Provenance.Origin.NETWORK : Provenance.Origin.LOCAL,
+                        RecordedData.of(this, path, settings, scaling, read),
+                        TrainingRecord.Delivery.TRAINED)));
+    }
+
+    /** What a command that has read the training data measures its result on. */
+    ModelDelivery.LocalInputs localInputs(SavedModel initial, TrainingInputs read, long seed) {
+        ImportedData data = read.data();
+        return new ModelDelivery.LocalInputs(
+                initial,
+                read.description(),
+                data.test(),
+                List.of(data.validation()),
+                monitor(initial, seed, Optional.of(data.validation())),
+                BlobCipher.PLAIN,
+                Optional.empty());
     }
 
     /**
@@ -313,22 +310,39 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
                     "--resume cannot read --test for a project that learns from rewards",
                     "leave it out, or repeat the command that created the project");
         }
-        List<EncodedExamples> test =
-                locations.test().map(path -> importer.whole(importer.analyze(path, initial.preprocessing()))).stream()
-                        .toList();
+        ProjectTerms terms = terms(session, project);
+        List<EncodedExamples> validation = ModelDelivery.fetchValidation(session, terms, ciphers.data(), listener);
+        ModelDelivery.LocalInputs inputs =
+                resumedInputs(initial, validation, terms.recipe().seed()).with(ciphers.models());
+        var delivery = validation.isEmpty()
+                ? TrainingRecord.Delivery.RESUMED_WITHOUT_VALIDATION
+                : TrainingRecord.Delivery.RESUMED;
         return follow(
                 session,
                 project,
-                new ModelDelivery.LocalInputs(
-                        initial,
-                        List.of(initial.manifest().schema().toString()),
-                        test,
-                        ModelDelivery.fetchValidation(session, terms(session, project), ciphers.data(), listener),
-                        monitor(
-                                initial,
-                                terms(session, project).recipe().seed(),
-                                test.stream().findFirst()),
-                        ciphers.models()));
+                LaunchNote.of(locations, project)
+                        .load()
+                        .map(data -> inputs.with(
+                                new ModelDelivery.Source(Provenance.Origin.NETWORK, data.resumedBy(this), delivery)))
+                        .orElse(inputs));
+    }
+
+    /** What {@code --resume} measures its result on. */
+    ModelDelivery.LocalInputs resumedInputs(SavedModel initial, List<EncodedExamples> validation, long seed) {
+        List<EncodedExamples> test = locations
+                .test()
+                .filter(path -> !initial.manifest().schema().hasRewards())
+                .map(path -> importer.whole(importer.analyze(path, initial.preprocessing())))
+                .stream()
+                .toList();
+        return new ModelDelivery.LocalInputs(
+                initial,
+                List.of(initial.manifest().schema().toString()),
+                test,
+                validation,
+                monitor(initial, seed, test.stream().findFirst()),
+                BlobCipher.PLAIN,
+                Optional.empty());
     }
 
     /** Follows a project on a remote network. */

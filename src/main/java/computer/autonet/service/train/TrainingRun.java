@@ -30,11 +30,7 @@ public record TrainingRun(TrainSettings settings, TrainingListener listener) {
         }
         DispatchingTrainer trainer = DispatchingTrainer.withProgress(settings.get(TrainOption.THREADS), device());
         try (var importer = new DataImporter(settings.reading(), settings.splitting(), listener::relay)) {
-            var locations = new TrainWorkflow.Locations(
-                    settings.get(TrainOption.OUT),
-                    settings.find(TrainOption.TEST),
-                    settings.find(TrainOption.DATA_DIR),
-                    settings.find(TrainOption.PROBE));
+            var locations = TrainWorkflow.Locations.of(settings);
             return run(new TrainWorkflow(listener, importer, trainer, locations))
                     .with("notes", (Object) importer.notes());
         } finally {

@@ -4,50 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.typesafe.config.ConfigFactory;
-import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
-import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.app.Main;
 import computer.autonet.app.demo.TinyTask;
-import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Durations;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.base.Tables;
-import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.Subscription;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.KnownVersions;
-import computer.autonet.engine.governance.Certifier;
-import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.Town;
-import computer.autonet.engine.work.WorkEngine;
-import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.RoundAuditor;
-import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.training.DispatchingTrainer;
-import computer.autonet.port.keys.KeyFiles;
 import computer.autonet.port.training.SavedModel;
-import computer.autonet.protocol.account.AccountCommand;
-import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.court.CourtEvent;
-import computer.autonet.protocol.crypto.Ed25519Key;
-import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
-import computer.autonet.protocol.process.Parcel;
 import computer.autonet.protocol.project.ContestedWork;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.service.node.Node;
-import computer.autonet.service.node.NodeConfig;
 import computer.autonet.service.serve.RemoteModel;
-import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.LocalModels;
-import computer.autonet.testkit.MemorySnapshot;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Printed;
 import computer.autonet.testkit.SingleNode;
@@ -66,16 +45,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -88,31 +62,24 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("faults")
 @Timeout(300)
 class ConfidentialTrainingTest {
-    private static final int OWNER = 0;
-    private static final int STRANGER = 8;
+    private static final int OWNER = StaffedNode.OWNER;
+    private static final int STRANGER = StaffedNode.STRANGER;
     private static final List<String> PLANTED = List.of("plantedcolumn", "PlantedCategory", "PlantedClass");
 
     @TempDir
     Path folder;
 
-    private final ExecutorService threads = Executors.newCachedThreadPool();
     private String gateway = "";
     private String settings = "";
-
-    private interface Steps {
-        void run(Node node) throws Exception;
-    }
 
     private List<Object> as(int person) {
         return TrainRuns.identity(folder, "keys", "p" + person);
     }
 
     private List<Object> order(Object... options) {
-        String members = IntStream.range(1, STRANGER)
-                .mapToObj(person -> Town.key(person).identity().toString())
-                .collect(Collectors.joining(","));
+
         return List.of(
-                List.of(options), "--budget=60", "--wait-for-workers", "--member=" + members, gateway, as(OWNER));
+                List.of(options), "--budget=60", "--wait-for-workers", StaffedNode.members(), gateway, as(OWNER));
     }
 
     private String refused(Object... words) {
@@ -123,75 +90,11 @@ class ConfidentialTrainingTest {
         return Printed.by(TrainRuns.words(List.of(words), gateway));
     }
 
-    private Genesis genesis(Law law) throws IOException {
-        Files.writeString(folder.resolve("keys.password"), "a long password");
-        KeyFiles.Store keys = new Pkcs12KeyFiles().create(folder.resolve("keys.p12"), "a long password".toCharArray());
-        keys.add("p" + OWNER, (Ed25519Key) Town.key(OWNER));
-        keys.add("p" + STRANGER, (Ed25519Key) Town.key(STRANGER));
-        var funds = new TreeMap<Identity, Amount>();
-        for (int person = 0; person <= STRANGER; person++) {
-            funds.put(Town.key(person).identity(), Amount.ofTokens(100_000));
-        }
-        return FirstGenesis.of(
-                "confidential",
-                law,
-                1,
-                funds,
-                Tables.empty(),
-                Town.key(STRANGER + 1).identity(),
-                List.of());
-    }
-
-    private void onNode(Law law, Steps steps) throws Exception {
-        Genesis genesis = genesis(law);
-        try (Node node = Node.start(
-                        ConfigFactory.parseString(settings)
-                                .withFallback(NodeConfig.embedded(folder.resolve("node"), 0)),
-                        genesis,
-                        DispatchingTrainer.withThreads(1));
-                var engine = new WorkEngine(
-                                node.client(),
-                                node.trainer(),
-                                new WorkFolder(folder.resolve("work")),
-                                threads,
-                                () -> true,
-                                WorkListener.NONE)
-                        .withoutSpeedTest();
-                var certifier =
-                        new Certifier(node.client(), engine::members, () -> true, new MemorySnapshot()).start()) {
-            node.joined().toCompletableFuture().join();
-            gateway = "--gateway=127.0.0.1:" + node.gateway().orElseThrow().getPort();
-            NetworkInfo info = Town.get(node.client().network());
-            for (int person = 1; person < STRANGER; person++) {
-                SigningKey key = Town.key(person);
-                Town.get(node.client()
-                        .submit(
-                                key,
-                                info.owned(Kind.ACCOUNT, key.identity().address()),
-                                AccountCommand.RegisterKey.derived(KeyUse.ENCRYPTION, key, info.id(), 0)));
-            }
-            Set<ProcessId> joined = ConcurrentHashMap.newKeySet();
-            try (Subscription watch = node.client()
-                    .watch(
-                            info.owned(Kind.ACCOUNT, Town.key(OWNER).identity().address()),
-                            0,
-                            entry -> entry.draft().outbox().stream()
-                                    .map(Parcel::receiver)
-                                    .filter(receiver -> receiver.kind() == Kind.PROJECT && joined.add(receiver))
-                                    .forEach(project -> join(engine, project)))) {
-                steps.run(node);
-            }
-        } finally {
-            threads.shutdownNow();
-        }
-    }
-
-    private static void join(WorkEngine engine, ProcessId project) {
-        for (int i = 1; i <= 3; i++) {
-            engine.solver(Town.key(i), project, Stake.USUAL, Duties.OWED);
-            engine.coordinator(Town.key(3 + i), project, Stake.USUAL, Duties.OWED);
-        }
-        engine.aggregator(Town.key(7), project, Stake.USUAL, Duties.OWED);
+    private void onNode(Law law, StaffedNode.Steps steps) throws Exception {
+        new StaffedNode(folder, settings, Optional.empty()).run(law, node -> {
+            gateway = StaffedNode.gateway(node);
+            steps.run(node);
+        });
     }
 
     private static void awaitEvent(Node node, String process, Class<?> event) {
@@ -265,6 +168,7 @@ class ConfidentialTrainingTest {
             JsonNode run = runs.train("model", job, "--confidential");
             String project = run.get("project").asText();
             assertPrivateAndVerified(run, "model");
+            new TrainRuns(folder).assertReproduced("model", plantedTable());
             assertResumesToTheSameModel(run, "model");
             assertThat(runs.train("again", job, "--confidential").get("project"))
                     .isEqualTo(run.get("project"));
@@ -314,6 +218,8 @@ class ConfidentialTrainingTest {
             assertThat(more.at("/metrics/accuracy").asDouble()).isGreaterThan(0.9);
             assertPrivateAndVerified(search, "best");
             assertPrivateAndVerified(more, "more");
+            runs.assertReproduced("best", plantedTable());
+            runs.assertReproduced("more", plantedTable(), "--from", folder.resolve("best"));
         });
     }
 
@@ -347,6 +253,7 @@ class ConfidentialTrainingTest {
                             "--confidential");
 
             assertThat(run.at("/rounds/0/accepted").asInt()).isEqualTo(3);
+            new TrainRuns(folder).assertReproduced("model", text, "--base", base);
             assertThat(secrets("model")).hasSizeGreaterThan(PLANTED.size() + 2);
             assertPrivateAndVerified(run, "model");
             assertResumesToTheSameModel(run, "model");

@@ -17,6 +17,7 @@ import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.RemoteGateway;
 import computer.autonet.gateway.http.Browser;
 import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.data.folder.ModelStatement;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.role.Role;
@@ -259,6 +260,8 @@ class OwnerConsoleTest {
                             archive.getInputStream(archive.getEntry(name)).readAllBytes();
                     if (name.equals("README.md")) {
                         assertThat(new String(content, UTF_8)).contains(project, "on the validation set");
+                    } else if (name.equals(ModelStatement.FILE)) {
+                        assertThat(Printed.by("verify", zip.toString())).contains("it was downloaded");
                     } else {
                         assertThat(modelOf(project).resolve(name)).hasBinaryContent(content);
                     }

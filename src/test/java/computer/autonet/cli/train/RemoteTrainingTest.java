@@ -21,6 +21,7 @@ import computer.autonet.service.node.NodeKeystore;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.Printed;
+import computer.autonet.testkit.SingleNode;
 import computer.autonet.testkit.TinyGrpo;
 import computer.autonet.testkit.TinyLlama;
 import computer.autonet.testkit.TinyProject;
@@ -451,6 +452,9 @@ class RemoteTrainingTest {
 
             JsonNode result =
                     runs.train("model", "--resume", project, gateway(node), "--test", folder.resolve("held-out.csv"));
+            assertThat(SingleNode.refused(
+                            TrainRuns.words("verify", folder.resolve("model"), "--data", TrainRuns.PENGUINS)))
+                    .contains("NOT_REPEATABLE", "their own data");
 
             assertThat(result.at("/metrics/accuracy").asDouble()).isGreaterThan(0.9);
             assertThat(node.text()).contains("each round's coordinators can read them");

@@ -58,6 +58,9 @@ class TrainOnnxTest {
 
         assertThat(runs.train("model", arguments).at("/metrics/accuracy").asDouble())
                 .isEqualTo(1);
+        assertThat(runs.assertReproduced("model", folder.resolve("photos"))).contains("--base");
+        assertThat(runs.assertReproduced("model", folder.resolve("photos"), "--base", file))
+                .doesNotContain("--base");
         Path photo = Files.copy(folder.resolve("photos/top/0.png"), folder.resolve("new.png"));
         assertThat(Printed.by(TrainRuns.words("predict", folder.resolve("model"), photo)))
                 .contains("top")

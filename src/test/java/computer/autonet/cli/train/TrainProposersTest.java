@@ -78,6 +78,7 @@ class TrainProposersTest {
         assertThat(proposersPay(result)).hasSize(2).allMatch(pay -> pay > 0 && pay < 10);
         assertThat(result.get("rounds").findValuesAsText("hiddenTasks")).containsExactly("64", "64");
         assertThat(result.at("/metrics/hiddenReward").isNumber()).isTrue();
+        runs.assertReproduced("model", folder.resolve("my.lua"));
         assertThat(Main.run("verify", result.get("export").asText())).isZero();
         assertThat(Printed.by(runs.command("again", job)))
                 .contains("on 64 hidden tasks; proposers score", "which proposers chose to be hard");

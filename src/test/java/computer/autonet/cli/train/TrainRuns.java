@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import computer.autonet.ml.data.folder.ModelStatement;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Printed;
 import java.io.IOException;
@@ -35,6 +36,19 @@ public record TrainRuns(Path folder) {
             assertThat(run.status(3_000)).as(run.text()).isZero();
         }
         return new ObjectMapper().readTree(result.toFile());
+    }
+
+    /** Checks that {@code verify} trains the model {@code name} again, and returns what that does not show. */
+    public String assertReproduced(String name, Object data, Object... flags) throws IOException {
+        JsonNode verdict = new ObjectMapper()
+                .readTree(Printed.by(words("verify", folder.resolve(name), "--json", "--data", data, List.of(flags))));
+        assertThat(verdict.get("reproduced").asBoolean()).isTrue();
+        for (String file : List.of(ModelStatement.FILE, "README.md", "report.html")) {
+            assertThat(folder.resolve(name).resolve(file))
+                    .content()
+                    .doesNotContain(String.valueOf(folder.getFileName()));
+        }
+        return verdict.get("notShown").toString();
     }
 
     public String[] command(String name, Object... arguments) {

@@ -13,11 +13,13 @@ import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.dataset.Preprocessing.NumericColumn;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.data.folder.ModelStatement;
 import computer.autonet.port.federation.SecureSums;
 import computer.autonet.port.federation.StudySettings;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.SavedModel;
+import computer.autonet.support.JsonMappers;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -109,6 +111,8 @@ class FederatedLearnerTest {
         assertThat(files.get("README.md"))
                 .contains("no differential privacy", "95% interval", "admitted: date", "site: categorical, 3 frequent")
                 .doesNotContain("alone", "verified");
+        assertThat(JsonMappers.JSON.readTree(files.get(ModelStatement.FILE)).get("predicate"))
+                .hasToString("{\"origin\":\"federation\"}");
         assertThat(String.join("", files.values())).contains("hashed-table").doesNotContainIgnoringCase("Plantedville");
         Path test = write("test.csv", rows(500, 9));
         assertThat(StudyResult.score(ModelFolder.read(folder.resolve("second")), test))

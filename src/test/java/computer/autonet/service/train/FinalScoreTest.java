@@ -11,15 +11,15 @@ class FinalScoreTest {
     void theCommitteesFigureIsKeptOnlyIfTheLocalMeasurementConfirmsIt() {
         var local = GivenPredictions.ofNumbers(2, i -> 80 + 40 * i, i -> 81 + 40 * i);
 
-        assertThat(ModelDelivery.finalScore(local, Optional.of(1.000001))).isEqualTo(1.000001);
-        assertThat(ModelDelivery.finalScore(local, Optional.of(0.0))).isEqualTo(1);
-        assertThat(ModelDelivery.finalScore(local, Optional.empty())).isEqualTo(1);
+        assertThat(FinalScores.finalScore(local, Optional.of(1.000001))).isEqualTo(1.000001);
+        assertThat(FinalScores.finalScore(local, Optional.of(0.0))).isEqualTo(1);
+        assertThat(FinalScores.finalScore(local, Optional.empty())).isEqualTo(1);
     }
 
     @Test
     void roundingDoesNotLiftAConstantPredictionAboveTheBaseline() {
         var local = GivenPredictions.ofClasses(2, 3, i -> i / 2, i -> new float[] {1, 0});
 
-        assertThat(ModelDelivery.finalScore(local, Optional.of(0.666667))).isEqualTo(local.baseline());
+        assertThat(FinalScores.finalScore(local, Optional.of(0.666667))).isEqualTo(local.baseline());
     }
 }

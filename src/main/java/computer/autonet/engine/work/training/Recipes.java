@@ -31,7 +31,7 @@ public final class Recipes {
     }
 
     /** WORK-06: what a solver does in a task, and whoever repeats it. */
-    static TrainingPlan toTrainer(TaskTerms terms, Identity solver) {
+    public static TrainingPlan toTrainer(TaskTerms terms, Identity solver) {
         return toTrainer(terms.recipe())
                 .withOptimization(optimization(terms))
                 .withLevelWeights(

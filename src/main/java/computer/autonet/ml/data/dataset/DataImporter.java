@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.DataDigest;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.DataLimits;
@@ -11,6 +12,7 @@ import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -94,6 +96,12 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
                     Reason.DATA_MISMATCH, data.name() + " is not a table", "give one JSON Lines or CSV file");
         }
         return TableFile.open(options().file(data.file(), data.name(), progress), expected);
+    }
+
+    /** The {@link DataDigest} of some data. That of a pipe is taken from the copy that this importer reads. */
+    public Map<String, String> digest(Path path) {
+        return DataDigest.of(
+                Files.isRegularFile(path) ? path : sources.resolve(path).file());
     }
 
     /** Whether {@code path} is an IDX folder or names a built-in set. */

@@ -79,7 +79,7 @@ final class SourceOpener {
         return splitting;
     }
 
-    private DataPath resolve(Path path) {
+    DataPath resolve(Path path) {
         return resolver.apply(path);
     }
 

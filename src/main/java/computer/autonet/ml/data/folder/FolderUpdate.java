@@ -16,8 +16,10 @@ import java.util.List;
  * A reader that uses {@link #locate} sees all old files or all new ones, wherever the writer was killed.
  */
 record FolderUpdate(Path folder) {
+    static final String PENDING = ".autonet-pending";
+
     private Path pending() {
-        return folder.resolve(".autonet-pending");
+        return folder.resolve(PENDING);
     }
 
     /** The current version of a file. */

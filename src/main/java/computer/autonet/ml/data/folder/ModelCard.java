@@ -33,6 +33,9 @@ public record ModelCard(
         List<String> evaluation,
         Optional<String> html,
         List<String> privacy) {
+    /** The command that compares the current folder with its record. */
+    public static final String CHECK_FILES = "autonet verify .";
+
     /** The card of a project. */
     public ModelCard(
             String project,
@@ -87,7 +90,7 @@ public record ModelCard(
                         .toList(),
                 "round " + origin.round() + score + (origin.pending() ? "; not yet final when downloaded" : ""),
                 List.of(),
-                "autonet export --gateway HOST:PORT --out export && autonet verify export");
+                CHECK_FILES);
     }
 
     /** A point of the learning curve. */
@@ -96,13 +99,18 @@ public record ModelCard(
     /** A participant and its total pay. */
     public record Contributor(String identity, String role, String paid) {}
 
+    /** The provenance of a model of which only this card is known. */
+    Provenance withoutTraining() {
+        return Provenance.of(privacy.isEmpty() ? Provenance.Origin.DOWNLOAD : Provenance.Origin.FEDERATION);
+    }
+
     /** Markdown. Everything that users wrote is in indented code blocks, where it cannot become markup. */
-    String render(SavedModel model) {
-        return privacy.isEmpty() ? renderProject(model) : renderStudy(model);
+    String render(SavedModel model, Provenance.Origin origin) {
+        return privacy.isEmpty() ? renderProject(model, origin) : renderStudy(model);
     }
 
     private String renderStudy(SavedModel model) {
-        return summary(model, "Trained by a federation with Autonet.", "study    ")
+        return summary(model, Provenance.Origin.FEDERATION.introduction(), "study    ")
                 + (evaluation.isEmpty()
                         ? ""
                         : section("## Evaluation", "From sums over the held-out rows.", evaluation.stream()))
@@ -113,9 +121,9 @@ public record ModelCard(
                 + description(model);
     }
 
-    private String renderProject(SavedModel model) {
+    private String renderProject(SavedModel model, Provenance.Origin origin) {
         Metric metric = model.manifest().schema().metric();
-        return summary(model, "Trained and verified with Autonet.", "project  ")
+        return summary(model, origin.introduction(), "project  ")
                 + (evaluation.isEmpty()
                         ? ""
                         : section(
@@ -134,7 +142,16 @@ public record ModelCard(
                                 "Identity, role and pay.",
                                 contributors.stream()
                                         .map(each -> each.identity() + "  " + each.role() + "  " + each.paid())))
-                + section("## Verify", "To check the project's record:", Stream.of(verifyCommand));
+                + section("## Verify", howToVerify(origin), Stream.of(verifyCommand));
+    }
+
+    private static String howToVerify(Provenance.Origin origin) {
+        return "This card and `" + ModelStatement.FILE + "` are unsigned claims. "
+                + origin.obstacle()
+                        .map(reason -> "The model cannot be trained again: " + reason
+                                + ".\nTo compare the files with that record:")
+                        .orElse("That record has digests of the data, with which anyone can confirm a guessed file.\n"
+                                + "To train again on the data, and compare the weights, metrics and files:");
     }
 
     private String summary(SavedModel model, String introduction, String origin) {

@@ -41,6 +41,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -48,21 +50,21 @@ import java.util.stream.Stream;
 public final class ModelFolder {
     private static final String CONFIG = ModelHub.CONFIG;
     private static final String WEIGHTS = ModelHub.WEIGHTS;
-    private static final String ONNX = "model.onnx";
+    static final String ONNX = "model.onnx";
     private static final String CARD = "README.md";
-    private static final String REPORT = "report.html";
+    static final String REPORT = "report.html";
 
     /** Tells a report that may be replaced from a user's own file of that common name. */
-    private static final String REPORT_MARK = "<!-- Written by autonet train, which replaces it with the model. -->\n";
+    static final String REPORT_MARK = "<!-- Written by autonet train, which replaces it with the model. -->\n";
 
     /** The subfolder with the frozen weights of a pretrained model. */
-    private static final String BASE = "base";
+    static final String BASE = "base";
 
     /** The preprocessing files of text models. */
     private static final List<String> TEXT_FILES = List.of(ModelHub.TOKENIZER, SentenceModules.TEXT_CONFIG);
 
-    private static final List<String> ENTRIES = Stream.of(
-                    List.of(CONFIG, CARD, ONNX, BASE, WEIGHTS), TEXT_FILES, PeftAdapter.FILES)
+    static final List<String> ENTRIES = Stream.of(
+                    List.of(CONFIG, CARD, ONNX, BASE, WEIGHTS, ModelStatement.FILE), TEXT_FILES, PeftAdapter.FILES)
             .flatMap(List::stream)
             .toList();
 
@@ -96,18 +98,22 @@ public final class ModelFolder {
      * Writes all files under a temporary name and renames them last. Other files in an existing folder are kept. A model that learned
      * from rewards is saved without its environment (GRPO-03).
      */
-    public static void write(Path folder, SavedModel trained, ModelCard card) {
-        write(folder, trained, card, new ModelHub(System.getenv(), note -> {}));
+    public static void write(Path folder, SavedModel trained, ModelCard card, Provenance provenance) {
+        write(folder, trained, card, provenance, new ModelHub(System.getenv(), note -> {}));
     }
 
-    static void write(Path folder, SavedModel trained, ModelCard card, ModelHub hub) {
+    /** The same for a model that cannot be trained again. */
+    public static void write(Path folder, SavedModel trained, ModelCard card) {
+        write(folder, trained, card, card.withoutTraining());
+    }
+
+    static void write(Path folder, SavedModel trained, ModelCard card, Provenance provenance, ModelHub hub) {
         requireWritable(folder);
-        Map<String, Supplier<byte[]>> sources = sources(trained, card, PeftAdapter.baseRevision(trained, hub));
-        if (report(folder).isPresent() || !Files.exists(folder.resolve(REPORT), LinkOption.NOFOLLOW_LINKS)) {
-            card.html()
-                    .ifPresent(
-                            html -> sources.put(REPORT, () -> (REPORT_MARK + html).getBytes(StandardCharsets.UTF_8)));
-        }
+        Optional<String> page = card.html()
+                .filter(html ->
+                        report(folder).isPresent() || !Files.exists(folder.resolve(REPORT), LinkOption.NOFOLLOW_LINKS));
+        Map<String, Supplier<byte[]>> sources =
+                sources(trained, card, provenance, page, PeftAdapter.baseRevision(trained, hub));
         boolean exists = Files.isDirectory(folder);
         Path parent =
                 exists ? folder : Objects.requireNonNull(folder.toAbsolutePath().getParent());
@@ -137,7 +143,7 @@ public final class ModelFolder {
             throw notWritten(file + " would be replaced");
         }
         try {
-            WholeFile.replace(withParent(file), StandardCharsets.UTF_8.encode(REPORT_MARK + html));
+            WholeFile.replace(withParent(file), ByteBuffer.wrap(marked(html)));
             return file;
         } catch (IOException e) {
             throw notWritten(folder + " cannot be written: " + IoFailure.reason(e));
@@ -146,22 +152,43 @@ public final class ModelFolder {
 
     /** The files that {@link #write} would write, without the report and the base's revision. Frozen weights are read on access. */
     static Map<String, byte[]> files(SavedModel trained, ModelCard card) {
-        return LazyBlobs.of(sources(trained, card, Optional.empty()));
+        return LazyBlobs.of(sources(trained, card, card.withoutTraining(), Optional.empty(), Optional.empty()));
     }
 
     private static Map<String, Supplier<byte[]>> sources(
-            SavedModel trained, ModelCard card, Optional<String> baseRevision) {
+            SavedModel trained,
+            ModelCard card,
+            Provenance provenance,
+            Optional<String> report,
+            Optional<String> baseRevision) {
         SavedModel model = GrpoFamily.withoutEnvironment(trained);
+        Map<String, byte[]> files = contents(model, card.render(trained, provenance.origin()), baseRevision);
+        report.ifPresent(html -> files.put(REPORT, marked(html)));
+        files.put(ModelStatement.FILE, new ModelStatement(digests(model, files), provenance).toBytes());
         Map<String, Supplier<byte[]>> sources = new HashMap<>();
-        contents(model, card.render(trained), baseRevision)
-                .forEach((name, content) -> sources.put(name, () -> content));
+        files.forEach((name, content) -> sources.put(name, () -> content));
         Map<String, byte[]> frozen = model.frozen();
         frozen.keySet().forEach(name -> sources.put(BASE + "/" + name, () -> Objects.requireNonNull(frozen.get(name))));
         return sources;
     }
 
-    /** All files but the frozen weights. */
-    private static Map<String, byte[]> contents(SavedModel model, String card, Optional<String> baseRevision) {
+    static byte[] marked(String report) {
+        return (REPORT_MARK + report).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** The digests of these files and of the frozen weights, which are not read for it. */
+    static SortedMap<String, Hash> digests(SavedModel model, Map<String, byte[]> files) {
+        SortedMap<String, Hash> digests = new TreeMap<>();
+        files.forEach((name, content) -> digests.put(name, Hash.digest(content)));
+        model.manifest()
+                .frozen()
+                .forEach(
+                        (name, blob) -> digests.put(BASE + "/" + name, blob.id().hash()));
+        return digests;
+    }
+
+    /** All files but the frozen weights, the report and the record. */
+    static Map<String, byte[]> contents(SavedModel model, String card, Optional<String> baseRevision) {
         TrainableModel opened = model.outline();
         Map<String, byte[]> files = new LinkedHashMap<>();
         files.put(CONFIG, ModelConfig.of(model).toJson().getBytes(StandardCharsets.UTF_8));

@@ -6,17 +6,22 @@ import computer.autonet.ml.data.ZipArchive;
 import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.file.FileFormat;
+import computer.autonet.port.file.PathNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 
 /** The files of a saved model by relative name, in a folder or in a zip archive. Nothing is unpacked to disk. */
@@ -30,6 +35,17 @@ sealed interface ModelSource {
 
     /** Throws {@code FileTooLargeException} if the file has more than {@code limit} bytes. */
     byte[] read(String name, long limit) throws IOException;
+
+    /** Streams a file that {@link #has} has found. */
+    InputStream open(String name) throws IOException;
+
+    /** The sorted names of the entries. In a folder, only the subfolder of the frozen weights is entered. */
+    List<String> names() throws IOException;
+
+    /** Whether two entries may unpack to the same file. */
+    default boolean isAmbiguous() {
+        return false;
+    }
 
     /** The format of a file, for a message about it. */
     Optional<FileFormat> format(String name);
@@ -67,6 +83,24 @@ sealed interface ModelSource {
         public Optional<FileFormat> format(String name) {
             return FileFormat.of(folder.locate(name));
         }
+
+        @Override
+        public InputStream open(String name) throws IOException {
+            return Files.newInputStream(folder.locate(name));
+        }
+
+        @Override
+        public List<String> names() throws IOException {
+            Path root = folder.folder();
+            Path base = root.resolve(ModelFolder.BASE);
+            try (Stream<Path> top = Files.list(root);
+                    Stream<Path> frozen = Files.isDirectory(base) ? Files.list(base) : Stream.empty()) {
+                return Stream.concat(top.filter(entry -> !entry.equals(base)), frozen)
+                        .sorted(PathNames::compare)
+                        .map(entry -> PathNames.portable(root.relativize(entry)))
+                        .toList();
+            }
+        }
     }
 
     /** @param root the prefix of the model's entries: file managers zip a folder together with its name */
@@ -98,13 +132,38 @@ sealed interface ModelSource {
 
         @Override
         public byte[] read(String name, long limit) throws IOException {
+            try (InputStream in = open(name)) {
+                return BoundedInput.read(in, describe(name), limit, CONTENT);
+            }
+        }
+
+        @Override
+        public InputStream open(String name) throws IOException {
             ZipEntry entry = entries.get(root + name);
             if (entry == null) {
                 throw new NoSuchFileException(describe(name));
             }
-            try (InputStream in = zip.open(entry)) {
-                return BoundedInput.read(in, describe(name), limit, CONTENT);
-            }
+            return zip.open(entry);
+        }
+
+        @Override
+        public List<String> names() {
+            return entries.keySet().stream()
+                    .filter(name -> !name.endsWith("/"))
+                    .map(name -> name.startsWith(root) ? name.substring(root.length()) : "../" + name)
+                    .sorted()
+                    .toList();
+        }
+
+        @Override
+        public boolean isAmbiguous() {
+            List<String> names = new ArrayList<>();
+            zip.entries()
+                    .forEachRemaining(
+                            entry -> names.add(Stream.of(entry.getName().split("[/\\\\]", -1))
+                                    .filter(part -> !part.matches("[.]*"))
+                                    .collect(Collectors.joining("/"))));
+            return Set.copyOf(names).size() < names.size();
         }
 
         @Override

@@ -19,15 +19,23 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** The files that make a language model's folder an adapter for Hugging Face's {@code peft}. */
 final class PeftAdapter {
-    private static final String CONFIG = "adapter_config.json";
+    static final String CONFIG = "adapter_config.json";
     private static final String WEIGHTS = "adapter_model.safetensors";
 
     static final List<String> FILES = List.of(CONFIG, WEIGHTS, ChatTokenizer.CONFIG);
 
+    private static final Pattern REVISION = Pattern.compile("\"revision\" : \"(\\p{XDigit}{1,64})\"");
+
     private PeftAdapter() {}
+
+    /** The commit in a config that {@link #files} wrote. */
+    static Optional<String> revisionIn(String config) {
+        return REVISION.matcher(config).results().map(match -> match.group(1)).findFirst();
+    }
 
     /**
      * The commit of the cached base model, if it has exactly this model's frozen weights. The commit is no part of a model's hashes:

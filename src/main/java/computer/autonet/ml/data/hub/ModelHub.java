@@ -186,8 +186,13 @@ public final class ModelHub {
         }
     }
 
+    /** Whether the text has the form of a model's name on the Hub. */
+    public static boolean isName(String model) {
+        return NAME.matcher(model).matches() && !model.contains("--") && !model.contains("..");
+    }
+
     private HubCache cache(String model) throws IOException {
-        if (!NAME.matcher(model).matches() || model.contains("--") || model.contains("..")) {
+        if (!isName(model)) {
             throw notFound(
                     "'" + model + "' is neither a folder nor a model name",
                     "give a folder, or OWNER/NAME on Hugging Face");

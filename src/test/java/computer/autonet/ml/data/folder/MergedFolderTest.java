@@ -242,7 +242,7 @@ class MergedFolderTest {
                 Preprocessing.CorpusInput.files(PretrainedDecoder.withoutWeights("org/tiny", hub), 2),
                 local.parameters());
 
-        ModelFolder.write(merged, model, LocalModels.CARD, hub);
+        ModelFolder.write(merged, model, LocalModels.CARD, Provenance.of(Provenance.Origin.DOWNLOAD), hub);
         assertThat(written("adapter_config.json").path("revision").asText()).isEqualTo("fed789");
 
         byte[] weights = Files.readAllBytes(snapshot.resolve("model.safetensors"));

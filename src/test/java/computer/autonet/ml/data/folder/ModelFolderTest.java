@@ -60,7 +60,13 @@ class ModelFolderTest {
         assertThat(ModelFolder.read(folder).manifest()).isEqualTo(model.manifest());
         assertThat(temp.resolve("deep").toFile().list()).containsExactly("model");
         assertThat(folder.toFile().list())
-                .containsExactlyInAnyOrder("README.md", "config.json", "model.onnx", "model.safetensors", "notes.txt");
+                .containsExactlyInAnyOrder(
+                        "README.md",
+                        "config.json",
+                        "model.onnx",
+                        "model.safetensors",
+                        "notes.txt",
+                        ModelStatement.FILE);
         assertThat(folder.resolve("README.md"))
                 .content()
                 .contains("round 1: 50.0%", "bob  solver  3 ATN", "seed: 1", "autonet verify export")
@@ -72,7 +78,7 @@ class ModelFolderTest {
         SavedModel old = train("body_mass_g");
         SavedModel model = train("species");
         ModelFolder.write(temp, old, LocalModels.CARD);
-        String[] names = {"README.md", "config.json", "model.onnx", "model.safetensors"};
+        String[] names = {"README.md", "config.json", "model.onnx", "model.safetensors", ModelStatement.FILE};
         for (String name : names) {
             // A folder in the file's place makes its rename fail.
             Files.delete(temp.resolve(name));

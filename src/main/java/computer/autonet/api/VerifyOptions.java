@@ -1,0 +1,70 @@
+package computer.autonet.api;
+
+import computer.autonet.service.train.InputRole;
+import computer.autonet.service.train.TrainOption;
+import computer.autonet.service.train.TrainSettings;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The immutable options of {@link Autonet#verify}: the files that the training read. Each method returns a changed copy. */
+public final class VerifyOptions {
+    final Map<InputRole, Path> files;
+    final int threads;
+
+    private VerifyOptions(Map<InputRole, Path> files, int threads) {
+        this.files = files;
+        this.threads = threads;
+    }
+
+    /** Without {@link #data}, only the folder's files are compared with its record. */
+    public static VerifyOptions defaults() {
+        return new VerifyOptions(Map.of(), TrainSettings.DEFAULTS.get(TrainOption.THREADS));
+    }
+
+    /** The training data, or the environment of a model that learned from one. */
+    public VerifyOptions data(Path path) {
+        return with(InputRole.DATA, path);
+    }
+
+    /** The validation data, if the training had its own. */
+    public VerifyOptions validation(Path path) {
+        return with(InputRole.VALIDATION, path);
+    }
+
+    /** The test data, to recompute the metrics that were measured on it. */
+    public VerifyOptions test(Path path) {
+        return with(InputRole.TEST, path);
+    }
+
+    /** The labelled images of an encoder's probe, to recompute its figures. */
+    public VerifyOptions probe(Path path) {
+        return with(InputRole.PROBE, path);
+    }
+
+    /** The reward program, if it was a file. */
+    public VerifyOptions reward(Path path) {
+        return with(InputRole.REWARD, path);
+    }
+
+    /** The earlier model that the training continued. */
+    public VerifyOptions from(Path path) {
+        return with(InputRole.FROM, path);
+    }
+
+    /** The base model, if it was a local folder or an ONNX file. Default: the copy in the model folder. */
+    public VerifyOptions base(Path path) {
+        return with(InputRole.BASE, path);
+    }
+
+    /** Threads for training; the result does not depend on them. */
+    public VerifyOptions threads(int count) {
+        return new VerifyOptions(files, count);
+    }
+
+    private VerifyOptions with(InputRole role, Path path) {
+        Map<InputRole, Path> changed = new HashMap<>(files);
+        changed.put(role, path);
+        return new VerifyOptions(Map.copyOf(changed), threads);
+    }
+}

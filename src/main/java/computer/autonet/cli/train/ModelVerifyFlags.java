@@ -1,0 +1,134 @@
+package computer.autonet.cli.train;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import computer.autonet.api.Autonet;
+import computer.autonet.api.Progress;
+import computer.autonet.api.VerifyOptions;
+import computer.autonet.api.VerifyResult;
+import computer.autonet.base.TerminalText;
+import computer.autonet.cli.audit.VerifyCommand;
+import computer.autonet.cli.progress.ProgressTicker;
+import computer.autonet.cli.progress.Screen;
+import computer.autonet.ml.data.folder.RecordedFolder;
+import computer.autonet.support.JsonMappers;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.OutputOptions;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The part of {@code autonet verify} that checks a model folder. */
+public final class ModelVerifyFlags implements VerifyCommand.ModelCheck {
+    @Option(
+            names = "--data",
+            paramLabel = "DATA",
+            description = "The training data, or the environment of a model that learned from one.")
+    @Nullable
+    Path data;
+
+    @Option(
+            names = "--validation",
+            paramLabel = "DATA",
+            description = "The validation data, if the training had its own.")
+    @Nullable
+    Path validation;
+
+    @Option(
+            names = "--test",
+            paramLabel = "DATA",
+            description = "The test data, to recompute the metrics that were measured on it.")
+    @Nullable
+    Path test;
+
+    @Option(
+            names = "--probe",
+            paramLabel = "DATA",
+            description = "The labelled images of an encoder's probe, to recompute its figures.")
+    @Nullable
+    Path probe;
+
+    @Option(names = "--reward", paramLabel = "FILE", description = "The reward program, if it was a file.")
+    @Nullable
+    Path reward;
+
+    @Option(names = "--from", paramLabel = "MODEL", description = "The earlier model that the training continued.")
+    @Nullable
+    Path from;
+
+    @Option(
+            names = "--base",
+            paramLabel = "PATH",
+            description =
+                    "The base model, if it was a local folder or an ONNX file. Default: the copy in the model folder.")
+    @Nullable
+    Path base;
+
+    @Option(
+            names = "--threads",
+            paramLabel = "N",
+            description = "Threads for training again. Default: one per core, at most 8.")
+    @Nullable
+    Integer threads;
+
+    @Override
+    public boolean appliesTo(Path folder) {
+        return Stream.of(data, validation, test, probe, reward, from, base, threads)
+                        .anyMatch(Objects::nonNull)
+                || RecordedFolder.isModel(folder);
+    }
+
+    /** Runs the check without printing. An interrupt cancels it. */
+    public VerifyResult run(Path folder, Consumer<Progress> listener) {
+        VerifyOptions options = VerifyOptions.defaults();
+        options = data == null ? options : options.data(data);
+        options = validation == null ? options : options.validation(validation);
+        options = test == null ? options : options.test(test);
+        options = probe == null ? options : options.probe(probe);
+        options = reward == null ? options : options.reward(reward);
+        options = from == null ? options : options.from(from);
+        options = base == null ? options : options.base(base);
+        options = threads == null ? options : options.threads(threads);
+
+        return Autonet.verify(folder, options, listener);
+    }
+
+    @Override
+    public int check(Path folder, OutputOptions output) {
+        VerifyResult result;
+        Screen screen = Screen.forCommand(output.json() ? System.err : System.out);
+        PrintStream errors = System.err;
+        try (var ticker = new ProgressTicker(screen, errors)) {
+            result = run(folder, screen::show);
+        } finally {
+            screen.close();
+        }
+        output.raw(output.json() ? result.json() + System.lineSeparator() : text(result));
+        result.problem()
+                .ifPresent(problem -> output.progress("DOES_NOT_HOLD: " + problem
+                        + "; check that you have the original files, and otherwise do not rely on this model"));
+        return result.holds() ? 0 : CliException.OURS;
+    }
+
+    /** A line for each value of the JSON result. "reproduced false" is left out, because it reads as a failure. */
+    private static String text(VerifyResult result) {
+        var text = new StringBuilder();
+        try {
+            JsonMappers.JSON.readTree(result.json()).forEachEntry((key, values) -> {
+                String name = key.replaceAll("(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
+                (values.isArray() ? values.valueStream() : Stream.of(values))
+                        .filter(value -> result.reproduced() || !key.equals("reproduced"))
+                        .forEach(value -> text.append(
+                                String.format(Locale.ROOT, "%-10s %s%n", name, TerminalText.escape(value.asText()))));
+            });
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+        return text.toString();
+    }
+}

@@ -1,0 +1,111 @@
+package computer.autonet.ml.data.folder;
+
+import static computer.autonet.support.JsonMappers.JSON;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import computer.autonet.base.Hash;
+import computer.autonet.support.JsonMappers;
+import computer.autonet.support.UserError;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * A model folder's record: an unsigned in-toto Statement, version 1 (PROV-01).
+ *
+ * @param subjects the SHA-256 of each other file, by its relative name
+ */
+public record ModelStatement(SortedMap<String, Hash> subjects, Provenance provenance) {
+    public static final String FILE = "training.intoto.json";
+
+    /** About twice what a thousand rounds of 64 solvers need. */
+    static final int MAX_BYTES = 32 << 20;
+
+    private static final int MAX_TOKENS = 2_000_000;
+    private static final String TYPE = "https://in-toto.io/Statement/v1";
+    private static final String PREDICATE_TYPE = "urn:autonet:training:v1";
+
+    boolean lists(String name, Hash digest) {
+        return Objects.equals(subjects.get(name), digest);
+    }
+
+    byte[] toBytes() {
+        ObjectNode json = JSON.createObjectNode().put("_type", TYPE);
+        ArrayNode files = json.putArray("subject");
+        subjects.forEach((name, digest) ->
+                files.addObject().put("name", name).putObject("digest").put("sha256", digest.toHex()));
+        ObjectNode predicate = json.put("predicateType", PREDICATE_TYPE)
+                .putObject("predicate")
+                .put("origin", provenance.origin().label());
+        provenance.training().ifPresent(training -> predicate.set("training", training));
+        return (JsonMappers.pretty(json) + "\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Reads an untrusted record. Unknown fields are ignored, as in-toto requires. */
+    static ModelStatement parse(byte[] content) {
+        JsonNode json = tree(content);
+        if (!json.path("_type").asText().equals(TYPE) || !json.path("subject").isArray()) {
+            throw malformed("is not an in-toto statement of version 1");
+        }
+        if (!json.path("predicateType").asText().equals(PREDICATE_TYPE)) {
+            throw malformed("has another predicate type than " + PREDICATE_TYPE);
+        }
+        SortedMap<String, Hash> subjects = new TreeMap<>();
+        for (JsonNode subject : json.path("subject")) {
+            String digest = subject.at("/digest/sha256").asText();
+            if (!digest.matches("[0-9a-f]{64}")
+                    || subjects.put(subject.path("name").asText(), Hash.ofHex(digest)) != null) {
+                throw malformed("does not have exactly one SHA-256 for each file");
+            }
+        }
+        Provenance.Origin origin = Stream.of(Provenance.Origin.values())
+                .filter(known ->
+                        known.label().equals(json.at("/predicate/origin").asText()))
+                .findFirst()
+                .orElseThrow(() -> malformed("has no known origin"));
+        Optional<JsonNode> training =
+                Optional.of(json.at("/predicate/training")).filter(JsonNode::isObject);
+        if (training.isPresent() == origin.obstacle().isPresent()) {
+            throw malformed("does not fit its origin, " + origin.label());
+        }
+        return new ModelStatement(subjects, new Provenance(origin, training));
+    }
+
+    /** A repeated key is refused, because another program might read its other value. */
+    private static JsonNode tree(byte[] content) {
+        JsonFactory bounded = JsonFactory.builder()
+                .streamReadConstraints(StreamReadConstraints.builder()
+                        .maxTokenCount(MAX_TOKENS)
+                        .maxStringLength(1 << 20)
+                        .build())
+                .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+                .build();
+        try {
+            return JsonMapper.builder(bounded)
+                    .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .build()
+                    .readTree(content);
+        } catch (IOException e) {
+            throw malformed("is not valid JSON, repeats a key or has too many values");
+        }
+    }
+
+    /** The error for a record that this release cannot have written. */
+    public static UserError malformed(String problem) {
+        return new UserError(
+                "RECORD_MALFORMED",
+                FILE + " " + problem,
+                "use the folder as train wrote it, or upgrade Autonet if a newer release wrote it");
+    }
+}

@@ -1,0 +1,198 @@
+package computer.autonet.ml.data.folder;
+
+import computer.autonet.base.Hash;
+import computer.autonet.ml.data.DataDigest;
+import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.model.llama.grpo.GrpoFamily;
+import computer.autonet.ml.weights.Safetensors;
+import computer.autonet.port.file.FileFormat;
+import computer.autonet.port.file.FileTooLargeException;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.support.ProgressMeter;
+import computer.autonet.support.UserError;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * An untrusted model folder or zip archive whose files have the digests in its record (PROV-02).
+ *
+ * @param otherFiles entries that are no part of a model, and that nothing checks
+ */
+public record RecordedFolder(Path path, ModelStatement statement, SavedModel model, List<String> otherFiles) {
+    private static final int MAX_TEXT_BYTES = 32 << 20;
+    private static final int MAX_QUOTED_CHARS = 160;
+
+    /** Whether a path looks like a saved model, even a damaged one. */
+    public static boolean isModel(Path path) {
+        return FileFormat.of(path).equals(Optional.of(FileFormat.ZIP))
+                || Stream.of(ModelStatement.FILE, ModelHub.WEIGHTS, ModelFolder.ONNX)
+                        .map(path::resolve)
+                        .anyMatch(Files::exists);
+    }
+
+    /** Throws {@link ModelMismatch} at the first file that differs from the record. */
+    public static RecordedFolder open(Path path) {
+        return ModelSource.with(path, files -> {
+            try {
+                return open(path, files);
+            } catch (IOException e) {
+                throw DataException.unreadable(path.toString(), e);
+            }
+        });
+    }
+
+    private static RecordedFolder open(Path path, ModelSource files) throws IOException {
+        ModelStatement statement = statement(path, files);
+        List<String> names = files.names();
+        if (names.stream().anyMatch(name -> name.startsWith(FolderUpdate.PENDING)) || files.isAmbiguous()) {
+            throw new ModelMismatch("it has two versions of some files, in " + FolderUpdate.PENDING
+                    + " or as repeated zip entries, so other programs may read another model");
+        }
+        try (var meter = ProgressMeter.start("checking", statement.subjects().size(), "files")) {
+            for (var subject : statement.subjects().entrySet()) {
+                requireDigest(files, subject.getKey(), subject.getValue());
+                meter.advance(1);
+            }
+        }
+        SavedModel model = read(path);
+        model.manifest().frozen().forEach((name, blob) -> {
+            if (!statement.lists(ModelFolder.BASE + "/" + name, blob.id().hash())) {
+                throw new ModelMismatch(
+                        ModelFolder.BASE + "/" + name + " is not the file that " + ModelHub.CONFIG + " names");
+            }
+        });
+        List<String> others = names.stream()
+                .filter(name -> !name.equals(ModelStatement.FILE)
+                        && !statement.subjects().containsKey(name))
+                .toList();
+        others.stream()
+                .filter(name -> ModelFolder.ENTRIES.stream().anyMatch(name::equalsIgnoreCase)
+                        || (name.equals(ModelFolder.REPORT)
+                                && files.has(name)
+                                && text(files, name).startsWith(ModelFolder.REPORT_MARK)))
+                .findFirst()
+                .ifPresent(name -> {
+                    throw new ModelMismatch(name + " is not in the record");
+                });
+        return new RecordedFolder(path, statement, model, others);
+    }
+
+    private static ModelStatement statement(Path path, ModelSource files) throws IOException {
+        if (!files.has(ModelStatement.FILE)) {
+            var unused = ModelFolder.read(path);
+            throw new UserError(
+                    "RECORD_MISSING",
+                    path + " has no " + ModelStatement.FILE
+                            + ", so nothing says how it was trained: an earlier release saved it, or the file was removed",
+                    "its owner can repeat the train command with this release, which writes the record");
+        }
+        try {
+            return ModelStatement.parse(files.read(ModelStatement.FILE, ModelStatement.MAX_BYTES));
+        } catch (FileTooLargeException e) {
+            throw ModelStatement.malformed("is larger than " + (ModelStatement.MAX_BYTES >> 20) + " MiB");
+        }
+    }
+
+    private static SavedModel read(Path path) {
+        try {
+            return ModelFolder.read(path);
+        } catch (DataException e) {
+            throw new ModelMismatch(e.problem());
+        }
+    }
+
+    /** PROV-05: only the names of a model's own files are opened. */
+    private static void requireDigest(ModelSource files, String name, Hash recorded) throws IOException {
+        if (!ModelFolder.ENTRIES.contains(name)
+                && !name.equals(ModelFolder.REPORT)
+                && !name.matches(ModelFolder.BASE + "/\\w[\\w.-]{0,63}")) {
+            throw new ModelMismatch("the record names " + Safetensors.quote(name) + ", which is not a file of a model");
+        }
+        if (!files.has(name)) {
+            throw new ModelMismatch(name + " is missing");
+        }
+        try (InputStream in = files.open(name)) {
+            if (!DataDigest.of(in).equals(recorded)) {
+                boolean converted =
+                        Hash.digest(text(files, name).replace("\r\n", "\n")).equals(recorded);
+                throw new ModelMismatch(name + " differs from its digest in the record"
+                        + (converted ? ": its line ends were converted, as Git's core.autocrlf does" : ""));
+            }
+        }
+    }
+
+    private static String text(ModelSource files, String name) {
+        try (InputStream in = files.open(name)) {
+            return new String(in.readNBytes(MAX_TEXT_BYTES), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw DataException.unreadable(files.describe(name), e);
+        }
+    }
+
+    private String text(String name) {
+        return statement.subjects().containsKey(name) ? ModelSource.with(path, files -> text(files, name)) : "";
+    }
+
+    /** The base model's commit that the adapter names, unless this machine has the same weights from that commit. */
+    public Optional<String> unconfirmedRevision() {
+        return revision()
+                .filter(named -> !PeftAdapter.baseRevision(model, new ModelHub(System.getenv(), note -> {}))
+                        .equals(Optional.of(named)));
+    }
+
+    private Optional<String> revision() {
+        return PeftAdapter.revisionIn(text(PeftAdapter.CONFIG));
+    }
+
+    /** PROV-04: throws {@link ModelMismatch} unless saving this model and card gives these files. A card without a report skips that file. */
+    public void requireFilesOf(SavedModel trained, ModelCard card) {
+        SavedModel saved = GrpoFamily.withoutEnvironment(trained);
+        ModelMismatch.requireEqual(
+                saved.id(), model.id(), ModelHub.WEIGHTS + " has other weights than the training gives");
+        Map<String, byte[]> files = ModelFolder.contents(
+                saved, card.render(trained, statement.provenance().origin()), revision());
+        card.html()
+                .filter(html -> statement.subjects().containsKey(ModelFolder.REPORT))
+                .ifPresent(html -> files.put(ModelFolder.REPORT, ModelFolder.marked(html)));
+        files.forEach((name, content) -> {
+            if (!statement.lists(name, Hash.digest(content))) {
+                throw new ModelMismatch(name + difference(name, content));
+            }
+        });
+        Set<String> written = ModelFolder.digests(saved, files).keySet();
+        for (String name : statement.subjects().keySet()) {
+            if (!written.contains(name) && !name.equals(ModelFolder.REPORT)) {
+                throw new ModelMismatch(name + " is not a file that the training gives");
+            }
+        }
+    }
+
+    /** Quotes only the recomputed text: a stranger's file may be a link to a private one. */
+    private String difference(String name, byte[] content) {
+        if (!statement.subjects().containsKey(name)) {
+            return " is missing";
+        }
+        String differs = " differs from the file that the training gives";
+        if (!name.matches(".*[.](md|json|html)")) {
+            return differs;
+        }
+        String[] expected = new String(content, StandardCharsets.UTF_8).split("\n", -1);
+        int index = Arrays.mismatch(expected, text(name).split("\n", expected.length));
+        if (index < 0 || index >= expected.length - 1) {
+            return differs + ", at its end";
+        }
+        String line = expected[index].strip();
+        return differs + ", whose line " + (index + 1) + " is '"
+                + (line.length() > MAX_QUOTED_CHARS ? line.substring(0, MAX_QUOTED_CHARS) + "..." : line) + "'";
+    }
+}

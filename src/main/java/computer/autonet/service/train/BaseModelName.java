@@ -1,0 +1,62 @@
+package computer.autonet.service.train;
+
+import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.data.hub.PretrainedBackbone;
+import computer.autonet.ml.data.hub.PretrainedModel;
+import computer.autonet.ml.model.vision.VisionFamily;
+import computer.autonet.ml.selection.AutoModel;
+import computer.autonet.ml.selection.LocalModelName;
+import computer.autonet.port.file.PathNames;
+import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.SavedModel;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/** Tells the values of {@code --model} apart: a keyword, a name on the Hub, or a path, which no record may hold (PROV-05). */
+final class BaseModelName {
+    private static final String PACKAGE_URL = "pkg:huggingface/";
+
+    private BaseModelName() {}
+
+    /** Whether the text can be a keyword or a name on the Hub. */
+    static boolean isName(String text) {
+        return ModelHub.isName(text) && !text.toLowerCase(Locale.ROOT).endsWith(".onnx");
+    }
+
+    private static boolean isKeyword(String name, TrainSettings settings) {
+        return !settings.hasRewards()
+                && (name.equals(AutoModel.NAME)
+                        || ModelFamily.installed().stream()
+                                .anyMatch(family -> family.name().equals(name)));
+    }
+
+    /** Whether {@code train} would read the value as a path in the working directory. */
+    static boolean isLocal(TrainSettings settings) {
+        return settings.find(TrainOption.MODEL)
+                .filter(name -> isKeyword(name, settings)
+                        ? LocalModelName.isShadowed(name, Path.of("."))
+                        : PathNames.existing(name).isPresent())
+                .isPresent();
+    }
+
+    /** The package URL of a new model's pretrained base; empty if that came from a local file or folder. */
+    static Optional<String> uri(TrainSettings settings, SavedModel initial) {
+        return settings.find(TrainOption.MODEL)
+                .filter(name -> !isKeyword(name, settings))
+                .or(() -> chosenFor(initial))
+                .filter(name -> !isLocal(settings) && isName(name) && !PathNames.isFolder(name))
+                .map(name -> PACKAGE_URL + name);
+    }
+
+    private static Optional<String> chosenFor(SavedModel initial) {
+        if (Preprocessing.from(initial.preprocessing()).input() instanceof Preprocessing.CorpusInput corpus) {
+            return Optional.of(corpus.baseModel());
+        }
+        return Optional.ofNullable(
+                Map.of("bert", PretrainedModel.DEFAULT, VisionFamily.NAME, PretrainedBackbone.DEFAULT)
+                        .get(initial.manifest().family()));
+    }
+}

@@ -1,0 +1,48 @@
+package computer.autonet.service.train;
+
+import computer.autonet.base.ProcessId;
+import computer.autonet.port.file.BoundedInput;
+import computer.autonet.port.file.IoFailure;
+import computer.autonet.port.file.WholeFile;
+import computer.autonet.support.JsonMappers;
+import computer.autonet.support.UserError;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Keeps what a network's project has read on the owner's machine, so that {@code train --resume} can write a complete record. */
+record LaunchNote(Path file) {
+    private static final int MAX_BYTES = 4 << 20;
+
+    static LaunchNote of(TrainWorkflow.Locations locations, ProcessId project) {
+        return new LaunchNote(locations
+                .dataDir()
+                .orElse(Path.of(".autonet"))
+                .resolve("inputs-" + project.hash().toHex() + ".json"));
+    }
+
+    /** The project is already paid for, so a failure is only reported. */
+    void save(RecordedData data, TrainingListener listener) {
+        try {
+            Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
+            WholeFile.replace(file, StandardCharsets.UTF_8.encode(JsonMappers.pretty(RecordJson.write(data))));
+        } catch (IOException e) {
+            listener.note(
+                    "%s cannot be written (%s), so a model from --resume cannot be verified against its data",
+                    file, IoFailure.reason(e));
+        }
+    }
+
+    Optional<RecordedData> load() {
+        try {
+            return Optional.of(RecordJson.read(
+                    JsonMappers.JSON.readTree(BoundedInput.read(file, MAX_BYTES, "a project's inputs")),
+                    RecordedData.class,
+                    "data"));
+        } catch (IOException | UserError absentOrDamaged) {
+            return Optional.empty();
+        }
+    }
+}

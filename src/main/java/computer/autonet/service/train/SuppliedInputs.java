@@ -1,0 +1,67 @@
+package computer.autonet.service.train;
+
+import computer.autonet.ml.data.folder.ModelStatement;
+import computer.autonet.support.UserError;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Matches the files that the user of {@code verify} has named with the inputs of a record. */
+record SuppliedInputs(TrainingRecord record, Map<InputRole, Path> files) {
+    private Optional<Path> path(InputRole role) {
+        return Optional.ofNullable(files.get(role == InputRole.ENVIRONMENT ? InputRole.DATA : role));
+    }
+
+    /** Whether the training read such a file, and the user has not named it. */
+    boolean lacks(InputRole role) {
+        return record.data().localInputs().contains(role) && path(role).isEmpty();
+    }
+
+    /** Test questions are left out of the training tasks, so with rewards the model depends on them. */
+    private boolean isOptional(InputRole role) {
+        return role == InputRole.BASE
+                || role == InputRole.PROBE
+                || (role == InputRole.TEST && !record.data().hasRewards());
+    }
+
+    /** The settings with which {@code train} reads the same inputs. Without {@code --base}, the copy in {@code folder} stands in for a local base. */
+    TrainSettings settings(Path folder) {
+        List<InputRole> recorded = record.data().localInputs();
+        for (InputRole role : InputRole.values()) {
+            if (role != InputRole.DATA && files.containsKey(role) && !recorded.contains(role)) {
+                throw new UserError(
+                        "FLAG_INVALID", "the training did not use " + role.description(), "leave out " + role.flag());
+            }
+            if (lacks(role) && !isOptional(role)) {
+                throw new UserError(
+                        "FLAG_MISSING", "the training also used " + role.description(), "name it with " + role.flag());
+            }
+        }
+        TrainSettings settings = RecordedOptions.read(record.data().options())
+                .with(TrainOption.SEED, record.recipe().seed())
+                .with(TrainOption.SOLVERS, record.recipe().solvers());
+        for (InputRole role : recorded) {
+            settings = lacks(role) ? settings : role.addTo(settings, path(role).orElseThrow());
+        }
+        if (lacks(InputRole.BASE)) {
+            settings = settings.without(
+                            TrainOption.MODEL, TrainOption.LORA, TrainOption.LORA_TARGETS, TrainOption.TRAIN)
+                    .with(TrainOption.FROM, folder);
+        }
+        if (!files.containsKey(InputRole.BASE) && BaseModelName.isLocal(settings)) {
+            throw new UserError(
+                    "MODEL_AMBIGUOUS",
+                    "the record names the model " + settings.get(TrainOption.MODEL)
+                            + ", which is also a path here, and a record may not choose a path",
+                    "run verify in another directory");
+        }
+        try {
+            // An estimate has the same limits, and needs no output folder.
+            new OptionRules(settings.with(TrainOption.ESTIMATE, true)).check();
+        } catch (UserError e) {
+            throw ModelStatement.malformed("has options that train refuses: " + e.problem());
+        }
+        return settings;
+    }
+}
