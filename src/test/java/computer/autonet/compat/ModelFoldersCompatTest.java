@@ -59,7 +59,9 @@ class ModelFoldersCompatTest {
         assertContains("train", result, command.required("expect"));
         String genesis = Files.readString(Path.of(result.path("export").asText(), "genesis.json"));
         assertThat(GenesisCodec.fromJson(genesis).law().rulesVersion()).isEqualTo(3);
-        assertThat(Autonet.verify(Path.of(result.path("out").asText()), LocalModels.PENGUINS)
+        assertThat(Autonet.verify(
+                                Path.of(result.path("out").asText()),
+                                folder.resolve(command.at("/args/1").asText()))
                         .problem())
                 .isEmpty();
     }
