@@ -93,62 +93,82 @@ class OpenClCommandsTest {
     }
 
     @Test
-    void aWorkerStakesOnlyWithAUsableDeviceAndThenEarnsBesideJavaSolvers() throws Exception {
+    void aWorkerStakesOnlyWithAnExactDeviceAndThenEarnsBesideJavaSolvers() throws Exception {
         Map<String, String> inexact = OpenClDriver.RUSTICL.environment();
+        try (Forked node = node()) {
+            String project = fund(node, NARROW);
+            List<Object> worker = worker(node, project);
+
+            assertThat(run(2, noDriver(), worker))
+                    .contains("ENGINE_UNAVAILABLE")
+                    .doesNotContain("stake");
+            assertThat(run(2, inexact, worker)).contains("NOT_REPRODUCIBLE").doesNotContain("stake");
+            assertThat(run(0, OpenClDriver.POCL.environment(), worker))
+                    .contains("stake", "worked in 2 rounds", "charged 0 ATN")
+                    .doesNotContain("disabled");
+            assertThat(new TrainRuns(folder)
+                            .train("model", "--resume", project, gateway(node))
+                            .get("rounds")
+                            .findValuesAsText("accepted"))
+                    .containsExactly("4", "4");
+        }
+    }
+
+    @Test
+    void aModelThatExceedsTheDeviceIsRefusedBeforeTheStake() throws Exception {
         Map<String, String> small = new HashMap<>(OpenClDriver.INTEL.environment());
         small.put("CL_CONFIG_CPU_FORCE_GLOBAL_MEM_SIZE", "64MB");
-        Path network = folder.resolve("net");
-        Printed.by(TrainRuns.words("network", "create", "--out", network, "--nodes", "a,b"));
-        try (Forked node = Forked.start(
+        try (Forked node = node();
+                Forked worker = start(small, worker(node, fund(node, WIDE)))) {
+            worker.awaitWords("MiB of device memory", SECONDS);
+
+            assertThat(worker.text())
+                    .contains("ENGINE_UNAVAILABLE: the model needs")
+                    .doesNotContain("locks", "staked");
+        }
+    }
+
+    private Path network() {
+        return folder.resolve("net");
+    }
+
+    private Forked node() throws IOException {
+        Printed.by(TrainRuns.words("network", "create", "--out", network(), "--nodes", "a,b"));
+        return Forked.start(
                 folder.resolve("node.txt"),
                 List.of(),
                 TrainRuns.words(
                         "node",
                         "--auto",
                         "--config",
-                        network.resolve("a.node.conf"),
+                        network().resolve("a.node.conf"),
                         "--gateway-port=0",
-                        "--operator-port=-1"))) {
-            node.await("joined", SECONDS);
-            String gateway = "--gateway=" + node.await("gateway", 1);
-            List<Object> owner = List.of(gateway, TrainRuns.identity(network, "owner", "owner"));
-            String project = fund(job(NARROW), owner);
-            List<Object> worker = List.of(
-                    "worker",
-                    "--engine=opencl",
-                    gateway,
-                    "--work-dir",
-                    folder.resolve("work"),
-                    TrainRuns.identity(network, "b", "solver-1"),
-                    "--project");
+                        "--operator-port=-1"));
+    }
 
-            assertThat(run(2, noDriver(), worker, project))
-                    .contains("ENGINE_UNAVAILABLE")
-                    .doesNotContain("stake");
-            assertThat(run(2, inexact, worker, project))
-                    .contains("NOT_REPRODUCIBLE")
-                    .doesNotContain("stake");
-            assertThat(run(0, OpenClDriver.POCL.environment(), worker, project))
-                    .contains("stake", "worked in 2 rounds", "charged 0 ATN")
-                    .doesNotContain("disabled");
-            assertThat(new TrainRuns(folder)
-                            .train("model", "--resume", project, gateway)
-                            .get("rounds")
-                            .findValuesAsText("accepted"))
-                    .containsExactly("4", "4");
-            assertThat(run(2, small, worker, fund(job(WIDE), owner)))
-                    .contains("the model needs", "MiB of device memory")
-                    .doesNotContain("stake");
-        }
+    private static String gateway(Forked node) throws Exception {
+        node.await("joined", SECONDS);
+        return "--gateway=" + node.await("gateway", 1);
+    }
+
+    private List<Object> worker(Forked node, String project) throws Exception {
+        return List.of(
+                "worker",
+                "--engine=opencl",
+                "--project=" + project,
+                gateway(node),
+                "--work-dir=" + folder.resolve("work"),
+                TrainRuns.identity(network(), "b", "solver-1"));
     }
 
     /** The node has three solvers, so the project waits for the worker. */
-    private String fund(List<Object> job, List<Object> owner) throws IOException {
+    private String fund(Forked node, int width) throws Exception {
         return new TrainRuns(folder)
                 .train(
                         "model",
-                        job,
-                        owner,
+                        job(width),
+                        gateway(node),
+                        TrainRuns.identity(network(), "owner", "owner"),
                         "--solvers=4",
                         "--budget=100",
                         "--phase-seconds=600",
