@@ -110,7 +110,7 @@ class ModelTest {
 
     @Tag("integration")
     @ParameterizedTest
-    @ValueSource(strings = {"trees", "mlp", "cnn", "bert", "jepa", "vision", "onnx"})
+    @ValueSource(strings = {"trees", "mlp", "cnn", "bert", "jepa", "conv-jepa", "vision", "onnx"})
     void threadsShareAModelOfEachFamily(String family) throws Exception {
         Path data = switch (family) {
             case "trees", "mlp" -> PENGUINS;

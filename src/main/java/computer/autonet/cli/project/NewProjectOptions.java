@@ -206,6 +206,7 @@ final class NewProjectOptions {
                         || !training.model.toLowerCase(Locale.ROOT).endsWith(".onnx"))
                 && training.loraRank == 0
                 && !"jepa".equals(training.model)
+                && !"conv-jepa".equals(training.model)
                 && (SHAPE.matcher(dataset).matches()
                         || PathNames.existing(dataset).isEmpty()
                         || context.images().test(dataset).isPresent());

@@ -16,7 +16,7 @@ public final class TrainingOptions {
             names = "--model",
             paramLabel = "NAME",
             description =
-                    "auto picks the best kind for the data. Or trees, mlp, cnn, an .onnx file, jepa (for unlabelled images), another installed family, or a pretrained image model, BERT-family encoder or Llama-family language model: its name on Hugging Face, or its folder. Default: mlp for a table, cnn for images, sentence-transformers/all-MiniLM-L6-v2 for text.")
+                    "auto picks the best kind for the data. Or trees, mlp, cnn, an .onnx file, conv-jepa or jepa (for unlabelled images), another installed family, or a pretrained image model, BERT-family encoder or Llama-family language model: its name on Hugging Face, or its folder. Default: mlp for a table, cnn for images, sentence-transformers/all-MiniLM-L6-v2 for text.")
     @Nullable
     String model;
 

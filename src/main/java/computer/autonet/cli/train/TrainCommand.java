@@ -99,7 +99,7 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
             names = "--probe",
             paramLabel = "DATA",
             description =
-                    "With --model jepa: labelled images on which a linear classifier tests each round's embeddings. They are never uploaded.")
+                    "With --model conv-jepa or jepa: labelled images on which a linear classifier tests each round's embeddings. They are never uploaded.")
     @Nullable
     Path probe;
 

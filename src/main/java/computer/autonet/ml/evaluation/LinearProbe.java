@@ -4,9 +4,9 @@ import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Judges an encoder by the test accuracy of a ridge classifier on its standardized embeddings. */
 public record LinearProbe(EncodedExamples training, EncodedExamples test) {
@@ -15,10 +15,11 @@ public record LinearProbe(EncodedExamples training, EncodedExamples test) {
 
     private static final int MAX_TEST = 2_000;
 
-    /** A larger penalty hurts an untrained encoder more than a trained one, and so overstates the gain. */
-    private static final double PENALTY = 1e-5;
+    private static final List<Double> PENALTIES = List.of(10.0, 3.0, 1.0, 0.3, 0.1, 0.03, 1e-2, 1e-3, 1e-4, 1e-5, 1e-7);
 
-    private static final List<Double> CANDIDATE_PENALTIES = List.of(1e-7, 1e-5, 1e-3, 1e-2, 1e-1, 1.0);
+    /** An encoder with its training features, a penalty, and their score on the held-out fifth. */
+    private record Candidate(
+            Function<EncodedExamples, float[][]> encoder, float[][] features, double penalty, int correct) {}
 
     /** Tests on the data's test part, or else on its validation split. */
     public static LinearProbe of(ImportedData data) {
@@ -41,28 +42,38 @@ public record LinearProbe(EncodedExamples training, EncodedExamples test) {
         return chosen.build();
     }
 
-    public double accuracy(Function<EncodedExamples, float[][]> encoder) {
-        return accuracy(encoder.apply(training), encoder.apply(test), PENALTY);
-    }
-
     /** Chooses the penalty on the last fifth of the training examples, then fits on all of them. */
-    public double tunedAccuracy(Function<EncodedExamples, float[][]> encoder) {
-        float[][] features = encoder.apply(training);
-        return accuracy(features, encoder.apply(test), bestPenalty(features));
+    public double accuracy(Function<EncodedExamples, float[][]> encoder) {
+        return testBest(candidates(encoder));
     }
 
-    private double bestPenalty(float[][] features) {
+    /** The accuracy on raw pixels. Encoders pool their features, so the pixels' pooling is chosen along with the penalty. */
+    public double pixelAccuracy() {
+        return testBest(PixelFeatures.blockSides(
+                        (ExampleSchema.Pixels) training.schema().input())
+                .boxed()
+                .flatMap(side -> candidates(images -> PixelFeatures.of(images, side))));
+    }
+
+    private Stream<Candidate> candidates(Function<EncodedExamples, float[][]> encoder) {
+        float[][] features = encoder.apply(training);
         int fitted = features.length - features.length / 5;
         RidgeClassifier classifier = classifier(Arrays.copyOf(features, fitted));
         float[][] heldOut = Arrays.copyOfRange(features, fitted, features.length);
-        List<Integer> correct = CANDIDATE_PENALTIES.stream()
-                .map(penalty -> classifier.countCorrect(penalty, heldOut, i -> training.label(fitted + i)))
-                .toList();
-        return CANDIDATE_PENALTIES.get(correct.lastIndexOf(Collections.max(correct)));
+        return PENALTIES.stream()
+                .map(penalty -> new Candidate(
+                        encoder,
+                        features,
+                        penalty,
+                        classifier.countCorrect(penalty, heldOut, i -> training.label(fitted + i))));
     }
 
-    private double accuracy(float[][] features, float[][] tested, double penalty) {
-        return (double) classifier(features).countCorrect(penalty, tested, test::label) / tested.length;
+    /** The first candidate wins a tie. */
+    private double testBest(Stream<Candidate> candidates) {
+        Candidate best =
+                candidates.reduce((a, b) -> b.correct > a.correct ? b : a).orElseThrow();
+        return (double) classifier(best.features).countCorrect(best.penalty, best.encoder.apply(test), test::label)
+                / test.count();
     }
 
     private RidgeClassifier classifier(float[][] features) {

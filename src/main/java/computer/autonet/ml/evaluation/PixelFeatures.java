@@ -11,13 +11,18 @@ public final class PixelFeatures {
 
     private PixelFeatures() {}
 
-    /** One row per image. Images above the limit are downscaled by summing square blocks of pixels. */
-    public static float[][] of(EncodedExamples images) {
-        var image = (ExampleSchema.Pixels) images.schema().input();
-        int side = IntStream.iterate(1, n -> n + 1)
+    /** The poolings to try: the finest within the limit, then doubling up to one block for the whole image. */
+    public static IntStream blockSides(ExampleSchema.Pixels image) {
+        int finest = IntStream.iterate(1, n -> n + 1)
                 .filter(n -> image.channels() * blocks(image.height(), n) * blocks(image.width(), n) <= MAX_FEATURES)
                 .findFirst()
                 .orElseThrow();
+        return IntStream.iterate(finest, side -> side < 2 * Math.max(image.height(), image.width()), side -> 2 * side);
+    }
+
+    /** One row per image, with the sums of square blocks of {@code side} pixels. */
+    public static float[][] of(EncodedExamples images, int side) {
+        var image = (ExampleSchema.Pixels) images.schema().input();
         int rows = blocks(image.height(), side);
         int columns = blocks(image.width(), side);
         float[][] features = new float[images.count()][image.channels() * rows * columns];

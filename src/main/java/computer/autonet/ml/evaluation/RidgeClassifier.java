@@ -2,7 +2,6 @@ package computer.autonet.ml.evaluation;
 
 import computer.autonet.protocol.learning.EmbeddingStatistics;
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
@@ -58,19 +57,25 @@ final class RidgeClassifier {
         return Arrays.stream(matrix).map(double[]::clone).toArray(double[][]::new);
     }
 
-    /** Replaces {@code right} by {@code matrix⁻¹ right} with Gauss-Jordan elimination. A positive definite matrix needs no pivoting. */
+    /** Replaces {@code right} by {@code matrix⁻¹ right}. Gaussian elimination of a positive definite matrix needs only its upper triangle, and no pivoting. */
     private static void solve(double[][] matrix, double[][] right) {
         for (int pivot = 0; pivot < matrix.length; pivot++) {
-            double diagonal = matrix[pivot][pivot];
-            for (double[] row : List.of(matrix[pivot], right[pivot])) {
-                Arrays.setAll(row, j -> row[j] / diagonal);
-            }
-            for (int row = 0; row < matrix.length; row++) {
-                if (row != pivot) {
-                    double factor = -matrix[row][pivot];
-                    addScaled(matrix[row], matrix[pivot], factor);
-                    addScaled(right[row], right[pivot], factor);
+            double[] source = matrix[pivot];
+            for (int row = pivot + 1; row < matrix.length; row++) {
+                double factor = -source[row] / source[pivot];
+                double[] target = matrix[row];
+                for (int j = row; j < target.length; j++) {
+                    target[j] += factor * source[j];
                 }
+                addScaled(right[row], right[pivot], factor);
+            }
+        }
+        for (int row = matrix.length - 1; row >= 0; row--) {
+            for (int later = row + 1; later < matrix.length; later++) {
+                addScaled(right[row], right[later], -matrix[row][later]);
+            }
+            for (int j = 0; j < right[row].length; j++) {
+                right[row][j] /= matrix[row][row];
             }
         }
     }

@@ -144,7 +144,7 @@ final class StudyChecks {
                 "adapters are trained by averaging, and heads by gradients",
                 "leave out training");
         refuseIf(
-                Set.of("mlp", "trees", "cnn", "jepa").contains(study.model()),
+                Set.of("mlp", "trees", "cnn", "jepa", "conv-jepa").contains(study.model()),
                 "a federation cannot train " + study.model() + " on texts or images",
                 "leave out model, or name a pretrained one");
         refuseIf(

@@ -34,6 +34,13 @@ public final class ParameterLayout {
         public FloatMatrix read(float[] parameters) {
             return new FloatMatrix(rows(), size / rows(), Arrays.copyOfRange(parameters, offset, offset + size));
         }
+
+        /** Adds a tensor of this shape to its place in the vector. */
+        public void addTo(float[] vector, float[] values) {
+            for (int i = 0; i < size; i++) {
+                vector[offset + i] += values[i];
+            }
+        }
     }
 
     private final List<Slot> slots = new ArrayList<>();

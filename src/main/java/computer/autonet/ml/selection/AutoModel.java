@@ -33,9 +33,12 @@ public record AutoModel(String model, String description, Optional<Download> dow
         return switch (kind) {
             case TABLE -> new AutoModel(TreesFamily.NAME, "gradient-boosted trees, for a table", Optional.empty());
             case IDX_IMAGES -> new AutoModel("cnn", "cnn, for small grey images", Optional.empty());
+            // Released workers lack conv-jepa, and a repeated command must find the project that it has paid for.
             case UNLABELLED_IMAGES ->
                 new AutoModel(
-                        JepaFamily.NAME, "jepa, which learns embeddings of images without classes", Optional.empty());
+                        JepaFamily.NAME,
+                        "jepa, which learns embeddings of images without classes; --model conv-jepa usually learns better ones",
+                        Optional.empty());
             case PHOTOS ->
                 pretrained(
                         VisionFamily.NAME,

@@ -1,5 +1,6 @@
 package computer.autonet.ml.selection;
 
+import computer.autonet.ml.model.jepa.ConvJepaFamily;
 import computer.autonet.ml.model.jepa.JepaFamily;
 import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.ml.model.trees.TreesFamily;
@@ -23,6 +24,7 @@ public enum FamilyOption {
             "cnn",
             "onnx",
             JepaFamily.NAME,
+            ConvJepaFamily.NAME,
             TreesFamily.NAME,
             VisionFamily.NAME),
     LORA_TARGETS("--lora-targets", Scope.ONLY, "names layers of a language model", "leave it out", LlamaFamily.NAME),
@@ -38,13 +40,20 @@ public enum FamilyOption {
             "names tensors of an ONNX model",
             "leave it out, or give an .onnx file with --model",
             "onnx"),
-    PROBE("--probe", Scope.ONLY, "tests the embeddings of --model jepa", "use --test", JepaFamily.NAME),
+    PROBE(
+            "--probe",
+            Scope.ONLY,
+            "tests the embeddings of --model jepa or conv-jepa",
+            "use --test",
+            JepaFamily.NAME,
+            ConvJepaFamily.NAME),
     SEARCH(
             "--search",
             Scope.EXCEPT,
             "needs a validation loss that measures quality",
             "leave it out, and compare runs with --probe",
-            JepaFamily.NAME),
+            JepaFamily.NAME,
+            ConvJepaFamily.NAME),
     BATCH(
             "--batch",
             Scope.EXCEPT,

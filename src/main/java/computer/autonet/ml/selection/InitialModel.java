@@ -10,7 +10,7 @@ import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.hub.PretrainedBackbone;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.hub.PretrainedModel;
-import computer.autonet.ml.model.jepa.JepaFamily;
+import computer.autonet.ml.model.jepa.EncoderFamily;
 import computer.autonet.ml.model.onnx.OnnxFamily;
 import computer.autonet.ml.model.vision.VisionFamily;
 import computer.autonet.port.file.PathNames;
@@ -95,7 +95,7 @@ public final class InitialModel {
         if (choice.model().isPresent() && namedFamily.isEmpty() && importer.isCorpus(data)) {
             return analyzeForDecoder(importer, data);
         }
-        if (choice.model().equals(Optional.of(JepaFamily.NAME))) {
+        if (namedFamily.filter(EncoderFamily.class::isInstance).isPresent()) {
             return importer.analyzeUnlabelled(data);
         }
         if (earlier.isPresent()) {

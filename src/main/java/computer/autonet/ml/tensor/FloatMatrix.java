@@ -1,5 +1,6 @@
 package computer.autonet.ml.tensor;
 
+import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,12 @@ public final class FloatMatrix {
 
     public static FloatMatrix zeros(int rows, int columns) {
         return new FloatMatrix(rows, columns, new float[Math.multiplyExact(rows, columns)]);
+    }
+
+    public static FloatMatrix filled(int rows, int columns, float value) {
+        FloatMatrix matrix = zeros(rows, columns);
+        Arrays.fill(matrix.values, value);
+        return matrix;
     }
 
     /** Values drawn uniformly from [-bound, bound), row by row. */

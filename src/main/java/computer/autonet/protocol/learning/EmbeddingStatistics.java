@@ -14,9 +14,13 @@ public record EmbeddingStatistics(double spread, double effectiveRank) {
 
     private static final int JACOBI_SWEEPS = 10;
 
+    /** The largest matrix that is diagonalized, which takes cubic time. */
+    private static final int MAX_ORDER = 256;
+
     /** Measures one embedding per row. Both figures are 0 if the rows are equal or not finite. */
     public static EmbeddingStatistics of(float[][] embeddings) {
-        double[][] covariance = covariance(embeddings, mean(embeddings));
+        int width = embeddings[0].length;
+        double[][] covariance = width <= MAX_ORDER ? covariance(embeddings, mean(embeddings)) : gram(embeddings);
         diagonalize(covariance);
         double variance = 0;
         double sum = 0;
@@ -30,8 +34,7 @@ public record EmbeddingStatistics(double spread, double effectiveRank) {
             }
         }
         return variance > 0
-                ? new EmbeddingStatistics(
-                        StrictMath.sqrt(variance / covariance.length), sum * StrictMath.exp(-weightedLogs / sum))
+                ? new EmbeddingStatistics(StrictMath.sqrt(variance / width), sum * StrictMath.exp(-weightedLogs / sum))
                 : new EmbeddingStatistics(0, 0);
     }
 
@@ -55,15 +58,37 @@ public record EmbeddingStatistics(double spread, double effectiveRank) {
     /** The population covariance of the columns. */
     public static double[][] covariance(float[][] rows, double[] mean) {
         double[][] covariance = new double[mean.length][mean.length];
+        double[] centred = new double[mean.length];
         for (float[] row : rows) {
+            Arrays.setAll(centred, j -> row[j] - mean[j]);
             for (int i = 0; i < mean.length; i++) {
-                double weight = (row[i] - mean[i]) / rows.length;
-                for (int j = 0; j < mean.length; j++) {
-                    covariance[i][j] += weight * (row[j] - mean[j]);
+                double weight = centred[i] / rows.length;
+                double[] sums = covariance[i];
+                for (int j = 0; j < sums.length; j++) {
+                    sums[j] += weight * centred[j];
                 }
             }
         }
         return covariance;
+    }
+
+    /** The Gram matrix of evenly spaced rows, centred and scaled to have the nonzero eigenvalues of their covariance. */
+    private static double[][] gram(float[][] embeddings) {
+        float[][] rows = new float[Math.min(MAX_ORDER, embeddings.length)][];
+        Arrays.setAll(rows, i -> embeddings[(int) ((long) i * embeddings.length / rows.length)]);
+        double[] mean = mean(rows);
+        double[][] gram = new double[rows.length][rows.length];
+        for (int i = 0; i < rows.length; i++) {
+            for (int j = 0; j <= i; j++) {
+                double sum = 0;
+                for (int k = 0; k < mean.length; k++) {
+                    sum += (rows[i][k] - mean[k]) * (rows[j][k] - mean[k]);
+                }
+                gram[i][j] = sum / rows.length;
+                gram[j][i] = gram[i][j];
+            }
+        }
+        return gram;
     }
 
     /** The cyclic Jacobi method, which leaves the eigenvalues of a symmetric matrix on its diagonal. */

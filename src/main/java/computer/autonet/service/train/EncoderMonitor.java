@@ -5,7 +5,6 @@ import computer.autonet.client.BlobCipher;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.UnreachableException;
 import computer.autonet.ml.evaluation.LinearProbe;
-import computer.autonet.ml.evaluation.PixelFeatures;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.TrainableModel;
@@ -37,7 +36,7 @@ final class EncoderMonitor {
         this.images = images;
         this.probe = probe;
         this.untrained = measure(model.initial(seed));
-        this.pixelAccuracy = probe.map(labelled -> labelled.tunedAccuracy(PixelFeatures::of));
+        this.pixelAccuracy = probe.map(LinearProbe::pixelAccuracy);
     }
 
     private Quality measure(float[] parameters) {
@@ -86,14 +85,23 @@ final class EncoderMonitor {
 
     void reportResult(Parameters parameters, TrainingListener listener) {
         listener.line("encoder    %s", describe(parameters));
-        pixelAccuracy.ifPresent(pixels -> listener.line(
-                "baseline   probe %s on raw pixels%s",
-                Metric.ACCURACY.format(pixels),
-                quality(parameters).accuracy().orElseThrow() > pixels ? "" : "; the encoder does not beat it"));
+        quality(parameters).accuracy().ifPresent(accuracy -> {
+            listener.line("baseline   %s", compare(accuracy, pixelAccuracy.orElseThrow(), "raw pixels"));
+            listener.line(
+                    "baseline   %s", compare(accuracy, untrained.accuracy().orElseThrow(), "the untrained encoder"));
+        });
         if (isCollapsed(quality(parameters))) {
             listener.warning(
                     "the encoder has collapsed: its embeddings hardly differ between images; use a smaller --learning-rate");
         }
+    }
+
+    private static String compare(double accuracy, double baseline, String features) {
+        return "probe " + Metric.ACCURACY.format(baseline) + " on " + features
+                + (accuracy > baseline
+                        ? String.format(
+                                Locale.ROOT, "; the trained encoder is %.1f points better", 100 * (accuracy - baseline))
+                        : "; the encoder does not beat it");
     }
 
     /** Adds the figures of a round's model, if it was measured. */

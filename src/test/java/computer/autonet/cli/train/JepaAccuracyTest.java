@@ -16,6 +16,7 @@ import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.testkit.TestData;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,12 +27,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** JEPA on Fashion-MNIST at 14×14 pixels, through the embedded network. */
+/** Both JEPA families on real images, through the embedded network. */
 @Tag("models")
 @Timeout(1_800)
 class JepaAccuracyTest {
     @TempDir
     Path folder;
+
+    @Test
+    void convJepaBeatsBothBaselinesByThreePointsOnPhotos() throws IOException {
+        Path photos = TestData.require("data/clothes/clothes64.zip");
+        JsonNode metrics = new TrainRuns(folder)
+                .train("encoder", photos, "--model=conv-jepa", "--probe", photos, "--threads=1")
+                .get("metrics");
+
+        System.out.println(metrics);
+        assertThat(metrics.get("accuracy").asDouble() - 0.03)
+                .isGreaterThan(metrics.get("baselineAccuracy").asDouble())
+                .isGreaterThan(metrics.get("pixelAccuracy").asDouble());
+        assertThat(metrics.get("collapsed").asBoolean()).isFalse();
+    }
 
     @Test
     void theRankDoublesAndTheProbeGainsThreePoints() throws IOException {
@@ -40,7 +55,7 @@ class JepaAccuracyTest {
                 .get("metrics");
 
         System.out.println(metrics);
-        // A regression floor for this seed. JepaSoak compares several seeds with stronger baselines.
+        // A regression floor for this seed.
         assertThat(metrics.get("accuracy").asDouble())
                 .isGreaterThanOrEqualTo(metrics.get("baselineAccuracy").asDouble() + 0.03)
                 .isGreaterThanOrEqualTo(0.751);

@@ -16,7 +16,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,8 +26,11 @@ class JepaTrainingTest {
     @TempDir
     Path folder;
 
-    @Test
-    void aFlatFolderOfImagesGivesAnEncoderThatPredictsEmbeddings() throws IOException {
+    /** The classes differ mainly in their mean colour, which conv-jepa removes. */
+    @ParameterizedTest
+    @CsvSource({"jepa, e63, 0.9", "conv-jepa, e511, 0.5"})
+    void aFlatFolderOfImagesGivesAnEncoderThatPredictsEmbeddings(
+            String family, String lastColumn, double untrainedFloor) throws IOException {
         Path labelled = LocalModels.images(folder.resolve("labelled"));
         Path flat = Files.createDirectory(folder.resolve("flat"));
         List<Path> images = ImageFolder.list(labelled).images();
@@ -40,7 +42,7 @@ class JepaTrainingTest {
                 .train(
                         "encoder",
                         flat,
-                        "--model=jepa",
+                        "--model=" + family,
                         "--probe",
                         labelled,
                         "--image-size=10",
@@ -49,7 +51,7 @@ class JepaTrainingTest {
                         "--batch=2");
 
         assertThat(result.get("task").asText()).isEqualTo("embedding");
-        assertThat(result.at("/metrics/baselineAccuracy").asDouble()).isGreaterThan(0.9);
+        assertThat(result.at("/metrics/baselineAccuracy").asDouble()).isGreaterThan(untrainedFloor);
         assertThat(result.at("/metrics/pixelAccuracy").asDouble()).isGreaterThan(0.9);
         for (String figure : List.of("prediction", "loss", "spread", "effectiveRank", "accuracy")) {
             assertThat(result.at("/rounds/0/" + figure).asDouble()).as(figure).isPositive();
@@ -65,7 +67,7 @@ class JepaTrainingTest {
                 .first()
                 .asString()
                 .startsWith("input,file,e0,")
-                .endsWith(",e63");
+                .endsWith("," + lastColumn);
     }
 
     private float[] embedding(Path images, String engine) throws IOException {
@@ -80,7 +82,8 @@ class JepaTrainingTest {
         "examples/penguins.csv --model=jepa, not a folder of images",
         "digits --model=jepa --probe=examples/penguins.csv, not a folder of images",
         "digits --probe=digits, --probe tests the embeddings",
-        "digits --task=embedding, --model jepa",
+        "digits --task=embedding, --model conv-jepa",
+        "digits --model=conv-jepa --search=2, --search",
         "digits --model=jepa --lora=4, --lora"
     })
     void unsuitableDataOrFlagsAreRefusedBeforeANetworkStarts(String arguments, String message) {

@@ -2,6 +2,7 @@ package computer.autonet.ml.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.ml.model.jepa.ConvJepaFamily;
 import computer.autonet.ml.model.jepa.JepaFamily;
 import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.training.DispatchingTrainer;
@@ -34,6 +35,7 @@ class DjlEngineTest {
         EncodedExamples images = RandomExamples.of(
                 new ExampleSchema(new ExampleSchema.Pixels(3, 9, 11), new ExampleSchema.Unlabelled()), 50, 1);
         assertAgree(new JepaFamily().design(RandomExamples.request(images, 0), 16, true), images);
+        assertAgree(new ConvJepaFamily().design(RandomExamples.request(images, 0), 16), images);
     }
 
     private static void assertAgree(ModelFamily.Design design, EncodedExamples examples) {

@@ -1,5 +1,6 @@
 package computer.autonet.ml.model;
 
+import computer.autonet.ml.model.jepa.ConvJepaFamily;
 import computer.autonet.ml.model.jepa.JepaFamily;
 import computer.autonet.ml.model.llama.SampleDecoder;
 import computer.autonet.ml.model.llama.grpo.SampleGrpo;
@@ -27,6 +28,7 @@ public final class PortabilityProbe {
             GENERATION 580721a7e56aa6bc145df2b6c25c984d
             GRPO 132ebe671a31c5c8f2ea83ae3404db26
             JEPA 92adef09ca953b82c7329bebc3d7bf45
+            CONV_JEPA ecb9ee035056afd52ddd3669ee837a9f
             ROUNDS 6cd13133a5c1bc266ff54834272d2845
             TREES 8b9ad293c9ae7fc1 bad0e43110ee8ef1 19c9132c585cc17c
             TABLE 9d1e22b1b67549537e79160507f4a411
@@ -61,12 +63,11 @@ public final class PortabilityProbe {
         return Subprocess.output(command);
     }
 
-    private static String jepaHash(int threads) {
-        ReproducibleFamily family = new JepaFamily();
+    private static String encoderHash(String name, ReproducibleFamily family, int threads) {
         KnownAnswer small = family.knownAnswer();
         var run = new KnownAnswer(
                 small.design(), RandomExamples.of(small.examples().schema(), 40, 2), "");
-        return "JEPA " + run.compute(family, threads).substring(0, 32) + "\n";
+        return name + " " + run.compute(family, threads).substring(0, 32) + "\n";
     }
 
     /** Three rounds with outer momentum, a relative epsilon and eight-bit updates. */
@@ -89,7 +90,8 @@ public final class PortabilityProbe {
     static String hashes(int threads) {
         return SampleDecoder.hashes(threads)
                 + SampleGrpo.hash(threads)
-                + jepaHash(threads)
+                + encoderHash("JEPA", new JepaFamily(), threads)
+                + encoderHash("CONV_JEPA", new ConvJepaFamily(), threads)
                 + roundsHash()
                 + SampleTrees.hashes(threads)
                 + Stream.of(SampleModel.values())

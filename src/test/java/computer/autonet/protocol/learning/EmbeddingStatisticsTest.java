@@ -3,10 +3,23 @@ package computer.autonet.protocol.learning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 /** JEPA-05 */
 class EmbeddingStatisticsTest {
+    @Test
+    void paddingWithZerosToAWideEmbeddingKeepsTheRankAndTheTotalVariance() {
+        float[][] narrow = {{1, 2, 3}, {0, -1, 5}, {4, 4, 4}, {2, 0, 1}, {7, 1, 0}};
+        var expected = EmbeddingStatistics.of(narrow);
+
+        var wide = EmbeddingStatistics.of(
+                Arrays.stream(narrow).map(row -> Arrays.copyOf(row, 300)).toArray(float[][]::new));
+
+        assertThat(wide.effectiveRank()).isCloseTo(expected.effectiveRank(), within(1e-5));
+        assertThat(10 * wide.spread()).isCloseTo(expected.spread(), within(1e-9));
+    }
+
     /** Around (5, 5, 5), along the orthogonal directions 3 (1, 2, 2) and (2, 1, -2). */
     private static final EmbeddingStatistics PLANE =
             EmbeddingStatistics.of(new float[][] {{8, 11, 11}, {2, -1, -1}, {7, 6, 3}, {3, 4, 7}});

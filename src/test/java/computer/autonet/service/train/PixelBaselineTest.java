@@ -23,10 +23,14 @@ class PixelBaselineTest {
 
     /** Noise, which is brighter by {@code contrast} in the second class. */
     private static EncodedExamples images(int count, int contrast, long seed) {
+        return images(IMAGE, count, contrast, seed);
+    }
+
+    private static EncodedExamples images(ExampleSchema.Pixels image, int count, int contrast, long seed) {
         var random = new SplittableRandom(seed);
-        var images = EncodedExamples.builder(new ExampleSchema(IMAGE, new ExampleSchema.Classes(2)));
+        var images = EncodedExamples.builder(new ExampleSchema(image, new ExampleSchema.Classes(2)));
         for (int i = 0; i < count; i++) {
-            byte[] pixels = new byte[IMAGE.maxBytes()];
+            byte[] pixels = new byte[image.maxBytes()];
             for (int at = 0; at < pixels.length; at++) {
                 pixels[at] = (byte) (random.nextInt(100) + i % 2 * contrast);
             }
@@ -39,9 +43,15 @@ class PixelBaselineTest {
     void tuningKeepsTheBaselineStrongWithAsFewLabelsAsPixels() {
         var probe = new LinearProbe(images(65, 20, 1), images(200, 20, 2));
 
-        assertThat(probe.tunedAccuracy(PixelFeatures::of))
-                .isGreaterThan(0.95)
-                .isGreaterThan(probe.accuracy(PixelFeatures::of) + 0.05);
+        assertThat(probe.accuracy(images -> PixelFeatures.of(images, 1))).isGreaterThan(0.95);
+    }
+
+    @Test
+    void pixelsArePooledIfThatHelps() {
+        var image = new ExampleSchema.Pixels(1, 22, 22);
+        var probe = new LinearProbe(images(image, 250, 3, 1), images(image, 1_000, 3, 2));
+
+        assertThat(probe.pixelAccuracy()).isGreaterThan(probe.accuracy(images -> PixelFeatures.of(images, 1)) + 0.03);
     }
 
     @Test
@@ -53,14 +63,15 @@ class PixelBaselineTest {
                 .addImage(pixels, 0)
                 .build();
 
-        assertThat(PixelFeatures.of(one)[0])
+        assertThat(PixelFeatures.blockSides(image)).containsExactly(2, 4, 8, 16, 32);
+        assertThat(PixelFeatures.of(one, 2)[0])
                 .hasSize(3 * 16 * 15)
                 .startsWith(2, 0)
                 .endsWith(0, 1);
     }
 
     @Test
-    void theReportSaysWhenTheEncoderDoesNotBeatRawPixels() {
+    void theReportSaysWhenTheEncoderDoesNotBeatABaseline() {
         EncodedExamples unlabelled = RandomExamples.of(new ExampleSchema(IMAGE, new ExampleSchema.Unlabelled()), 4, 1);
         var family = new JepaFamily();
         TrainableModel model = family.open(
@@ -74,6 +85,8 @@ class PixelBaselineTest {
                         new PrintStream(printed, true, StandardCharsets.UTF_8)::println);
 
         assertThat(printed.toString(StandardCharsets.UTF_8))
-                .contains("probe 100.0% on raw pixels; the encoder does not beat it");
+                .contains(
+                        "probe 100.0% on raw pixels; the encoder does not beat it",
+                        "on the untrained encoder; the encoder does not beat it");
     }
 }

@@ -90,7 +90,7 @@ sealed interface ImageCollection {
                 if (folder.classOf(image).isEmpty()) {
                     throw DataException.malformed(
                             ScratchFolder.nameOf(image) + " is not in a class folder",
-                            "give a folder with one subfolder of images per class; only --model jepa trains without classes");
+                            "give a folder with one subfolder of images per class; only --model jepa and conv-jepa train without classes");
                 }
                 classes.add(folder.classOf(image));
             }

@@ -263,8 +263,8 @@ final class SourceOpener {
     private void refuseEmbeddings() {
         refuseIf(
                 options.task().equals(Optional.of(LearningTask.EMBEDDING)),
-                "only jepa learns embeddings",
-                "give images and --model jepa");
+                "only conv-jepa and jepa learn embeddings",
+                "give images and --model conv-jepa");
     }
 
     private void refuseLanguageOptions() {

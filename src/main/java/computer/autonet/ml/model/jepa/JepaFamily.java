@@ -4,17 +4,14 @@ import computer.autonet.ml.model.CpuFamily;
 import computer.autonet.ml.model.KnownAnswer;
 import computer.autonet.ml.model.ModelSettings;
 import computer.autonet.ml.model.RandomExamples;
-import computer.autonet.ml.model.ReproducibleFamily;
 import computer.autonet.ml.tensor.Backend;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
-import computer.autonet.port.training.TrainableModel;
-import computer.autonet.port.training.TrainingException;
 import java.util.Map;
 
 /** The family {@code jepa}: a small vision transformer that learns embeddings of unlabelled images. */
-public final class JepaFamily extends ReproducibleFamily {
+public final class JepaFamily extends EncoderFamily {
     public static final String NAME = "jepa";
 
     /** Patches along the longer side of an image. */
@@ -26,11 +23,6 @@ public final class JepaFamily extends ReproducibleFamily {
     @Override
     public String name() {
         return NAME;
-    }
-
-    @Override
-    public boolean supports(ExampleSchema schema) {
-        return schema.input() instanceof ExampleSchema.Pixels && schema.target() instanceof ExampleSchema.Unlabelled;
     }
 
     @Override
@@ -51,18 +43,7 @@ public final class JepaFamily extends ReproducibleFamily {
                 Float.toHexString(0.95f),
                 "stop_gradient",
                 stopGradient ? "1" : "0");
-        ExampleSchema schema = request.sample().schema();
-        JepaNetwork network = network(schema, new ModelSettings(settings));
-        return new Design(
-                new ModelManifest(
-                        NAME,
-                        schema,
-                        settings,
-                        Map.of(),
-                        request.preprocessing(),
-                        network.layout().size(),
-                        network.costPerExample()),
-                Map.of());
+        return assemble(request, settings);
     }
 
     @Override
@@ -81,45 +62,23 @@ public final class JepaFamily extends ReproducibleFamily {
     }
 
     @Override
-    protected TrainableModel build(ModelManifest manifest, Map<String, byte[]> frozen, int threads) {
-        var settings = new ModelSettings(manifest.settings());
-        JepaNetwork network = network(manifest.schema(), settings);
-        var model = new JepaModel(
-                network,
-                settings.fraction("momentum"),
-                settings.integer("stop_gradient", 0, 1) == 1,
-                Backend.cpu(threads));
-        settings.requireAllRead();
-        if (network.layout().size() != manifest.parameterCount()
-                || network.costPerExample() != manifest.costPerExample()
-                || !frozen.isEmpty()) {
-            throw ModelSettings.invalid(
-                    "manifest must declare " + network.layout().size() + " parameters, a cost of "
-                            + network.costPerExample() + " and no frozen weights");
-        }
-        return model;
-    }
-
-    private JepaNetwork network(ExampleSchema schema, ModelSettings settings) {
-        if (!supports(schema)) {
-            throw ModelSettings.invalid("schema is " + schema + ", and jepa reads unlabelled images");
-        }
-        var image = (ExampleSchema.Pixels) schema.input();
+    EncoderModel model(ExampleSchema.Pixels image, ModelSettings settings, Backend backend) {
         var grid = new PatchGrid(
                 image,
                 Math.max(
                         MIN_PATCH_SIDE, (Math.max(image.height(), image.width()) + MAX_GRID_SIDE - 1) / MAX_GRID_SIDE));
         if (Math.min(grid.rows(), grid.columns()) < PatchMask.MIN_GRID_SIDE) {
-            throw new TrainingException(
-                    TrainingException.Reason.RECIPE_INVALID,
-                    image + " are too small or too narrow to be masked",
-                    "scale them with --image-size 16");
+            throw tooSmall(image);
         }
         var encoder = new PreNormTransformer(
                 settings.integer("layers", 1, 8), settings.integer("width", 8, 256), settings.integer("heads", 1, 8));
         if (encoder.width() % 8 != 0 || encoder.width() % encoder.heads() != 0) {
             throw ModelSettings.invalid("width is not a multiple of 8 and of the heads");
         }
-        return new JepaNetwork(grid, encoder);
+        return new JepaModel(
+                new JepaNetwork(grid, encoder),
+                settings.fraction("momentum"),
+                settings.integer("stop_gradient", 0, 1) == 1,
+                backend);
     }
 }

@@ -7,6 +7,7 @@ import computer.autonet.engine.work.Town;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.model.jepa.ConvJepaFamily;
 import computer.autonet.ml.model.jepa.JepaFamily;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.EncodedExamples;
@@ -25,20 +26,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CollapseCheckTest {
     /** JEPA-06 */
-    @Test
-    void withoutLabelsTrainingEarnsAndACollapsedEncoderIsRejected() {
+    @ParameterizedTest
+    @CsvSource({"jepa, target.patches.weight", "conv-jepa, encoder.0.weight"})
+    void withoutLabelsTrainingEarnsAndACollapsedEncoderIsRejected(String family, String firstLayer) {
         ImportedData data;
         EncodedExamples shard;
         try (var importer = new DataImporter(ReadOptions.DEFAULTS, note -> {})) {
             data = importer.split(importer.analyzeUnlabelled(Path.of("fashion")), Optional.empty(), 1, 1);
             shard = data.shards().get(0);
         }
-        ModelManifest model = new JepaFamily()
-                .design(new ModelFamily.Request(Map.of(), shard, shard.count(), Optional.empty(), 0), 16, true)
+        var request = new ModelFamily.Request(Map.of(), shard, shard.count(), Optional.empty(), 0);
+        ModelManifest model = (family.equals(JepaFamily.NAME)
+                        ? new JepaFamily().design(request, 16, true)
+                        : new ConvJepaFamily().design(request, 72))
                 .manifest();
         Trainer trainer = DispatchingTrainer.withThreads(1);
         float[] base = trainer.initial(model, 1);
@@ -48,7 +53,8 @@ class CollapseCheckTest {
                 List.of(data.validation().select(IntStream.range(0, 96).toArray()));
         Identity honest = Town.key(1).identity();
         Identity collapsed = Town.key(2).identity();
-        var updates = new TreeMap<>(Map.of(honest, Parameters.of(trained), collapsed, blinded(model, trained)));
+        var updates =
+                new TreeMap<>(Map.of(honest, Parameters.of(trained), collapsed, blinded(model, trained, firstLayer)));
 
         UpdateEvaluator.Result result =
                 Town.get(new UpdateEvaluator(Law.FIRST, new FedAvg(), trainer, model, heldOut, Runnable::run)
@@ -59,12 +65,13 @@ class CollapseCheckTest {
         assertThat(result.scores()).containsOnlyKeys(honest).containsEntry(honest, Law.WHOLE);
     }
 
-    /** The same model, except that its target encoder ignores the pixels. */
-    private static Parameters blinded(ModelManifest model, float[] parameters) {
+    /** The same model, except that its encoder ignores the pixels. */
+    private static Parameters blinded(ModelManifest model, float[] parameters, String firstLayer) {
         float[] changed = parameters.clone();
         int offset = 0;
-        for (var tensor : new JepaFamily().open(model, Map.of(), 1).tensors()) {
-            if (tensor.name().equals("target.patches.weight")) {
+        for (var tensor :
+                ModelFamily.named(model.family()).open(model, Map.of(), 1).tensors()) {
+            if (tensor.name().equals(firstLayer)) {
                 Arrays.fill(changed, offset, offset + tensor.size(), 0);
             }
             offset += tensor.size();
