@@ -9,7 +9,7 @@ public enum Metric {
     ACCURACY,
     /** Root mean squared error, in the target's original unit. */
     RMSE,
-    /** A self-supervised encoder's error in predicting the embeddings of masked patches. */
+    /** A self-supervised encoder's error in predicting the embeddings of masked patches or views. */
     PREDICTION,
     /** The mean held-out loss of a model that learns without labels. */
     LOSS,
