@@ -53,7 +53,7 @@ import picocli.CommandLine.Parameters;
             "install      pip and a first model beside LightGBM's; needs a checkout, so only if named",
             "history      restart, joining, checkpoint, train and backup after 50 and 500 simulated projects;",
             "             needs a checkout, so only if named",
-            "scale        simulated speedup of 4 to 16 solvers and of a search; 4 minutes, so only if named",
+            "scale        simulated speedup of 4 to 16 solvers and of a search; 5 minutes, so only if named",
             "inference    CPU time of paid and free inference; heap over 10,000 requests per --seconds",
             "             if named, otherwise 500",
             "identity     checking and revoking an Auto ID in trees of 100 and 100,000",

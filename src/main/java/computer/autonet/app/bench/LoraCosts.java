@@ -18,30 +18,39 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
- * The sizes and CPU times of fine-tuning a language model with LoRA, at {@code train}'s default batch and window.
+ * The sizes and CPU times of fine-tuning a language model with LoRA.
  *
  * @param manifest without the frozen weights, whose transfer is charged by size alone
+ * @param window the tokens of each example
  * @param opening hashing and loading the frozen weights
  * @param tracing hashing one point of the trace
  * @param validation one pass over the validation set
  */
 record LoraCosts(
         ModelManifest manifest,
+        int window,
+        int batch,
         long frozenBytes,
         Duration opening,
         Duration step,
         Duration tracing,
         Duration validation) {
-    static final int BATCH = 2;
+    /** The defaults of {@code train} for plain text. */
+    static final int DEFAULT_WINDOW = 64;
 
-    private static final int TOKENS = 64;
+    static final int DEFAULT_BATCH = 2;
+
     private static final int VALIDATION_TEXTS = 32;
     private static final int RANK = 8;
     private static final int TIMED_RUNS = 5;
 
+    /** A validation is timed on this many tokens, because it packs short windows into one pass. */
+    private static final int PASS_TOKENS = 256;
+
     /** Times SmolLM2-135M's architecture with random weights, on one thread. */
-    static LoraCosts measure() {
-        EncodedExamples batch = texts(BATCH, 0);
+    static LoraCosts measure(int window, int batchSize) {
+        EncodedExamples batch = LanguageBenchmark.texts(batchSize, window, 0);
+        EncodedExamples pass = LanguageBenchmark.texts(PASS_TOKENS / (window - 1), window, 0);
         var family = new LlamaFamily();
         ModelFamily.Design design = family.withRandomWeights(LanguageBenchmark.SMOL_LM, batch, RANK);
         ModelManifest full = design.manifest();
@@ -49,7 +58,7 @@ record LoraCosts(
         design.frozen().values().forEach(BlobId::of);
         TrainableModel model = family.open(full, design.frozen(), 1);
         Duration opening = Duration.ofNanos(cpuNanos() - began);
-        var plan = new TrainingPlan(full, 1, 1, BATCH, 100, 1);
+        var plan = new TrainingPlan(full, 1, 1, batchSize, 100, 1);
         TrainingPoint start = TrainingPoint.start(model.initial(1));
         return new LoraCosts(
                 new ModelManifest(
@@ -60,11 +69,15 @@ record LoraCosts(
                         Map.of(),
                         full.parameterCount(),
                         full.costPerExample()),
+                window,
+                batchSize,
                 full.frozen().values().stream().mapToLong(BlobRef::size).sum(),
                 opening,
                 fastest(() -> model.advance(plan, start, batch)),
                 fastest(model.advance(plan, start, batch).end()::root),
-                fastest(() -> model.evaluate(start.parameters(), batch)).multipliedBy(VALIDATION_TEXTS / BATCH));
+                fastest(() -> model.evaluate(start.parameters(), pass))
+                        .multipliedBy(VALIDATION_TEXTS)
+                        .dividedBy(pass.count()));
     }
 
     /** The first runs serve as the warm-up. */
@@ -82,13 +95,13 @@ record LoraCosts(
         return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     }
 
-    static EncodedExamples texts(int count, long seed) {
-        return LanguageBenchmark.texts(count, TOKENS, seed);
+    private EncodedExamples texts(int count, long seed) {
+        return LanguageBenchmark.texts(count, window, seed);
     }
 
     /** A corpus of about {@code texts} windows, with one shard for each solver. */
-    static ImportedData corpus(int texts, int solvers) {
-        int each = Math.max(BATCH, texts / solvers);
+    ImportedData corpus(int texts, int solvers) {
+        int each = Math.max(batch, texts / solvers);
         return new ImportedData(
                 IntStream.rangeClosed(1, solvers)
                         .mapToObj(seed -> texts(each, seed))

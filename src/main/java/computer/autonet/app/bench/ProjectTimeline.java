@@ -13,10 +13,12 @@ import java.util.Map;
 final class ProjectTimeline {
     record Publication(long millis, long storedBytes) {}
 
+    private static final String UPLOADING = "Uploading";
+
     private final SimulatedNode node;
     private final Map<String, Long> phaseMillis = new LinkedHashMap<>();
     private final List<Publication> publications = new ArrayList<>();
-    private String phase = "Uploading";
+    private String phase = UPLOADING;
     private long sinceMillis;
 
     ProjectTimeline(SimulatedNode node) {
@@ -48,6 +50,11 @@ final class ProjectTimeline {
         Map<String, Double> seconds = new LinkedHashMap<>();
         phaseMillis.forEach((name, millis) -> seconds.put(name, millis / 1e3));
         return seconds;
+    }
+
+    /** The time for the upload, and until enough workers have loaded the model and joined. */
+    double setupSeconds() {
+        return (phaseMillis.getOrDefault(UPLOADING, 0L) + phaseMillis.getOrDefault("Gathering", 0L)) / 1e3;
     }
 
     /** The time between the publications of the previous round and this one, which is not the first. */

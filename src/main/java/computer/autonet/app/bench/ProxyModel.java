@@ -1,12 +1,9 @@
 package computer.autonet.app.bench;
 
-import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.TrainedSegment;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
-import computer.autonet.protocol.learning.Parameters;
-import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -44,35 +41,36 @@ interface ProxyModel {
         }
     }
 
-    /** Really learns the character task, with the project's seeds, learning rates and optimiser. */
-    record Characters(CharacterWorkload workload, List<EncodedExamples> shards, int batch, long seed)
-            implements ProxyModel {
-        double heldOutLoss(Parameters delivered) {
-            return workload.heldOutLoss(Arrays.copyOf(
-                    delivered.toArray(), workload.design().manifest().parameterCount()));
-        }
+    /**
+     * A {@link Drift} in which some updates do harm, so that the simulation pays for their further validations.
+     *
+     * @param harmless for each round, on how many shards training does no harm
+     * @param firstRateMicros a plan's round follows from how far its rate has decayed from this (OWNED-03)
+     */
+    record Scripted(List<Integer> harmless, int firstRateMicros) implements ProxyModel {
+        /** Any positive value of this parameter does harm, however much averaging clips and dilutes it. */
+        private static final int HARM = 1;
 
         @Override
         public float[] initial() {
-            return workload.model().initial(seed);
+            return Drift.SMALL.initial();
         }
 
         @Override
         public TrainedSegment advance(TrainingPlan plan, TrainingPoint from, int shard) {
-            var own = new TrainingPlan(
-                    workload.design().manifest(),
-                    plan.seed(),
-                    plan.steps(),
-                    batch,
-                    plan.learningRateMicros(),
-                    plan.segmentSteps(),
-                    plan.optimization());
-            return workload.model().advance(own, from, shards.get(shard));
+            int roundsLeft = Math.round((float) plan.learningRateMicros() * harmless.size() / firstRateMicros);
+            TrainedSegment segment = Drift.SMALL.advance(plan, from, shard);
+            if (shard >= harmless.get(harmless.size() - roundsLeft)) {
+                segment.end().parameters()[HARM] = 1;
+            }
+            return segment;
         }
 
         @Override
         public Trainer.Measured validate(float[] parameters) {
-            return workload.model().evaluate(parameters, workload.validation());
+            return parameters[HARM] > 0
+                    ? new Trainer.Measured(new double[] {2, 2}, 0, new byte[2], 2)
+                    : Drift.SMALL.validate(parameters);
         }
     }
 }

@@ -2,26 +2,27 @@ package computer.autonet.app.bench;
 
 import computer.autonet.app.bench.sim.ProtocolCosts;
 import computer.autonet.protocol.crypto.NativeBulk;
+import computer.autonet.service.train.LoraScaling;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** Projects how much sooner a network finishes than one machine: a small model learns on virtual time at LoRA's measured costs. */
+/** Times the trainings of {@link LoraScaling}, single rounds and a search on simulated links, at this machine's costs of LoRA. */
 final class ScaleBenchmark implements Benchmark {
+    private static final LoraScaling STEPS = LoraScaling.MEASURED;
+    private static final String NOT_REACHED = "not reached";
     private static final long SEED = 1;
     private static final int TRIALS = 16;
     private static final int TRIAL_SOLVERS = 3;
     private static final int TRIAL_ROUNDS = 16;
 
-    /** Long runs and sampled traces would take gigabytes and many minutes at full size. The character model still fits. */
+    /** Long runs and sampled traces would take gigabytes and many minutes at full size. */
     private static final int BLOB_SCALE = 16;
 
     private final @Nullable Path chart;
@@ -45,34 +46,32 @@ final class ScaleBenchmark implements Benchmark {
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException {
         NativeBulk.useForSealing();
         System.err.println("scale: the costs of LoRA");
-        LoraCosts lora = LoraCosts.measure();
-        figures.put("method", "simulated; a projection of a small model's convergence at LoRA's measured costs");
-        figures.put("loraStepSeconds", lora.localSeconds(1, 0));
-        figures.put("loraValidationSeconds", lora.localSeconds(0, 1));
-        figures.put("baselineSeconds", lora.localSeconds(StepScaling.BASELINE_STEPS, 0));
+        LoraCosts usual = LoraCosts.measure(LoraCosts.DEFAULT_WINDOW, LoraCosts.DEFAULT_BATCH);
+        LoraCosts trained = LoraCosts.measure(LoraScaling.WINDOW, LoraScaling.BATCH);
+        figures.put("method", "recorded steps of real LoRA at this machine's costs, on simulated links");
+        figures.put("loraStepSeconds", usual.localSeconds(1, 0));
+        figures.put("loraValidationSeconds", usual.localSeconds(0, 1));
+        figures.put("curveStepSeconds", trained.localSeconds(1, 0));
+        figures.put("curveValidationSeconds", trained.localSeconds(0, 1));
+        figures.put("baselineSeconds", trained.localSeconds(STEPS.baselineSteps(), 0));
         figures.put("blobScale", BLOB_SCALE);
-        CharacterWorkload workload = CharacterWorkload.load();
-        var steps = new StepScaling(workload);
-        var curve = new ScaleCurve(workload, steps);
-        boolean drawsCurve = parts.contains("curve") || chart != null;
-        // Counting steps times nothing, so it can use a second core. StepScaling caches the counts.
-        CompletableFuture<Void> counting = CompletableFuture.runAsync(() -> {
-            if (drawsCurve) {
-                ScaleCurve.SOLVERS.forEach(curve::medianSteps);
-            }
-        });
         if (parts.contains("search")) {
-            search(lora);
+            search(usual);
         }
         if (parts.contains("rounds")) {
-            rounds(lora);
+            rounds(usual);
         }
-        counting.join();
         if (parts.contains("steps")) {
-            figures.putAll(steps.measure());
+            STEPS.runs()
+                    .forEach(run -> figures.put(
+                            "stepRatio" + run.solvers(),
+                            STEPS.reachesBaseline(run)
+                                    ? (double) run.serialSteps() / STEPS.baselineSteps()
+                                    : NOT_REACHED));
         }
-        if (drawsCurve) {
-            curve(lora, curve);
+        if (parts.contains("curve") || chart != null) {
+            figures.put("projectedCurve", points(usual, shortened(usual)));
+            curve(trained);
         }
         return figures;
     }
@@ -118,25 +117,25 @@ final class ScaleBenchmark implements Benchmark {
         return seconds;
     }
 
-    private void curve(LoraCosts lora, ScaleCurve source) throws IOException {
-        List<ScalePoint> curve = new ArrayList<>();
-        for (int solvers : ScaleCurve.SOLVERS) {
-            String name = "speedup" + solvers;
-            figures.put(name, "not reached");
-            source.point(lora, shortened(lora), solvers, source.medianSteps(solvers))
-                    .ifPresent(point -> {
-                        curve.add(point);
-                        figures.put(name, point.speedup());
-                        figures.put(name + "Machines", point.machines());
-                        figures.put(name + "CpuRatio", point.cpuRatio());
-                        figures.put(
-                                name + "CpuSeconds",
-                                point.cpuRatio() * lora.localSeconds(StepScaling.BASELINE_STEPS, 0));
-                    });
+    private static List<ScalePoint> points(LoraCosts lora, ProtocolCosts costs) {
+        System.err.println("scale: the curve with windows of " + lora.window() + " tokens");
+        return STEPS.runs().stream()
+                .map(run -> ScalePoint.simulate(STEPS, run, lora, costs, SEED))
+                .toList();
+    }
+
+    private void curve(LoraCosts lora) throws IOException {
+        List<ScalePoint> curve = points(lora, ProtocolCosts.measured());
+        for (ScalePoint point : curve) {
+            String name = "speedup" + point.solvers();
+            figures.put(name, point.reached() ? point.speedup() : NOT_REACHED);
+            figures.put(name + "Machines", point.machines());
+            figures.put(name + "CpuRatio", point.cpuRatio());
+            figures.put(name + "CpuSeconds", point.cpuRatio() * lora.localSeconds(STEPS.baselineSteps(), 0));
         }
         figures.put("curve", curve);
         if (chart != null) {
-            Files.writeString(chart, ScaleChart.svg(curve));
+            Files.writeString(chart, ScaleChart.svg(curve, STEPS.baselineSteps()));
         }
     }
 }

@@ -1,13 +1,17 @@
 package computer.autonet.app.bench;
 
+import computer.autonet.app.bench.sim.ProtocolCosts;
+import computer.autonet.service.train.LoraScaling;
 import java.util.Map;
 
 /**
- * One simulated training beside the baseline on one machine.
+ * A measured training, timed on a simulated network beside the baseline on one machine.
  *
- * @param tries projects that were run, each longer than the last, until this one reached the baseline's loss
+ * @param tries simulated projects, which is always 1
+ * @param heldOutLoss of the measured training's model
+ * @param reached whether that is at most the baseline's; if not, the speedups are upper bounds
+ * @param speedupAfterSetup without the time before the first round, in which the base model is distributed
  * @param cpuRatio the CPU time of all machines, relative to the baseline's
- * @param heldOutLoss of the delivered model
  */
 record ScalePoint(
         int solvers,
@@ -16,7 +20,29 @@ record ScalePoint(
         int serialSteps,
         double heldOutLoss,
         double baselineLoss,
+        boolean reached,
         double seconds,
         double speedup,
+        double speedupAfterSetup,
         double cpuRatio,
-        Map<String, Double> phaseSeconds) {}
+        Map<String, Double> phaseSeconds) {
+    static ScalePoint simulate(
+            LoraScaling measured, LoraScaling.Run run, LoraCosts lora, ProtocolCosts costs, long seed) {
+        var network = SimulatedTraining.start(SimulatedJob.repeating(lora, run), costs, seed);
+        network.finish();
+        double local = lora.localSeconds(measured.baselineSteps(), 0);
+        return new ScalePoint(
+                run.solvers(),
+                network.machines(),
+                1,
+                run.serialSteps(),
+                run.loss(),
+                measured.baselineLoss(),
+                measured.reachesBaseline(run),
+                network.seconds(),
+                local / network.seconds(),
+                local / (network.seconds() - network.timeline().setupSeconds()),
+                network.cpuSeconds() / local,
+                network.timeline().phaseSeconds());
+    }
+}

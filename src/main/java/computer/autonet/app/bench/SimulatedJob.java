@@ -1,13 +1,18 @@
 package computer.autonet.app.bench;
 
 import computer.autonet.ml.data.dataset.ImportedData;
-import computer.autonet.ml.model.llama.LlamaFamily;
+import computer.autonet.ml.model.RandomExamples;
+import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.service.train.BenchmarkProject;
+import computer.autonet.service.train.LoraScaling;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainSettings;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -26,25 +31,38 @@ record SimulatedJob(
     /** The length of rounds in jobs that only measure time. */
     static final int TIMED_STEPS = 64;
 
-    static SimulatedJob of(LoraCosts costs, ProxyModel proxy, ModelFamily.Hyperparameters recipe, int solvers) {
+    private static SimulatedJob of(LoraCosts costs, ProxyModel proxy, ModelFamily.Hyperparameters recipe, int solvers) {
         return new SimulatedJob(costs, proxy, recipe, solvers, 2 * solvers, TrainSettings.DEFAULTS);
     }
 
     /** Rounds of {@value #TIMED_STEPS} steps with LoRA's default optimiser. */
     static SimulatedJob timed(LoraCosts costs, int solvers, int rounds) {
-        ModelFamily.Hyperparameters usual =
-                new LlamaFamily().scaledDefaults(costs.manifest(), SimulatedTraining.TEXTS, solvers);
-        return of(
-                costs,
-                ProxyModel.Drift.SMALL,
-                new ModelFamily.Hyperparameters(
-                        rounds,
-                        TIMED_STEPS,
-                        usual.batch(),
-                        usual.learningRateMicros(),
-                        usual.segmentSteps(),
-                        usual.optimization()),
-                solvers);
+        return of(costs, ProxyModel.Drift.SMALL, defaults(costs, solvers, rounds, TIMED_STEPS), solvers);
+    }
+
+    /** The rounds of a measured run, in which validation drops as many updates as it did there. */
+    static SimulatedJob repeating(LoraCosts costs, LoraScaling.Run run) {
+        ModelFamily.Hyperparameters recipe = defaults(costs, run.solvers(), run.rounds(), LoraScaling.ROUND_STEPS);
+        return of(costs, new ProxyModel.Scripted(run.averaged(), recipe.learningRateMicros()), recipe, run.solvers());
+    }
+
+    private static ModelFamily.Hyperparameters defaults(LoraCosts costs, int solvers, int rounds, int steps) {
+        return defaults(costs.manifest(), solvers, rounds, steps, costs.batch());
+    }
+
+    /** The recipe that {@code train} plans for a language model with these flags. */
+    static ModelFamily.Hyperparameters defaults(ModelManifest manifest, int solvers, int rounds, int steps, int batch) {
+        EncodedExamples texts = RandomExamples.of(manifest.schema(), batch, 0);
+        return new BenchmarkProject(
+                        new SavedModel(manifest, Map.of(), Map.of(), Parameters.of(new float[1])),
+                        new ImportedData(
+                                Collections.nCopies(solvers, texts), (long) solvers * batch, texts, List.of(), 0),
+                        TrainSettings.DEFAULTS
+                                .with(TrainOption.SOLVERS, solvers)
+                                .with(TrainOption.ROUNDS, rounds)
+                                .with(TrainOption.STEPS, steps)
+                                .with(TrainOption.BATCH, batch))
+                .recipe();
     }
 
     /** The same job with sampled replay, which needs no machines for checkers. */
@@ -65,6 +83,6 @@ record SimulatedJob(
                 recipe,
                 options.with(TrainOption.SOLVERS, solvers)
                         .with(TrainOption.STEPS, recipe.steps())
-                        .with(TrainOption.BATCH, LoraCosts.BATCH));
+                        .with(TrainOption.BATCH, costs.batch()));
     }
 }

@@ -11,7 +11,7 @@ import java.util.List;
  * The time of {@code train --search} on a simulated network, where each trial has its own workers. All trials cost the same per round,
  * so the time does not depend on which of them survive.
  *
- * @param localSeconds the same steps on one machine without any protocol, and one validation per trial and rung
+ * @param localSeconds the same halving on one machine without any protocol: one solver's steps, and one validation per trial and rung
  */
 record SimulatedSearch(SimulatedTraining network, double localSeconds) {
     static SimulatedSearch run(SimulatedJob trial, int trials, ProtocolCosts costs, long seed) {
@@ -30,9 +30,7 @@ record SimulatedSearch(SimulatedTraining network, double localSeconds) {
                 network,
                 trial.costs()
                         .localSeconds(
-                                (long) schedule.totalRounds()
-                                        * trial.solvers()
-                                        * trial.recipe().steps(),
+                                (long) schedule.totalRounds() * trial.recipe().steps(),
                                 rungs.stream()
                                         .mapToInt(SuccessiveHalving.Rung::trials)
                                         .sum()));

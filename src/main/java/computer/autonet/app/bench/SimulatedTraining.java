@@ -51,7 +51,7 @@ import java.util.stream.IntStream;
  */
 final class SimulatedTraining {
     /** About a megabyte of text. */
-    static final int TEXTS = 5_120;
+    static final int TOKENS = 327_680;
 
     private static final int COORDINATORS = 3;
     private static final long REWARD_ATN = 10;
@@ -74,7 +74,7 @@ final class SimulatedTraining {
         this.job = job;
         this.node = new SimulatedNode(seed, genesis(trials * roles().size(), seed), costs, this::observe);
         this.owner = new SimulatedMachine(node);
-        this.data = LoraCosts.corpus(TEXTS / costs.blobScale(), job.solvers());
+        this.data = job.costs().corpus(TOKENS / job.costs().window() / costs.blobScale(), job.solvers());
         this.initial = Parameters.of(
                 Arrays.copyOf(job.proxy().initial(), job.costs().manifest().parameterCount() / costs.blobScale()));
         this.startMillis = node.nowMillis();

@@ -100,6 +100,15 @@ public interface ModelFamily {
     }
 
     /**
+     * Adapts the learning rate and optimiser of {@link #scaledDefaults} to the length of a run. Other changes are ignored.
+     *
+     * @param planned those defaults, with the rounds, steps and batch that follow from the user's options
+     */
+    default Hyperparameters forSchedule(Hyperparameters planned, int solvers) {
+        return planned;
+    }
+
+    /**
      * Builds the model of an untrusted manifest.
      *
      * @param frozen the contents of the manifest's frozen blobs by name, already checked against their hashes

@@ -28,7 +28,8 @@ public final class BenchmarkProject {
     private final Optional<Double> workerSpeed;
 
     public BenchmarkProject(SavedModel initial, ImportedData data, TrainSettings settings) {
-        this.job = new JobPlanner(settings).job(initial, data, JobPlanner.Scaling.ON);
+        var planner = new JobPlanner(settings);
+        this.job = planner.adapted(planner.job(initial, data, JobPlanner.Scaling.ON));
         this.workerSpeed = settings.find(TrainOption.WORKER_SPEED);
     }
 
@@ -48,6 +49,11 @@ public final class BenchmarkProject {
                         Optional.of(new ReferenceMachine(plan -> timing, workerSpeed)),
                         Optional.empty())
                 .terms("benchmark", job.withoutEarlyStop(), uploaded, job.rounds(), 1, law);
+    }
+
+    /** The planned schedule and optimiser. */
+    public ModelFamily.Hyperparameters recipe() {
+        return job.hyperparameters();
     }
 
     public int rounds() {

@@ -135,6 +135,26 @@ record JobPlanner(TrainSettings settings) {
                 settings.find(TrainOption.PROPOSERS).map(count -> new TaskProposers(count, TASKS_PER_PROPOSER)));
     }
 
+    /** The job with the family's rate and optimiser for its length. Runs that earlier releases started did not have this step. */
+    TrainingJob adapted(TrainingJob job) {
+        if (job.mode() == TrainingJob.Mode.PLAIN || settings.has(TrainOption.LEARNING_RATE)) {
+            return job;
+        }
+        TrainingPlan plan = job.plan();
+        ModelFamily.Hyperparameters tuned =
+                ModelFamily.named(job.initial().manifest().family()).forSchedule(job.hyperparameters(), solvers());
+        return job.with(
+                job.initial(),
+                new TrainingPlan(
+                        plan.model(),
+                        plan.seed(),
+                        plan.steps(),
+                        plan.batch(),
+                        tuned.learningRateMicros(),
+                        plan.segmentSteps(),
+                        tuned.optimization()));
+    }
+
     /** With {@code --epochs} a round reads whole shards, so few epochs need more shards. */
     int minRoundsPerPass() {
         return settings.find(TrainOption.EPOCHS)

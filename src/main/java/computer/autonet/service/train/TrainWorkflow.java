@@ -70,7 +70,8 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
         }
         var read = DataPreparation.of(this, path, planner, scaling);
         ImportedData data = read.inputs().data();
-        TrainingJob job = planner.job(read.inputs().initial(), data, scaling);
+        TrainingJob planned = planner.job(read.inputs().initial(), data, scaling);
+        TrainingJob job = importer.options().revision().isCurrent() ? planner.adapted(planned) : planned;
         SavedModel initial = job.initial();
         Interruptibly.join(trainer.withBlobs(initial.frozenSource()).warmUp(initial.manifest()));
         listener.line("model      %s, %s", initial.manifest().family(), size(initial.manifest()));

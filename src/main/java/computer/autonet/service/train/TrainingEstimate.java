@@ -2,6 +2,7 @@ package computer.autonet.service.train;
 
 import computer.autonet.base.Amount;
 import computer.autonet.engine.work.training.TaskScreening;
+import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.project.TaskProposers;
 import computer.autonet.support.UserError;
@@ -65,6 +66,16 @@ final class TrainingEstimate {
                                 + LOCAL_ROUND_MILLIS);
     }
 
+    /** One machine reaches a language model's loss in fewer steps than its solvers take together. No other family is measured. */
+    Optional<Long> oneSolverMillis() {
+        if (job.solvers() == 1 || !job.initial().manifest().family().equals(LlamaFamily.NAME)) {
+            return Optional.empty();
+        }
+        double sparedTrainings = job.solvers() - LoraScaling.MEASURED.stepGain(job.solvers());
+        return Optional.of(
+                localMillis() - Math.round(sparedTrainings * schedule.totalRounds() * round.trainingMillis()));
+    }
+
     private int proposers() {
         return job.proposers().map(TaskProposers::proposers).orElse(0);
     }
@@ -77,6 +88,9 @@ final class TrainingEstimate {
         for (SuccessiveHalving.Rung rung : schedule.rungs()) {
             double turns = Math.max(1, (double) busyMachines(rung.trials()) / machines());
             total += (rung.lastRound() - done) * round.expectedMillis(turns + replayedTrainings());
+            if (turns == 1 && quote.draft(job).scalingOrNone().headStart()) {
+                total -= (rung.lastRound() - done - 1) * round.headStartSavingMillis();
+            }
             done = rung.lastRound();
         }
         return total + (job.hasCheckers() ? round.trainingMillis() : 0);
@@ -112,15 +126,16 @@ final class TrainingEstimate {
     }
 
     private double speedup() {
-        return (double) localMillis() / networkMillis();
+        return (double) oneSolverMillis().orElseGet(this::localMillis) / networkMillis();
     }
 
     String advice() {
         if (speedup() >= MIN_GAIN) {
             return String.format(
                     Locale.ROOT,
-                    "the network should be about %.1f times as fast as the same command on this machine",
-                    speedup());
+                    "the network should be about %.1f times as fast as %s on this machine",
+                    speedup(),
+                    oneSolverMillis().isPresent() ? "one solver that reaches the same loss" : "the same command");
         }
         long computing = round.trainingMillis() * schedule.rounds();
         if (computing < setupMillis() + schedule.rounds() * round.expectedMillis(0)) {
@@ -136,6 +151,10 @@ final class TrainingEstimate {
         long updates = (long) schedule.totalRounds() * job.solvers();
         Amount pay = quote.draft(job).updatePay(quote.law());
         listener.line("local      about %s on this machine, free of charge", duration(localMillis()));
+        oneSolverMillis()
+                .ifPresent(millis -> listener.line(
+                        "one solver about %s here for a similar loss, with %.1f times the steps; a ratio from runs of SmolLM2-135M",
+                        duration(millis), LoraScaling.MEASURED.stepGain(job.solvers())));
         listener.line(
                 "network    about %s, with --gateway and %s like this one on 20/100 Mbit links%s",
                 duration(networkMillis()),
@@ -162,6 +181,7 @@ final class TrainingEstimate {
         listener.endStatus();
         return new Report()
                 .with("local seconds", localMillis() / 1_000)
+                .with("one solver seconds", oneSolverMillis().map(millis -> millis / 1_000))
                 .with("network seconds", networkMillis() / 1_000)
                 .with("machines", machines())
                 .with("cost", quote.cost())

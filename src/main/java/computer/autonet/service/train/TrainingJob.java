@@ -10,6 +10,7 @@ import computer.autonet.engine.work.training.DutyTimes;
 import computer.autonet.engine.work.training.OpenedTrace;
 import computer.autonet.engine.work.training.Recipes;
 import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.law.Law;
@@ -52,6 +53,16 @@ record TrainingJob(
 
     boolean hasCheckers() {
         return mode == Mode.CHECKED;
+    }
+
+    ModelFamily.Hyperparameters hyperparameters() {
+        return new ModelFamily.Hyperparameters(
+                rounds,
+                plan.steps(),
+                plan.batch(),
+                plan.learningRateMicros(),
+                plan.segmentSteps(),
+                plan.optimization());
     }
 
     boolean decays() {

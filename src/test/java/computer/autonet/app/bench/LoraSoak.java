@@ -2,109 +2,149 @@ package computer.autonet.app.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.ml.data.dataset.DataImporter;
-import computer.autonet.ml.data.dataset.ReadOptions;
-import computer.autonet.ml.data.hub.PretrainedDecoder;
-import computer.autonet.ml.model.llama.LlamaFamily;
-import computer.autonet.port.training.EncodedExamples;
-import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelFamily.Hyperparameters;
-import computer.autonet.protocol.learning.Optimization;
-import computer.autonet.testkit.Campaign;
-import computer.autonet.testkit.LanguageReference;
-import java.nio.file.Path;
+import computer.autonet.service.train.LoraScaling;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Compares recipes for eight solvers and one machine with LoRA on SmolLM2-135M; about 15 CPU minutes a seed. */
+/**
+ * Measures the steps that solvers save with LoRA on SmolLM2-135M; 90 CPU minutes, and resumable. It always uses one seed and runs
+ * to its end. Delete {@code ~/.cache/autonet/lora} to train again.
+ */
 @Tag("soak")
 class LoraSoak {
-    private static final int TOKENS = 17;
+    private static final long SEED = 1;
+    private static final int BASELINE_STEPS = 1_024;
 
-    /** The windows are shuffled. Rounds validate on the first 32, recipes are chosen on the first 128, and the next 256 are reported. */
-    private static final int ROUND_VALIDATION_END = 32;
+    /** One machine lowers its rate this many times. */
+    private static final int DECAYS = 32;
 
-    private static final int VALIDATION_END = 128;
-    private static final int TEST_END = 384;
+    private static final List<Hyperparameters> BASELINES = List.of(
+            alone(BASELINE_STEPS, 1_200, 0),
+            alone(BASELINE_STEPS, 2_000, 0),
+            alone(BASELINE_STEPS, 1_600, 100_000),
+            alone(BASELINE_STEPS, 2_200, 100_000),
+            alone(BASELINE_STEPS, 5_000, 1_000_000));
 
-    /** A regular expression for the names of the runs to include. */
-    private static final String SELECTED = System.getProperty("runs", ".*");
+    private static final int TUNED_SOLVERS = 8;
+    private static final int TUNED_ROUNDS = 10;
+    private static final List<Hyperparameters> RECIPES = List.of(
+            averaged(4_000, 0, 0),
+            averaged(10_000, 600_000, 3_000_000),
+            averaged(5_000, 700_000, 300_000),
+            averaged(7_000, 700_000, 300_000),
+            averaged(11_000, 700_000, 300_000));
 
-    private record Run(String name, int solvers, int rounds, int steps, int rateMicros, Optimization optimization) {
-        float[] train(LocalRounds driver, long seed) {
-            var recipe = new Hyperparameters(rounds, steps, 1, rateMicros, steps, optimization);
-            return solvers == 1 ? driver.uninterrupted(recipe, seed) : driver.averaged(recipe, solvers, seed);
-        }
+    /** The rounds to try, ascending, by number of solvers. The rate decays over a whole run, so each length needs its own. */
+    private static final Map<Integer, List<Integer>> LENGTHS =
+            Map.of(4, List.of(16, 22), 8, List.of(10), 16, List.of(8));
+
+    private static Hyperparameters alone(int steps, int rateMicros, int epsilonMicros) {
+        return new Hyperparameters(DECAYS, steps / DECAYS, LoraScaling.BATCH, rateMicros, steps / DECAYS)
+                .withOuterOptimizer(0, epsilonMicros);
     }
 
-    private static final List<Run> RUNS = List.of(
-            new Run("alone", 1, 6, 12, 4_000, Optimization.PLAIN),
-            new Run("alone-longer", 1, 24, 12, 3_000, Optimization.PLAIN),
-            new Run("plain", 8, 3, 24, 4_000, Optimization.PLAIN),
-            new Run("eight-bit", 8, 3, 24, 4_000, new Optimization(0, 0, true)),
-            new Run("momentum-1", 8, 6, 12, 20_000, new Optimization(500_000, 3_000_000, true)),
-            new Run("momentum-2", 8, 6, 12, 10_000, new Optimization(600_000, 3_000_000, true)),
-            new Run("momentum-3", 8, 6, 12, 6_000, new Optimization(500_000, 300_000, true)));
+    private static Hyperparameters averaged(int rateMicros, int momentumMicros, int epsilonMicros) {
+        return new Hyperparameters(
+                        TUNED_ROUNDS, LoraScaling.ROUND_STEPS, LoraScaling.BATCH, rateMicros, LoraScaling.ROUND_STEPS)
+                .withOuterOptimizer(momentumMicros, epsilonMicros)
+                .withEightBitUpdates();
+    }
+
+    private static Hyperparameters defaults(LoraWorkload workload, int solvers, int rounds) {
+        return SimulatedJob.defaults(workload.manifest(), solvers, rounds, LoraScaling.ROUND_STEPS, LoraScaling.BATCH);
+    }
 
     @Test
-    void everyRecipeLowersTheLoss() throws Exception {
-        Path text = LanguageReference.shakespeare();
-        PretrainedDecoder base = PretrainedDecoder.fetch(LanguageReference.SMOL_LM, note -> {});
-        EncodedExamples all = windows(text, base);
-        EncodedExamples training = slice(all, TEST_END, all.count());
-        EncodedExamples validation = slice(all, 0, ROUND_VALIDATION_END);
-        var family = new LlamaFamily();
-        ModelFamily.Design design = family.design(
-                new ModelFamily.Request(Map.of(), validation, training.count(), Optional.of(base.folder()), 0));
-        var driver = new LocalRounds(
-                design.manifest(), family.open(design.manifest(), design.frozen(), 1), training, validation);
-        Campaign.run(
-                "lora",
-                seed -> compare(driver, slice(all, 0, VALIDATION_END), slice(all, VALIDATION_END, TEST_END), seed));
+    void theDefaultsAreTheBestRecipeAndTakeTheRecordedSteps() {
+        var workload = new LoraWorkload(LoraScaling.WINDOW, SEED);
+        Hyperparameters baseline = best(workload, 1, BASELINES);
+        assertThat(tuningLoss(workload, 1, alone(2 * BASELINE_STEPS, 1_200, 0)))
+                .as("the baseline is still improving")
+                .isLessThan(workload.tuningLoss(1, baseline) - 0.02);
+        assertThat(LoraWorkload.name(TUNED_SOLVERS, defaults(workload, TUNED_SOLVERS, TUNED_ROUNDS)))
+                .isEqualTo(LoraWorkload.name(TUNED_SOLVERS, best(workload, TUNED_SOLVERS, RECIPES)));
+
+        double[] target = workload.testLosses(1, baseline);
+        List<LoraScaling.Run> runs = new ArrayList<>();
+        new TreeMap<>(LENGTHS).forEach((solvers, lengths) -> {
+            List<LoraScaling.Run> tried = lengths.stream()
+                    .map(rounds -> run(workload, solvers, rounds, target))
+                    .toList();
+            runs.add(tried.stream()
+                    .filter(run -> run.loss() <= roundedMean(target))
+                    .findFirst()
+                    .orElse(tried.get(tried.size() - 1)));
+        });
+        var measured = new LoraScaling(BASELINE_STEPS, roundedMean(target), runs);
+        System.out.println("autonet.soak " + measured);
+        assertThat(measured).isEqualTo(LoraScaling.MEASURED);
     }
 
-    private static String compare(LocalRounds driver, EncodedExamples validation, EncodedExamples test, long seed) {
-        double untrained = driver.model()
-                .evaluate(driver.model().initial(seed), validation)
-                .loss();
-        List<String> rows = new ArrayList<>(List.of("untrained: validation %.4f".formatted(untrained)));
-        for (Run run : RUNS) {
-            if (run.name().matches(SELECTED)) {
-                float[] trained = run.train(driver, seed);
-                double loss = driver.model().evaluate(trained, validation).loss();
-                assertThat(loss).as(run.name()).isLessThan(untrained);
-                rows.add("%s: validation %.4f, test %.4f"
-                        .formatted(
-                                run.name(),
-                                loss,
-                                driver.model().evaluate(trained, test).loss()));
-                System.out.println("autonet.soak " + rows.get(rows.size() - 1));
-            }
-        }
-        return String.join("; ", rows);
+    @Test
+    void fourSolversNeedALowerRateThanEight() {
+        var workload = new LoraWorkload(LoraScaling.WINDOW, SEED);
+
+        assertThat(tuningLoss(workload, 4, defaults(workload, 4, 16)))
+                .isLessThan(tuningLoss(workload, 4, defaults(workload, 8, 16)));
     }
 
-    private static EncodedExamples windows(Path text, PretrainedDecoder base) {
-        var options = new ReadOptions(
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                List.of(),
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.of(TOKENS));
-        try (var importer = new DataImporter(options, note -> {})) {
-            return importer.whole(importer.analyzeCorpus(text, () -> base));
-        }
+    @Test
+    void theSmallestRunWithMomentumAlsoGainsAtTheDefaultWindow() {
+        var workload = new LoraWorkload(LoraCosts.DEFAULT_WINDOW, SEED);
+        Hyperparameters chosen = SimulatedJob.defaults(workload.manifest(), 4, 6, 12, LoraCosts.DEFAULT_BATCH);
+        Hyperparameters plain = new Hyperparameters(6, 12, LoraCosts.DEFAULT_BATCH, 4_000, 12).withEightBitUpdates();
+
+        assertThat(tuningLoss(workload, 4, chosen)).isLessThan(tuningLoss(workload, 4, plain));
     }
 
-    private static EncodedExamples slice(EncodedExamples all, int from, int to) {
-        return all.select(IntStream.range(from, to).toArray());
+    private static Hyperparameters best(LoraWorkload workload, int solvers, List<Hyperparameters> recipes) {
+        List<Double> losses = recipes.stream()
+                .map(recipe -> tuningLoss(workload, solvers, recipe))
+                .toList();
+        return recipes.get(losses.indexOf(Collections.min(losses)));
+    }
+
+    private static double tuningLoss(LoraWorkload workload, int solvers, Hyperparameters recipe) {
+        double loss = workload.tuningLoss(solvers, recipe);
+        System.out.printf(Locale.ROOT, "autonet.soak %s: tuning loss %.4f%n", LoraWorkload.name(solvers, recipe), loss);
+        return loss;
+    }
+
+    private static LoraScaling.Run run(LoraWorkload workload, int solvers, int rounds, double[] target) {
+        Hyperparameters recipe = defaults(workload, solvers, rounds);
+        double[] losses = workload.testLosses(solvers, recipe);
+        System.out.printf(
+                Locale.ROOT,
+                "autonet.soak %s: test loss %.4f, standard error against the baseline %.4f%n",
+                LoraWorkload.name(solvers, recipe),
+                roundedMean(losses),
+                pairedError(losses, target));
+        return new LoraScaling.Run(
+                solvers,
+                roundedMean(losses),
+                workload.rounds(solvers, recipe).stream()
+                        .map(LocalRounds.Published::averaged)
+                        .toList());
+    }
+
+    private static double roundedMean(double[] losses) {
+        return Math.rint(1e4 * Arrays.stream(losses).average().orElseThrow()) / 1e4;
+    }
+
+    private static double pairedError(double[] first, double[] second) {
+        double mean = roundedMean(first) - roundedMean(second);
+        double squares = IntStream.range(0, first.length)
+                .mapToDouble(i -> Math.pow(first[i] - second[i] - mean, 2))
+                .sum();
+        return Math.sqrt(squares / (first.length - 1) / first.length);
     }
 }

@@ -24,7 +24,7 @@ class MixedSpeedsTest {
     private static final int RATIO = 50;
     private static final int ROUNDS = 6;
     private static final Duration STEP = Duration.ofMillis(8);
-    private static final double SLOW_SPEED = LoraCosts.BATCH * 1e3 / (RATIO * STEP.toMillis());
+    private static final double SLOW_SPEED = LoraCosts.DEFAULT_BATCH * 1e3 / (RATIO * STEP.toMillis());
 
     private record Outcome(ProjectState.Founded project, List<Identity> slow, List<String> troubles) {
         List<Identity> members() {
@@ -47,7 +47,14 @@ class MixedSpeedsTest {
             long seed, int slots, int machines, int slowSolvers, int slowSeats, TrainSettings options) {
         System.out.println("seed " + seed);
         var costs = new LoraCosts(
-                RoundTimingTest.costs(460_800).manifest(), 1_000_000, STEP, STEP, Duration.ZERO, STEP.multipliedBy(40));
+                RoundTimingTest.costs(460_800).manifest(),
+                LoraCosts.DEFAULT_WINDOW,
+                LoraCosts.DEFAULT_BATCH,
+                1_000_000,
+                STEP,
+                STEP,
+                Duration.ZERO,
+                STEP.multipliedBy(40));
         SimulatedJob usual = SimulatedJob.timed(costs, slots, ROUNDS);
         var training = SimulatedTraining.start(
                 new SimulatedJob(costs, usual.proxy(), usual.recipe(), slots, machines, options),

@@ -38,9 +38,17 @@ class RoundTimingTest {
         settings.put("typical_tokens", "64");
         long cost = LanguageBenchmark.SMOL_LM.cost(64) + 64L * parameters;
         var manifest = new ModelManifest(
-                LlamaFamily.NAME, LoraCosts.texts(1, 0).schema(), settings, Map.of(), Map.of(), parameters, cost);
+                LlamaFamily.NAME,
+                LanguageBenchmark.texts(1, 64, 0).schema(),
+                settings,
+                Map.of(),
+                Map.of(),
+                parameters,
+                cost);
         return new LoraCosts(
                 manifest,
+                64,
+                2,
                 270_000_000,
                 Duration.ofSeconds(1),
                 Duration.ofSeconds(1),
@@ -176,7 +184,7 @@ class RoundTimingTest {
         assertThat(search.network().projects())
                 .extracting(project -> search.network().state(project).settledRound())
                 .containsExactly(2, 2, 1, 1);
-        assertThat(search.localSeconds()).isEqualTo(6 * (3 * 64 + 8));
+        assertThat(search.localSeconds()).isEqualTo(6 * (64 + 8));
         assertThat(search.network().seconds() / single.seconds()).isBetween(1.0, 1.25);
     }
 

@@ -3,11 +3,10 @@ package computer.autonet.app.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import computer.autonet.port.training.ModelFamily;
+import computer.autonet.service.train.LoraScaling;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.assertj.core.data.Offset;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,15 +26,20 @@ class ScaleBenchmarkTest {
                 .call();
     }
 
+    private static String chart(boolean reached) {
+        return ScaleChart.svg(
+                List.of(new ScalePoint(8, 21, 1, 250, 1.7, 1.8, reached, 2_000, 2, 3, 6.25, Map.of())), 1_000);
+    }
+
     @Test
     void theChartPlacesAPointOnItsAxisAndNamesItsCost() {
-        String svg = ScaleChart.svg(List.of(new ScalePoint(8, 21, 1, 1_536, 1.7, 1.8, 2_000, 2, 6.25, Map.of())));
-
-        assertThat(svg)
+        assertThat(chart(true))
                 .contains(
-                        "d='M50 93h420'",
-                        "cy='93'",
+                        "d='M50 186h420'",
+                        "cy='186'",
                         ">2.00×<",
+                        ">3.00×<",
+                        ">4.00×<",
                         ">8 solvers<",
                         ">21 machines<",
                         ">6.3× CPU<",
@@ -43,19 +47,34 @@ class ScaleBenchmarkTest {
     }
 
     @Test
-    @Tag("models")
-    void theCharacterModelLearnsAsMuchThroughTheEnginesAsWithoutThem() {
-        CharacterWorkload workload = CharacterWorkload.load();
-        ModelFamily.Hyperparameters tuned = new StepScaling(workload).recipe(4, 1_024);
-        var recipe = new ModelFamily.Hyperparameters(
-                4, 32, tuned.batch(), tuned.learningRateMicros(), 32, tuned.optimization());
-        var proxy = new ProxyModel.Characters(workload, workload.shards(4), recipe.batch(), 1);
-        var network = SimulatedTraining.start(
-                SimulatedJob.of(RoundTimingTest.costs(460_800), new MemoizedProxy(proxy), recipe, 4),
-                RoundTimingTest.fixed(16),
-                1);
+    void aMissedLossIsDrawnAsABound() {
+        assertThat(chart(false)).contains(">under 2.00×<").doesNotContain(">2.00×<");
+    }
 
-        assertThat(proxy.heldOutLoss(network.finish()))
-                .isCloseTo(workload.heldOutLoss(workload.rounds().averaged(recipe, 4, 1)), Offset.offset(0.03));
+    @Test
+    @Tag("models")
+    void theSimulationPaysForTheSetupAndForDroppedUpdates() {
+        ScalePoint smooth = simulate(List.of(4, 4));
+        ScalePoint harmed = simulate(List.of(4, 3));
+
+        assertThat(harmed.seconds() - smooth.seconds())
+                .as("five more validations of 8 s: %s, %s", smooth, harmed)
+                .isBetween(38.0, 44.0);
+        assertThat(100 / smooth.speedupAfterSetup())
+                .as("two trainings and a check of 24 s, and up to two validations")
+                .isBetween(80.0, 105.0);
+        assertThat(smooth.seconds() - 100 / smooth.speedupAfterSetup())
+                .as("270 MB up and down")
+                .isGreaterThan(108 + 21);
+    }
+
+    private static ScalePoint simulate(List<Integer> averaged) {
+        var run = new LoraScaling.Run(4, 1, averaged);
+        return ScalePoint.simulate(
+                new LoraScaling(100, 1, List.of(run)),
+                run,
+                RoundTimingTest.costs(460_800),
+                RoundTimingTest.fixed(250),
+                1);
     }
 }

@@ -10,9 +10,11 @@ import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.DeviceFootprint;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ModelFamily.Hyperparameters;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingException;
+import computer.autonet.process.host.Request;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -93,7 +95,7 @@ public final class LlamaFamily extends ReproducibleFamily {
         return new Hyperparameters(3, 24, Math.max(1, Math.min(8, STEP_TOKENS / typical)), 4_000, 1);
     }
 
-    /** Outer momentum gave no clear gain in so short a run (docs/measurements.md). */
+    /** The default run is too short for outer momentum. */
     @Override
     public Hyperparameters scaledDefaults(ModelManifest manifest, long exampleCount, int solvers) {
         Hyperparameters plain = defaults(manifest, exampleCount, solvers);
@@ -103,6 +105,11 @@ public final class LlamaFamily extends ReproducibleFamily {
     @Override
     public Optional<DeviceFootprint> deviceFootprint(ModelManifest manifest) {
         return Optional.of(DecoderFootprint.of(manifest));
+    }
+
+    @Override
+    public Hyperparameters forSchedule(Hyperparameters planned, int solvers) {
+        return LongRunDefaults.adapt(planned, solvers);
     }
 
     @Override
