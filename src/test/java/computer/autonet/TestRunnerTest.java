@@ -200,7 +200,7 @@ class TestRunnerTest {
         Files.delete(checkout.resolve("data/compat/check.sh"));
         run(0, "--suite compat");
         assertThat(output())
-                .endsWith("all passed; left out: suites 7, tests 2, other checks 2 (3 for lack of test data)\n");
+                .endsWith("all passed; left out: suites 8, tests 2, other checks 2 (3 for lack of test data)\n");
     }
 
     @Test
