@@ -92,14 +92,11 @@ final class Draws {
         List<Identity> solvers = solverOrder(law, seed, List.of()).stream()
                 .limit(state.terms().solvers())
                 .toList();
-        List<Identity> absent = state.frozen().entrySet().stream()
-                .filter(member -> member.getKey().role() == Role.SOLVER)
-                .filter(member -> member.getValue().away()
-                        || !state.present(Role.SOLVER, member.getKey().identity()))
-                .map(member -> member.getKey().identity())
+        List<Identity> eligible = state.drawable(Role.SOLVER, law).places().keySet().stream()
+                .filter(who -> state.present(Role.SOLVER, who))
                 .toList();
         progress.record(
-                new ProjectEvent.LineupDrawn(new Lineup(round, beacon, context.timestampMillis(), solvers, absent)));
+                new ProjectEvent.LineupDrawn(new Lineup(round, beacon, context.timestampMillis(), solvers, eligible)));
     }
 
     /** AHEAD-03: a substitute takes the vacant slot itself, because the others have begun to train on the shards of theirs. */

@@ -10,12 +10,12 @@ import java.util.Optional;
  *
  * @param beacon also gives the round its seed
  * @param solvers in the order of their slots
- * @param absent the solvers that missed this draw by being away
+ * @param eligible all solvers that could have been drawn
  */
-public record Lineup(int round, Hash beacon, long drawnMillis, List<Identity> solvers, List<Identity> absent) {
+public record Lineup(int round, Hash beacon, long drawnMillis, List<Identity> solvers, List<Identity> eligible) {
     public Lineup {
         solvers = List.copyOf(solvers);
-        absent = List.copyOf(absent);
+        eligible = List.copyOf(eligible);
     }
 
     /** The lineup of the project's current round. A repeated attempt has none, because the first one's updates may be public. */

@@ -70,7 +70,7 @@ final class Workload {
 
     private boolean missedLineup(Identity solver) {
         return Lineup.current(state)
-                        .filter(lineup -> lineup.absent().contains(solver))
+                        .filter(lineup -> !lineup.eligible().contains(solver))
                         .isPresent()
                 && !trainers().contains(solver);
     }

@@ -137,11 +137,29 @@ class HeadStartRulesTest {
         dodgers.forEach(solver -> solver.awayWhen =
                 () -> project.state().scaling().flatMap(ScalingState::lineup).isEmpty());
 
-        assertThat(awaitLineup(project).absent()).hasSize(3);
+        assertThat(awaitLineup(project).eligible()).hasSize(6);
         awaitSecondRound(project, 1);
 
         assertThat(dodgers).allSatisfy(solver -> {
             assertThat(Tables.at(project.state().frozen(), solver.key).away()).isFalse();
+            assertThat(project.state().checkJobs(solver.key)).isEmpty();
+        });
+    }
+
+    @Test
+    void ahead03JoiningAfterTheLineupDoesNotWinACheck() {
+        var project = ScriptedProject.atVersion4(5, terms(2, EARLY), 9, 3);
+        project.coordinators.forEach(seat -> seat.voteMillis = VALIDATION_MILLIS);
+        List<ScriptedMember> newcomers = project.solvers.subList(6, 9);
+        awaitLineup(project.start(newcomers.toArray(ScriptedMember[]::new)));
+        newcomers.forEach(ScriptedMember::join);
+
+        awaitSecondRound(project, 1);
+
+        assertThat(project.solvers)
+                .anyMatch(solver -> !project.state().checkJobs(solver.key).isEmpty());
+        assertThat(newcomers).allSatisfy(solver -> {
+            assertThat(project.state().frozen()).containsKey(solver.key);
             assertThat(project.state().checkJobs(solver.key)).isEmpty();
         });
     }
