@@ -71,7 +71,7 @@ final class LoraWorkload {
                 .orElseThrow();
     }
 
-    /** The loss of each test window. No recipe is chosen by these. */
+    /** The loss of each test window. */
     double[] testLosses(int solvers, Hyperparameters recipe) {
         return losses("test", test, solvers, recipe);
     }

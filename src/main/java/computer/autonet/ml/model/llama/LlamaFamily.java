@@ -14,7 +14,6 @@ import computer.autonet.port.training.ModelFamily.Hyperparameters;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingException;
-import computer.autonet.process.host.Request;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
