@@ -1,6 +1,7 @@
 package computer.autonet.service.train;
 
 import computer.autonet.ml.data.folder.ModelCard;
+import computer.autonet.ml.model.llama.grpo.GrpoFamily;
 import computer.autonet.ml.report.HtmlReport;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.task.RoundReport;
@@ -21,7 +22,7 @@ record ProjectCard(
         SortedMap<Integer, RoundReport> curve,
         int resultRound,
         String verifyFlags) {
-    ModelCard withoutReport(CardText text) {
+    private ModelCard withoutReport(CardText text) {
         return new ModelCard(
                 text.project(),
                 text.data(),
@@ -41,7 +42,7 @@ record ProjectCard(
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("shape", model.manifest().toString());
         facts.putAll(settings(text));
-        facts.put("model", model.id().toString());
+        facts.put("model", GrpoFamily.withoutEnvironment(model).id().toString());
         facts.put("project", text.project());
         List<HtmlReport.RoundLoss> losses = curve.entrySet().stream()
                 .map(point -> new HtmlReport.RoundLoss(

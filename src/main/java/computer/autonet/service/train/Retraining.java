@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Derives a model folder again from its inputs, and throws {@link ModelMismatch} at the first difference (PROV-03, PROV-04). */
 final class Retraining {
@@ -110,12 +109,8 @@ final class Retraining {
                 outcome.curve(),
                 record.resultRound(),
                 record.data().verifyFlags());
-        ModelCard expected = supplied.lacks(InputRole.TEST) || supplied.lacks(InputRole.PROBE)
-                ? unmeasured(card)
-                : measured(
-                        card,
-                        FinalScores.measure(
-                                workflow.trainer(), outcome.model(), inputs, Optional.of(report), listener));
+        ModelCard expected = measured(
+                card, FinalScores.measure(workflow.trainer(), outcome.model(), inputs, Optional.of(report), listener));
         listener.status("comparing the files");
         folder.requireFilesOf(outcome.model(), expected);
         folder.unconfirmedRevision()
@@ -170,9 +165,7 @@ final class Retraining {
 
     /** The lines name the file's format, the size of the test set and a local base model. */
     private void compareDescription(List<String> lines) {
-        if (changedFiles.isEmpty()
-                && !supplied.lacks(InputRole.TEST)
-                && !record.data().localInputs().contains(InputRole.BASE)) {
+        if (changedFiles.isEmpty() && !record.data().localInputs().contains(InputRole.BASE)) {
             requireLines("description of the data", lines, record.card().data());
         } else if (!lines.equals(record.card().data())) {
             notShown.accept("the card's description of the data");
@@ -186,24 +179,6 @@ final class Retraining {
                 List.of(record.card().result()));
         requireLines("evaluation", scores.details(), record.card().evaluation());
         return card.withReport(record.card(), scores);
-    }
-
-    /** A forger must not escape the check of validation metrics by claiming a file that the verifier lacks. */
-    private ModelCard unmeasured(ProjectCard card) {
-        CardText text = record.card();
-        InputRole missing = supplied.lacks(InputRole.TEST) ? InputRole.TEST : InputRole.PROBE;
-        boolean plausible = missing == InputRole.PROBE
-                ? card.model().manifest().schema().learnsEmbeddings()
-                : Stream.concat(
-                                Stream.of(text.result()),
-                                text.evaluation().stream().limit(1))
-                        .allMatch(line -> line.matches("\\S+ +\\S+ on the test set.*"));
-        if (!plausible) {
-            throw new ModelMismatch(
-                    "the record names " + missing.description() + ", on which the card's result was not measured");
-        }
-        notShown.accept("the card's result and evaluation, and report.html: they need " + missing.flag());
-        return card.withoutReport(text);
     }
 
     private static void requireLines(String name, List<String> found, List<String> recorded) {

@@ -18,13 +18,6 @@ record SuppliedInputs(TrainingRecord record, Map<InputRole, Path> files) {
         return record.data().localInputs().contains(role) && path(role).isEmpty();
     }
 
-    /** Test questions are left out of the training tasks, so with rewards the model depends on them. */
-    private boolean isOptional(InputRole role) {
-        return role == InputRole.BASE
-                || role == InputRole.PROBE
-                || (role == InputRole.TEST && !record.data().hasRewards());
-    }
-
     /** The settings with which {@code train} reads the same inputs. Without {@code --base}, the copy in {@code folder} stands in for a local base. */
     TrainSettings settings(Path folder) {
         List<InputRole> recorded = record.data().localInputs();
@@ -33,7 +26,8 @@ record SuppliedInputs(TrainingRecord record, Map<InputRole, Path> files) {
                 throw new UserError(
                         "FLAG_INVALID", "the training did not use " + role.description(), "leave out " + role.flag());
             }
-            if (lacks(role) && !isOptional(role)) {
+            // Otherwise a forger could hide false metrics behind a test set that does not exist.
+            if (lacks(role) && role != InputRole.BASE) {
                 throw new UserError(
                         "FLAG_MISSING", "the training also used " + role.description(), "name it with " + role.flag());
             }

@@ -5,6 +5,7 @@ import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.folder.ModelCard;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
+import computer.autonet.ml.model.llama.grpo.GrpoFamily;
 import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.SavedModel;
@@ -95,7 +96,9 @@ record TrainingResult(
         HiddenTaskSummary.of(run.result())
                 .ifPresent(hidden -> listener.line("hidden     %s, which proposers chose to be hard", hidden.reward()));
         run.encoder().ifPresent(monitor -> monitor.reportResult(model.parameters(), listener));
-        listener.line("saved      model %s in %s", model.id().hash().brief(), TerminalText.escape(out.toString()));
+        listener.line(
+                "saved      model %s in %s",
+                GrpoFamily.withoutEnvironment(model).id().hash().brief(), TerminalText.escape(out.toString()));
         listener.line(
                 "report     %s",
                 ModelFolder.report(out)
@@ -139,7 +142,7 @@ record TrainingResult(
         run.encoder().ifPresent(monitor -> monitor.addResult(metrics, model.parameters()));
         return new Report()
                 .with("task", Preprocessing.from(model.preprocessing()).task())
-                .with("model", model.id())
+                .with("model", GrpoFamily.withoutEnvironment(model).id())
                 .with("metrics", metrics)
                 .with("measured on", scores.measuredOn())
                 .with(

@@ -240,11 +240,19 @@ class VerifyModelTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"test, was not measured", "probe, was not measured", "base, the base model"})
-    void prov04ClaimingAnInputThatTheVerifierLacksSparesNoCheck(String input, String problem) throws IOException {
+    @CsvSource({"test", "probe"})
+    void prov04ClaimingAnInputThatTheVerifierLacksSparesNoCheck(String input) throws IOException {
         model.set("/data/inputs", List.of(model.get("/data/inputs/0"), Map.of("name", input, "digest", Map.of())));
 
-        assertThat(model.exposedBy(DATA)).contains(problem);
+        assertThatThrownBy(() -> Autonet.verify(model.path(), DATA))
+                .hasMessageContainingAll("FLAG_MISSING", "--" + input);
+    }
+
+    @Test
+    void prov04ABaseModelThatTheTrainingLackedIsFound() throws IOException {
+        model.set("/data/inputs", List.of(model.get("/data/inputs/0"), Map.of("name", "base", "digest", Map.of())));
+
+        assertThat(model.exposedBy(DATA)).contains("the base model");
     }
 
     @ParameterizedTest

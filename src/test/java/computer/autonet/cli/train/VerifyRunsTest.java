@@ -98,13 +98,12 @@ class VerifyRunsTest {
     }
 
     @Test
-    void testDataIsNeededOnlyForTheMetricsThatWereMeasuredOnIt() throws Exception {
+    void separateValidationAndTestFiles() throws Exception {
         Path data = shops("train.csv", 4_000);
         List<Object> validation = List.of("--validation", shops("validation.csv", 200));
         List<Object> test = List.of("--test", shops("test.csv", 300));
         runs.train("model", data, "--label=y", "--model=trees", "--rounds=1", validation, test);
 
-        assertThat(runs.assertReproduced("model", data, validation)).contains("they need --test");
         assertThat(runs.assertReproduced("model", data, validation, test)).doesNotContain("--test");
         assertThat(OtherJdk.run(TrainRuns.words("verify", folder.resolve("model"), "--data", data, validation, test)))
                 .contains("reproduced true");
@@ -151,7 +150,8 @@ class VerifyRunsTest {
         Path images = LocalModels.images(folder.resolve("images"));
         runs.train("model", images, "--model=jepa", "--probe", images, SHORT);
 
-        assertThat(runs.assertReproduced("model", images)).contains("they need --probe");
+        assertThatThrownBy(() -> Autonet.verify(folder.resolve("model"), images))
+                .hasMessageContaining("name it with --probe");
         assertThat(runs.assertReproduced("model", images, "--probe", images)).doesNotContain("--probe");
     }
 
@@ -213,7 +213,7 @@ class VerifyRunsTest {
     void anEnvironmentWithACurriculum() throws IOException {
         Path environment = Files.writeString(folder.resolve("my.lua"), TinyGrpo.LARGEST_DIGIT);
         Path base = TinyTask.writeModel(folder.resolve("base"));
-        runs.train(
+        var result = runs.train(
                 "model",
                 "--environment",
                 environment,
@@ -224,6 +224,9 @@ class VerifyRunsTest {
                 "--kl=0.04",
                 SHORT);
         runs.assertReproduced("model", environment, "--base", base);
+        assertThat(folder.resolve("model/config.json"))
+                .content()
+                .contains(result.get("model").asText());
 
         var model = new ForgedFolder(folder.resolve("model"));
         model.set("/data/options/gas", Integer.MAX_VALUE);

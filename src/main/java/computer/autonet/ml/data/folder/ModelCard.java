@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.folder;
 
 import computer.autonet.base.TerminalText;
+import computer.autonet.ml.model.llama.grpo.GrpoFamily;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.ModelOrigin;
@@ -159,7 +160,7 @@ public record ModelCard(
                 "# Model card",
                 introduction,
                 Stream.of(
-                        "model    " + model.id(),
+                        "model    " + GrpoFamily.withoutEnvironment(model).id(),
                         origin + project,
                         "shape    " + model.manifest(),
                         "result   " + result));
