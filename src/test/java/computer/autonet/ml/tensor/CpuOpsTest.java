@@ -157,6 +157,7 @@ class CpuOpsTest {
             case "linear" -> ops.linear(random.apply(50, 401), random.apply(101, 401), random.apply(1, 101));
             case "linear without bias" -> ops.linear(random.apply(601, 3), random.apply(1, 3), null);
             case "add" -> ops.add(random.apply(701, 301), random.apply(701, 301), -1.5f);
+            case "frozen" -> ops.linear(random.apply(5, 7), ops.frozen(fixed(3, 7)), null);
             case "relu" -> ops.relu(random.apply(9, 31));
             case "gelu" -> ops.gelu(random.apply(701, 301));
             case "layerNorm" -> ops.layerNorm(random.apply(301, 203), random.apply(1, 203), random.apply(1, 203), 0.1f);
