@@ -6,8 +6,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Help;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
@@ -42,19 +44,36 @@ public final class HelpLayout {
 
     private static String options(Help help) {
         Map<String, List<OptionSpec>> topics = new LinkedHashMap<>();
+        List<OptionSpec> common = commonOptions(help.commandSpec());
         topics.put(OWN, new ArrayList<>());
         for (OptionSpec option : help.commandSpec().options()) {
-            if (option.group() == null) {
+            if (option.group() == null && !common.contains(option)) {
                 topics.computeIfAbsent(topic(option), topic -> new ArrayList<>())
                         .add(option);
             }
         }
         List<OptionSpec> last = topics.remove(LAST);
         var text = new StringBuilder();
+        if (!common.isEmpty()) {
+            section(
+                    text,
+                    "Common options",
+                    help.optionListExcludingGroups(
+                            common, help.createDefaultLayout(), null, help.parameterLabelRenderer()));
+            section(text, "More options", help.optionListExcludingGroups(topics.remove(OWN)));
+        }
         topics.forEach((topic, options) -> section(text, topic, help.optionListExcludingGroups(options)));
         text.append(help.optionListGroupSections());
         section(text, LAST, last == null ? "" : help.optionListExcludingGroups(last));
         return text.toString();
+    }
+
+    private static List<OptionSpec> commonOptions(CommandSpec command) {
+        return Stream.ofNullable(command.userObject())
+                .flatMap(object -> Stream.ofNullable(object.getClass().getAnnotation(CommonOptions.class)))
+                .flatMap(common -> Stream.of(common.value()))
+                .map(command::findOption)
+                .toList();
     }
 
     private static void section(StringBuilder text, String topic, String lines) {

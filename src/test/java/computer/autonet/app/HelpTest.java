@@ -115,6 +115,28 @@ class HelpTest {
     }
 
     @Test
+    void trainStartsWithTenCommonOptionsAndListsEveryOptionOnce() {
+        String help = help("train");
+        String start = help.substring(0, help.indexOf("More options:"));
+        assertThat(start).containsSubsequence("xlsx", "Parquet", "archive", "Common options:");
+        assertThat(flags(start)).hasSize(10).startsWith("--label", "--model", "--out", "--test");
+        assertThat(flags(help))
+                .containsExactlyInAnyOrderElementsOf(
+                        Objects.requireNonNull(LINE.getSubcommands().get("train")).getCommandSpec().options().stream()
+                                .filter(option -> !option.hidden())
+                                .map(CommandLine.Model.OptionSpec::longestName)
+                                .toList());
+    }
+
+    private static List<String> flags(String help) {
+        return Pattern.compile("(?m)^  (?:-\\w, |    )(--[a-z-]+)")
+                .matcher(help)
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+    }
+
+    @Test
     void theListOfCommandsHasTheLaunchersToo() {
         assertThat(LINE.getSubcommands())
                 .containsKeys("demo", "test", "bench", "node", "key", "account", "project", "task", "model", "infer")

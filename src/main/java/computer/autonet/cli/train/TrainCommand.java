@@ -8,6 +8,7 @@ import computer.autonet.cli.progress.TrainingScreen;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainSettings;
 import computer.autonet.service.train.TrainingEngine;
+import computer.autonet.terminal.CommonOptions;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.KeystoreOptions;
 import computer.autonet.terminal.LocalByDefault;
@@ -47,6 +48,18 @@ import picocli.CommandLine.Spec;
             "         autonet train rows.csv --federation study.conf --gateway HOST:PORT --as clinic",
             "         autonet train data.csv --label y --profile alice --budget 500 --publish-data"
         })
+@CommonOptions({
+    "--label",
+    "--model",
+    "--out",
+    "--test",
+    "--text",
+    "--ignore",
+    "--rounds",
+    "--search",
+    "--from",
+    "--estimate"
+})
 public final class TrainCommand implements Callable<Integer>, LocalByDefault {
 
     @Spec

@@ -140,7 +140,10 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
         var scores = FinalScores.measure(trainer, model, inputs, run.result().report(), listener);
         String verifyFlags =
                 inputs.source().map(source -> source.data().verifyFlags()).orElse("");
-        var result = new TrainingResult(run, model, scores, out, export, verifyFlags);
+        boolean local = inputs.source()
+                .filter(source -> source.origin() == Provenance.Origin.LOCAL)
+                .isPresent();
+        var result = new TrainingResult(run, model, scores, out, export, verifyFlags, local);
         listener.status("writing the model");
         var text = CardText.of(
                 run, inputs.data(), scores, model.manifest().schema().metric());

@@ -1,5 +1,6 @@
 package computer.autonet.service.train;
 
+import computer.autonet.base.Amount;
 import computer.autonet.base.TerminalText;
 import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.folder.ModelCard;
@@ -21,9 +22,15 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** The outcome of {@code train}, as text and JSON. */
+/** The outcome of {@code train}, as text and JSON. It is {@code local} if the network was embedded. */
 record TrainingResult(
-        ProjectFollower.Finished run, SavedModel model, FinalScores scores, Path out, Path export, String verifyFlags) {
+        ProjectFollower.Finished run,
+        SavedModel model,
+        FinalScores scores,
+        Path out,
+        Path export,
+        String verifyFlags,
+        boolean local) {
     /** The model card lists all classes. */
     private static final int PRINTED_CLASSES = 10;
 
@@ -83,10 +90,6 @@ record TrainingResult(
 
     void report(TrainingListener listener) {
         listener.line("");
-        run.pay()
-                .forEach((member, amount) -> listener.line(
-                        "paid       %-11s %s  %s ATN",
-                        member.role().label(), member.identity().brief(), amount.twoDecimals()));
         if (run.terms().scalingOrNone().bestRound().isPresent()) {
             listener.line(
                     "result     round %d, which has the lowest validation loss",
@@ -110,8 +113,25 @@ record TrainingResult(
         listener.line(
                 "verify     %s verify %s%s",
                 Program.called(), TerminalText.escape(Program.word(out.toString())), verifyFlags);
+        reportPay(listener);
         listener.line(
                 "audit      %s verify %s", Program.called(), TerminalText.escape(Program.word(export.toString())));
+    }
+
+    private void reportPay(TrainingListener listener) {
+        if (local) {
+            listener.line(
+                    "paid       %s ATN in test tokens to %s",
+                    run.pay().values().stream()
+                            .reduce(Amount.ZERO, Amount::plus)
+                            .twoDecimals(),
+                    Report.count(run.pay().size(), "participant"));
+            return;
+        }
+        run.pay()
+                .forEach((member, amount) -> listener.line(
+                        "paid       %-11s %s  %s ATN",
+                        member.role().label(), member.identity().brief(), amount.twoDecimals()));
     }
 
     private void reportScore(TrainingListener listener) {
