@@ -3,7 +3,8 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>computer.autonet</groupId>
   <artifactId>autonet</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <!-- The release number. ProgramVersionTest names the files that must repeat it. -->
+  <version>0.4.0</version>
   <name>Autonet</name>
   <description>A network whose parties need not trust one another to train, check, pay for and serve AI models.</description>
   <licenses>

@@ -88,6 +88,12 @@ def java_wheel(platform: str, tag: str, runtime: Path, jars: list[Path]) -> Path
     return wheel("java", tag, [runtime.parent.name, *jars], content)
 
 
+def commit_file() -> Path:
+    """The commit that --version prints; empty if it is unknown."""
+    commit = subprocess.check_output([CHECKOUT / "deploy/commit"], text=True)
+    return cached("commit", [commit], lambda folder: (folder / "commit").write_text(commit)) / "commit"
+
+
 def program_wheel(jdk: Jdk, tag: str, jar: Path, required: list[Path]) -> Path:
     versions = dict(each.name.split("-")[:2] for each in required)
     build = json.dumps({"java": jdk.feature, "bootClassPath": jdk.allows_boot_providers, "wheels": versions})
@@ -96,12 +102,12 @@ def program_wheel(jdk: Jdk, tag: str, jar: Path, required: list[Path]) -> Path:
         **tree(CHECKOUT / "examples", CHECKOUT),
         "jvm-options": CHECKOUT / "deploy/jvm-options",
     }
-    compiled = kernels(jdk.platform)
+    added = {**kernels(jdk.platform), "META-INF/autonet-commit": commit_file()}
     return wheel(
         "program",
         tag,
-        [build, jar, *files.values(), *compiled.values()],
-        lambda: {**files, "build.json": build.encode(), "lib/autonet.jar": for_platform(jar, jdk.platform, compiled)},
+        [build, jar, *files.values(), *added.values()],
+        lambda: {**files, "build.json": build.encode(), "lib/autonet.jar": for_platform(jar, jdk.platform, added)},
     )
 
 

@@ -39,6 +39,7 @@ class Installed(unittest.TestCase):
             os.chown(cls.home, NOBODY, NOBODY)
         shutil.copy(CHECKOUT / "examples/penguins.csv", cls.home / "manchots é.csv")
         subprocess.run([CHECKOUT / "deploy/release", "--wheels", "mes roues"], cwd=cls.home, check=True)
+        cls.version = subprocess.check_output([CHECKOUT / "autonet", "--version"], text=True)
         cls.wheels = list(cls.home.glob("mes roues/*.whl"))
         sdk = next(cls.home.glob("mes roues/autonet_sdk*"))
         download = [sys.executable, "-m", "pip", "--python", PYTHON, "download", "-q", "--dest=others"]
@@ -69,6 +70,9 @@ class Installed(unittest.TestCase):
 
     def test_a_frame_trains_to_the_same_hash_without_an_activated_environment(self):
         self.assertRegex(self.user("env/bin/python", "-c", FRAME, PATH="/nowhere"), "^" + README_HASHES[-1])
+
+    def test_the_version_and_the_commit_are_the_checkouts(self):
+        self.assertEqual(self.user("autonet", "--version"), self.version)
 
     def test_later_commands_load_classes_from_the_archive(self):
         self.user("autonet", "--version", AUTONET_CLASS_ARCHIVE="")

@@ -63,7 +63,6 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "autonet",
         mixinStandardHelpOptions = true,
-        versionProvider = Main.Version.class,
         description =
                 "A network whose parties need not trust one another to train, check, pay for and serve AI models.")
 public final class Main implements Runnable {
@@ -223,15 +222,7 @@ public final class Main implements Runnable {
             commands.keySet().retainAll(Set.of(name));
         }
         commands.forEach((each, command) -> line.addSubcommand(ClientCommands.line(command.get(), next)));
+        new ProgramVersion().addTo(line);
         return CommandGroups.apply(ClientCommands.shape(line));
-    }
-
-    /** The version that the build wrote into the jar. */
-    static final class Version implements CommandLine.IVersionProvider {
-        @Override
-        public String[] getVersion() {
-            String version = Main.class.getPackage().getImplementationVersion();
-            return new String[] {"autonet " + (version == null ? "(not from a jar)" : version)};
-        }
     }
 }

@@ -125,7 +125,7 @@ class ControlPlaneTest {
                                 "--namespace=" + SPACE,
                                 "run",
                                 "root",
-                                "--image=localhost/autonet:0.1.0-SNAPSHOT",
+                                "--image=localhost/autonet",
                                 "--dry-run=server")
                         .text())
                 .contains("violates PodSecurity \"restricted");

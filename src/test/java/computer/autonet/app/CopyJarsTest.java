@@ -27,6 +27,10 @@ class CopyJarsTest {
         for (String script : List.of("deploy/copy-jars", "src/main/c/build")) {
             Files.copy(Path.of(script), file(script), StandardCopyOption.COPY_ATTRIBUTES);
         }
+        assertThat(Files.writeString(file("deploy/commit"), "#!/bin/sh\n")
+                        .toFile()
+                        .setExecutable(true))
+                .isTrue();
         Files.writeString(file("target/run/newest"), "one");
         Files.writeString(file("target/run/one/autonet.jar"), "the program");
         assertThat(Files.writeString(file("bin/python3"), "#!/bin/sh\nexit 1\n")

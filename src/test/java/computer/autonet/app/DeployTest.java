@@ -51,7 +51,12 @@ class DeployTest {
         }
         String name = archive.getFileName().toString().replace(".tar.gz", "");
         Path unpacked = folder.resolve(name);
-        assertThat(says(unpacked, "./autonet", "--version")).startsWith("autonet ");
+        assertThat(says(unpacked, "./autonet", "--version"))
+                .startsWith(name.replaceFirst("-", " ") + " (commit ")
+                .isEqualTo(last(says(Path.of("."), "./autonet", "--version")));
+        assertThat(unpacked.resolve("share/autonet.1"))
+                .content(StandardCharsets.UTF_8)
+                .contains(".SH autonet train");
         assertThat(says(unpacked, "./autonet", "network", "create", "--out", "mine", "--nodes", "a"))
                 .contains("nodes     a");
         assertThat(unpacked.resolve("mine/a.p12")).exists();
@@ -68,6 +73,7 @@ class DeployTest {
             }
         }
         assertThat(unpacked.resolve("README.md")).isNotEmptyFile();
+        assertThat(unpacked.resolve("docs/README.md")).isNotEmptyFile();
         assertThat(unpacked.resolve("docs/spec/node.md")).isNotEmptyFile();
         assertThat(List.of("autonet.bash", "node.conf", "autonet.1", "autonet.service", "bill-of-materials.json"))
                 .allSatisfy(file ->
