@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * What the demo promises of its learning and of each adversary, on five seeds: hours on two busy cores, so it runs where
  * {@code autonet.adversaries} asks for it. {@code all} is everything; {@code honest,solver:random@3} is the honest run of
- * each seed and one adversary on seed 3. Prints the tables of docs/measurements.md.
+ * each seed and one adversary on seed 3.
  */
 @EnabledIfSystemProperty(named = "autonet.adversaries", matches = ".+")
 class AdversaryMatrixTest {

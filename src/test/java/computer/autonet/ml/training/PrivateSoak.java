@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * What each known attack earns where data is private, on five seeds a trial. It prints the table of docs/measurements.md, and fails
+ * What each known attack earns where data is private, on five seeds a trial. It prints figures for docs/measurements.md, and fails
  * where an attack on iid data earns more than its bound (SCORE-09, LEARN-07, REWARD-05).
  */
 @Tag("soak")
