@@ -55,8 +55,9 @@ final class FederationBenchmark implements Benchmark {
 
     @Override
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException, InterruptedException {
+        Path adult = adultFolder(System.getenv());
         Path folder = scratch.resolve("five");
-        AdultMembers.Split split = AdultMembers.write(adult(), folder, Integer.MAX_VALUE, AdultMembers.FIVE_SHARES, 1);
+        AdultMembers.Split split = AdultMembers.write(adult, folder, Integer.MAX_VALUE, AdultMembers.FIVE_SHARES, 1);
         int members = split.members().size();
         SortedMap<String, Object> figures = new TreeMap<>();
         Cost local = inOneProcess(folder, members, figures);
@@ -76,7 +77,7 @@ final class FederationBenchmark implements Benchmark {
         deployed.ifPresent(cpu -> figures.put("deployedCpuSeconds", cpu));
         if (parts.contains("many")) {
             Path many = scratch.resolve("many");
-            var unused = AdultMembers.write(adult(), many, Integer.MAX_VALUE, Collections.nCopies(MANY, 1.0 / MANY), 1);
+            var unused = AdultMembers.write(adult, many, Integer.MAX_VALUE, Collections.nCopies(MANY, 1.0 / MANY), 1);
             figures.put(
                     "oneProcessCpuSeconds" + MANY,
                     inOneProcess(many, MANY, figures).cpuSeconds());
@@ -105,14 +106,16 @@ final class FederationBenchmark implements Benchmark {
         figures.put("flowerAccuracyPercent", 100 * flower.seconds("accuracy"));
     }
 
-    private static Path adult() {
-        Path folder = Path.of(System.getenv().getOrDefault("AUTONET_TEST_DATA", "../shared"), "data/adult");
+    static Path adultFolder(Map<String, String> environment) {
+        String remedy = "put the gzipped files of UCI Adult in DIR/data/adult, and set AUTONET_TEST_DATA=DIR";
+        String data = environment.getOrDefault("AUTONET_TEST_DATA", "");
+        if (data.isEmpty()) {
+            throw new UserError("DATA_MISSING", "AUTONET_TEST_DATA is not set", remedy);
+        }
+        Path folder = Path.of(data, "data/adult");
         if (!Files.isRegularFile(folder.resolve("adult.data.gz"))
                 || !Files.isRegularFile(folder.resolve("adult.test.gz"))) {
-            throw new UserError(
-                    "DATA_MISSING",
-                    folder + " lacks adult.data.gz or adult.test.gz",
-                    "put the gzipped files of UCI Adult in DIR/data/adult, and set AUTONET_TEST_DATA=DIR");
+            throw new UserError("DATA_MISSING", folder + " lacks adult.data.gz or adult.test.gz", remedy);
         }
         return folder;
     }
