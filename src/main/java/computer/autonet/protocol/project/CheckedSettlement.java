@@ -74,7 +74,9 @@ final class CheckedSettlement extends SettlementPolicy {
         long now = progress.context().timestampMillis();
         List<Identity> solvers =
                 averaging.result().accepted().stream().map(Update::solver).toList();
-        earnings.stream().map(Earning::member).forEach(new CheckerRecords(progress)::delivered);
+        var records = new CheckerRecords(progress);
+        records.suspendLateSolvers();
+        earnings.stream().map(Earning::member).forEach(records::delivered);
         // Solvers earn by the outcome of their checks.
         List<Earning> certain = earnings.stream()
                 .filter(earning -> earning.member().role() != Role.SOLVER)

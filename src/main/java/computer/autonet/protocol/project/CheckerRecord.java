@@ -11,6 +11,10 @@ public record CheckerRecord(MemberKey member, int misses, boolean suspended, int
         return new CheckerRecord(member, misses + 1, true, forfeits);
     }
 
+    CheckerRecord trainedLate() {
+        return new CheckerRecord(member, misses, true, forfeits);
+    }
+
     CheckerRecord reinstated() {
         return new CheckerRecord(member, misses, false, forfeits);
     }

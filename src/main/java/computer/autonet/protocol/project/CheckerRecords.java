@@ -1,5 +1,6 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.role.Role;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -7,6 +8,15 @@ import java.util.List;
 record CheckerRecords(ProjectTransition progress) {
     void missed(MemberKey checker) {
         save(of(checker).missed());
+    }
+
+    /** AHEAD-08: a slow solver keeps missing lineups, so its first check would often be in the last round, where the owner waits for it. */
+    void suspendLateSolvers() {
+        if (RoundPolicies.drawsLineups(progress.state().terms())) {
+            progress.state().scalingOrInitial().late().stream()
+                    .filter(member -> member.role() == Role.SOLVER)
+                    .forEach(solver -> save(of(solver).trainedLate()));
+        }
     }
 
     /** An approval shows that the replaced checkers could have replayed the update too. */

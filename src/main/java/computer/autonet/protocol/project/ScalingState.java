@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  * @param beaconSlot the log slot in which that beacon was requested
  * @param askMillis when a refused request is repeated; 0 if none was refused
  * @param closing whether the owner has asked to end the project
- * @param checkers the records of members that have declined or missed a check
+ * @param checkers the records of members that have declined or missed a check, or trained late (AHEAD-08)
  * @param losses one per published round if the result is the best round; summaries cover only the newest attempts
  * @param lineup of the next round once it is drawn, and until then that of the current round
  */

@@ -59,17 +59,18 @@ final class Workload {
     }
 
     private boolean missedDraw(MemberKey member) {
-        Member atOpening = state.frozen().get(member);
-        return member.role() == Role.SOLVER
-                && !state.frozen().isEmpty()
-                && (atOpening == null
-                        || atOpening.away()
-                        || atOpening.unconfirmed() > 0
-                        || missedLineup(member.identity()));
+        return member.role() == Role.SOLVER && (missedOpening(member) || missedLineup(member.identity()));
     }
 
+    private boolean missedOpening(MemberKey solver) {
+        Member atOpening = state.frozen().get(solver);
+        return !state.frozen().isEmpty() && (atOpening == null || atOpening.away() || atOpening.unconfirmed() > 0);
+    }
+
+    /** AHEAD-03: a lineup counts as training from its draw on, also while no attempt is open. */
     private boolean missedLineup(Identity solver) {
-        return Lineup.current(state)
+        return Lineup.upcoming(state)
+                        .or(() -> Lineup.current(state))
                         .filter(lineup -> !lineup.eligible().contains(solver))
                         .isPresent()
                 && !trainers().contains(solver);

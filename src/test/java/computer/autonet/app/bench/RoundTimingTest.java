@@ -11,7 +11,9 @@ import computer.autonet.protocol.project.CheckJob;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.task.Quorum;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -149,29 +151,32 @@ class RoundTimingTest {
     @CsvSource({"true, true", "true, false", "false, true", "false, false"})
     @Tag("faults")
     void aVanishedOrThreefoldSlowerSolverCausesABoundedDelayWithAndWithoutAHeadStart(boolean trains, boolean vanishes) {
-
         Consumer<SimulatedMachine> fault = vanishes ? SimulatedMachine::stop : machine -> machine.slowDown(3);
         double usualRoundSeconds = meanRoundSeconds(SimulatedJob.timed(LORA, 8, 2), false);
         SimulatedTraining training = run(false, trains, fault);
-        List<Double> ratios = IntStream.rangeClosed(2, ROUNDS)
-                .mapToObj(round -> training.timeline().roundSeconds(round) / usualRoundSeconds)
-                .toList();
-        System.out.println("seed " + SEED + ", trains " + trains + ", vanishes " + vanishes
-                + ": relative lengths of rounds " + ratios);
-
-        assertThat(state(training).summaries().get(1).accepted()).hasSize(trains ? 7 : 8);
-        assertThat(ratios).allMatch(ratio -> ratio <= 1.3);
-
         SimulatedTraining early = run(true, trains, fault);
-        System.out.println("rounds with a head start: "
-                + IntStream.rangeClosed(2, ROUNDS)
-                        .mapToObj(early.timeline()::roundSeconds)
-                        .toList());
-        System.out.println("the project takes " + early.seconds() + " s with a head start, and " + training.seconds()
-                + " s without");
-        assertThat(state(early).summaries().get(1).accepted()).hasSize(trains ? 7 : 8);
-        // A wait for a late check can cost more than these few rounds gain.
-        assertThat(early.seconds() / training.seconds()).isLessThan(trains && !vanishes ? 1.05 : 1);
+
+        for (SimulatedTraining each : List.of(training, early)) {
+            List<Double> rounds = IntStream.rangeClosed(2, ROUNDS)
+                    .mapToObj(each.timeline()::roundSeconds)
+                    .toList();
+            System.out.println("seed " + SEED + ", trains " + trains + ", vanishes " + vanishes + ", head start "
+                    + each.equals(early) + ": " + each.seconds() + " s, with rounds of " + rounds);
+            assertThat(state(each).summaries().get(1).accepted()).hasSize(trains ? 7 : 8);
+            double wait = quorumWaitSeconds(each);
+            assertThat(wait).isLessThan(0.65 * usualRoundSeconds);
+            // A slow machine returns, so one round can wait both for the replacement of its old check and for its
+            // training.
+            assertThat(Collections.max(rounds)).isLessThan(usualRoundSeconds + (vanishes ? 1 : 2) * wait);
+        }
+        assertThat(early.seconds()).isLessThan(training.seconds());
+    }
+
+    /** How much longer than a training a quorum waits (QUORUM-01), with 3 s for messages and a beacon. */
+    private static double quorumWaitSeconds(SimulatedTraining training) {
+        long millis = LORA.step().multipliedBy(SimulatedJob.TIMED_STEPS).toMillis();
+        Quorum quorum = state(training).terms().scalingOrNone().quorum().orElseThrow();
+        return 3 + (quorum.trainingPhaseMillis(millis) - millis) / 1e3;
     }
 
     @Test

@@ -6,6 +6,8 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.project.CheckJob;
+import computer.autonet.protocol.project.CheckerRecord;
 import computer.autonet.protocol.project.HeadStart;
 import computer.autonet.protocol.project.Lineup;
 import computer.autonet.protocol.project.ProjectEvent;
@@ -41,6 +43,29 @@ class HeadStartRulesTest {
         project.until(
                 () -> project.state().scaling().flatMap(ScalingState::lineup).isPresent());
         return project.state().scaling().flatMap(ScalingState::lineup).orElseThrow();
+    }
+
+    private static boolean hasLineup(ScriptedProject project, int round) {
+        return project.state()
+                .scaling()
+                .flatMap(ScalingState::lineup)
+                .filter(lineup -> lineup.round() >= round)
+                .isPresent();
+    }
+
+    /** Fifteen solvers, and no quorum that would replace a stalling checker. */
+    private static ScriptedProject patientProject(long seed) {
+        var scaling = new ScalingTerms(0, 0, true, true, Optional.empty()).withHeadStart(true);
+        var project = ScriptedProject.atVersion4(seed, terms(4, scaling), 15, 3);
+        project.coordinators.forEach(seat -> seat.voteMillis = VALIDATION_MILLIS);
+        return project;
+    }
+
+    private static List<ScriptedMember> checkers(ScriptedProject project, int round) {
+        return project.solvers.stream()
+                .filter(solver -> project.state().checkJobs(solver.key).stream()
+                        .anyMatch(job -> job.round() == round && job.action() == CheckJob.Action.CHECK))
+                .toList();
     }
 
     private static TaskTerms awaitSecondRound(ScriptedProject project, int attempt) {
@@ -162,5 +187,54 @@ class HeadStartRulesTest {
             assertThat(project.state().frozen()).containsKey(solver.key);
             assertThat(project.state().checkJobs(solver.key)).isEmpty();
         });
+    }
+
+    @Test
+    void ahead03ANewcomerWinsNoCheckWhileTheNextRoundWaitsToOpen() {
+        ScriptedProject project = patientProject(6);
+        List<ScriptedMember> newcomers = project.solvers.subList(9, 15);
+        awaitSecondRound(project.start(newcomers.toArray(ScriptedMember[]::new)), 1);
+        checkers(project, 1).get(0).conduct = Conduct.IGNORES_CHECKS;
+        project.until(() -> hasLineup(project, 4));
+        newcomers.forEach(ScriptedMember::join);
+
+        project.until(() -> !checkers(project, 3).isEmpty());
+
+        assertThat(project.state().stage()).isInstanceOf(Stage.Gathering.class);
+        assertThat(checkers(project, 3)).hasSize(3).doesNotContainAnyElementsOf(newcomers);
+    }
+
+    @Test
+    void ahead03MissingTheLineupWinsNoReplacementCheckDuringValidation() {
+        ScriptedProject project = patientProject(7).start();
+        List<Identity> training = awaitSecondRound(project, 1).solvers();
+        List<ScriptedMember> stalling = checkers(project, 1);
+        stalling.forEach(checker -> checker.conduct = Conduct.IGNORES_CHECKS);
+        List<ScriptedMember> dodgers = project.solvers.stream()
+                .filter(solver -> !stalling.contains(solver) && !training.contains(solver.key.identity()))
+                .limit(5)
+                .toList();
+        dodgers.forEach(solver -> solver.awayWhen = () -> !hasLineup(project, 3));
+        project.until(() -> hasLineup(project, 3));
+        stalling.forEach(checker -> checker.conduct = Conduct.DECLINES);
+
+        project.until(() -> checkers(project, 1).stream()
+                        .filter(checker -> !stalling.contains(checker))
+                        .count()
+                == 3);
+
+        assertThat(project.state().round()).isEqualTo(2);
+        assertThat(checkers(project, 1)).doesNotContainAnyElementsOf(dodgers);
+    }
+
+    @Test
+    void ahead08ALateSolverIsSuspendedAsACheckerAtNoCost() {
+        ScriptedProject project = project(8, 2, 6);
+        ScriptedMember slow = project.member(awaitLineup(project).solvers().get(0));
+        slow.conduct = Conduct.SLOW;
+
+        assertThat(project.finish().events(ProjectEvent.CheckerRated.class))
+                .containsExactly(new ProjectEvent.CheckerRated(new CheckerRecord(slow.key, 0, true, 0)));
+        assertThat(project.charged()).isEmpty();
     }
 }
