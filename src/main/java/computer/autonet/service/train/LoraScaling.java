@@ -1,5 +1,6 @@
 package computer.autonet.service.train;
 
+import computer.autonet.ml.model.llama.LlamaFamily;
 import java.util.Collections;
 import java.util.List;
 
@@ -23,7 +24,7 @@ public record LoraScaling(int baselineSteps, double baselineLoss, List<Run> runs
                     new Run(16, 4.1729, Collections.nCopies(8, 16))));
 
     /**
-     * The shortest of the tried runs that reached the baseline's loss or, if none did, the longest.
+     * A run whose recipe and length were fixed before its test loss was computed.
      *
      * @param averaged for each round, the number of updates that passed validation
      */
@@ -40,6 +41,15 @@ public record LoraScaling(int baselineSteps, double baselineLoss, List<Run> runs
     /** If not, the run's steps are only a lower bound. */
     public boolean reachesBaseline(Run run) {
         return run.loss() <= baselineLoss;
+    }
+
+    /** Whether the job is of the measured kind: supervised LoRA with the outer momentum of long runs, and no shorter than they are. */
+    boolean covers(TrainingJob job) {
+        return job.initial().manifest().family().equals(LlamaFamily.NAME)
+                && job.plan().optimization().momentumMicros() > 0
+                && runs.stream()
+                        .anyMatch(run -> run.serialSteps()
+                                <= (long) job.rounds() * job.plan().steps());
     }
 
     /**

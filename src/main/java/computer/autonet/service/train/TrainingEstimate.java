@@ -2,7 +2,6 @@ package computer.autonet.service.train;
 
 import computer.autonet.base.Amount;
 import computer.autonet.engine.work.training.TaskScreening;
-import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.project.TaskProposers;
 import computer.autonet.support.UserError;
@@ -66,9 +65,9 @@ final class TrainingEstimate {
                                 + LOCAL_ROUND_MILLIS);
     }
 
-    /** One machine reaches a language model's loss in fewer steps than its solvers take together. No other family is measured. */
+    /** One machine reaches a language model's loss in fewer steps than its solvers take together. Empty where that is not measured. */
     Optional<Long> oneSolverMillis() {
-        if (job.solvers() == 1 || !job.initial().manifest().family().equals(LlamaFamily.NAME)) {
+        if (schedule.trials() > 1 || !LoraScaling.MEASURED.covers(job)) {
             return Optional.empty();
         }
         double sparedTrainings = job.solvers() - LoraScaling.MEASURED.stepGain(job.solvers());
@@ -153,7 +152,7 @@ final class TrainingEstimate {
         listener.line("local      about %s on this machine, free of charge", duration(localMillis()));
         oneSolverMillis()
                 .ifPresent(millis -> listener.line(
-                        "one solver about %s here for a similar loss, with %.1f times the steps; a ratio from runs of SmolLM2-135M",
+                        "one solver about %s here for a similar loss, with %.1f times the steps; a ratio from SmolLM2-135M on short windows",
                         duration(millis), LoraScaling.MEASURED.stepGain(job.solvers())));
         listener.line(
                 "network    about %s, with --gateway and %s like this one on 20/100 Mbit links%s",

@@ -20,10 +20,13 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The defaults and the estimate that follow from the measured runs of LoRA. */
 class LoraScalingTest {
@@ -34,14 +37,16 @@ class LoraScalingTest {
     Path folder;
 
     private final DataImporter importer = new DataImporter(ReadOptions.DEFAULTS, note -> {});
+    private Path text;
+    private String model;
     private TrainWorkflow workflow;
     private Function<TrainWorkflow, TrainWorkflow.Prepared> preparation;
 
     @BeforeEach
     void describeALongRun() throws IOException {
-        JobPlanner flags =
-                PenguinOrders.flags("--model=" + TinyLlama.write(folder.resolve("base")), "--solvers=8", "--rounds=10");
-        Path text = Files.writeString(
+        model = "--model=" + TinyLlama.write(folder.resolve("base"));
+        JobPlanner flags = PenguinOrders.flags(model, "--solvers=8", "--rounds=10");
+        text = Files.writeString(
                 folder.resolve("text"),
                 IntStream.range(0, 300).mapToObj(i -> "line " + i).collect(Collectors.joining(" ")));
         workflow = new TrainWorkflow(
@@ -109,12 +114,49 @@ class LoraScalingTest {
                 .containsExactly(new double[] {1, 2, 4, 6, 9, 9, 9}, within(1e-9));
     }
 
+    private TrainingEstimate estimate(Path data, String flags) {
+        JobPlanner planner = PenguinOrders.flags(
+                Stream.concat(Stream.of(model), Stream.of(flags.split(" "))).toArray(String[]::new));
+        var quote = new TrainingQuote(
+                workflow.prepare(data, planner, JobPlanner.Scaling.ON).order(),
+                PenguinOrders.offer("100"),
+                KnownWorkers.NONE,
+                PenguinOrders.LAW);
+        return new TrainingEstimate(quote, new MachineSpeed(Duration.ofSeconds(1), Duration.ZERO, Duration.ZERO));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--solvers=8",
+                "--rounds=10",
+                "--solvers=8 --rounds=10 --steps=4",
+                "--solvers=8 --rounds=10 --learning-rate=0.004",
+                "--solvers=8 --rounds=10 --search=2"
+            })
+    void theEstimateAssumesNoGainInStepsForAnUnmeasuredKindOfRun(String flags) {
+        TrainingEstimate estimate = estimate(text, flags);
+
+        assertThat(estimate.oneSolverMillis()).isEmpty();
+        assertThat(estimate.advice()).doesNotContain("one solver");
+    }
+
+    @Test
+    void theEstimateAssumesNoGainInStepsForRewards() throws IOException {
+        Path questions = Files.writeString(
+                folder.resolve("questions.csv"),
+                IntStream.range(0, 80)
+                        .mapToObj(i -> "line " + i + "," + i % 10)
+                        .collect(Collectors.joining("\n", "question,answer\n", "\n")));
+
+        assertThat(estimate(questions, "--reward=exact --solvers=8 --rounds=10 --steps=24")
+                        .oneSolverMillis())
+                .isEmpty();
+    }
+
     @Test
     void theEstimateComparesTheNetworkWithOneSolverThatReachesTheSameLoss() {
-        var quote = new TrainingQuote(
-                preparation.apply(workflow).order(), PenguinOrders.offer("100"), KnownWorkers.NONE, PenguinOrders.LAW);
-        var estimate =
-                new TrainingEstimate(quote, new MachineSpeed(Duration.ofSeconds(1), Duration.ZERO, Duration.ZERO));
+        TrainingEstimate estimate = estimate(text, "--solvers=8 --rounds=10");
         double alone = estimate.oneSolverMillis().orElseThrow();
 
         assertThat(estimate.localMillis()).isCloseTo(8 * 240_000L, within(10_000L));
