@@ -11,9 +11,7 @@ import computer.autonet.protocol.project.CheckJob;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
-import computer.autonet.protocol.task.Quorum;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -157,26 +155,22 @@ class RoundTimingTest {
         SimulatedTraining early = run(true, trains, fault);
 
         for (SimulatedTraining each : List.of(training, early)) {
-            List<Double> rounds = IntStream.rangeClosed(2, ROUNDS)
-                    .mapToObj(each.timeline()::roundSeconds)
-                    .toList();
             System.out.println("seed " + SEED + ", trains " + trains + ", vanishes " + vanishes + ", head start "
-                    + each.equals(early) + ": " + each.seconds() + " s, with rounds of " + rounds);
+                    + each.equals(early) + ": " + each.seconds() + " s, with rounds of " + laterRounds(each));
             assertThat(state(each).summaries().get(1).accepted()).hasSize(trains ? 7 : 8);
-            double wait = quorumWaitSeconds(each);
-            assertThat(wait).isLessThan(0.65 * usualRoundSeconds);
-            // A slow machine returns, so one round can wait both for the replacement of its old check and for its
-            // training.
-            assertThat(Collections.max(rounds)).isLessThan(usualRoundSeconds + (vanishes ? 1 : 2) * wait);
         }
+        assertThat(laterRounds(training)).allMatch(seconds -> seconds <= 1.3 * usualRoundSeconds);
+        // A slow checker returns, so one round can wait twice: for the replacement of its old check, and for its
+        // training.
+        double bound = trains || vanishes ? 1.3 : 1.5;
+        assertThat(laterRounds(early)).allMatch(seconds -> seconds <= bound * usualRoundSeconds);
         assertThat(early.seconds()).isLessThan(training.seconds());
     }
 
-    /** How much longer than a training a quorum waits (QUORUM-01), with 3 s for messages and a beacon. */
-    private static double quorumWaitSeconds(SimulatedTraining training) {
-        long millis = LORA.step().multipliedBy(SimulatedJob.TIMED_STEPS).toMillis();
-        Quorum quorum = state(training).terms().scalingOrNone().quorum().orElseThrow();
-        return 3 + (quorum.trainingPhaseMillis(millis) - millis) / 1e3;
+    private static List<Double> laterRounds(SimulatedTraining training) {
+        return IntStream.rangeClosed(2, ROUNDS)
+                .mapToObj(training.timeline()::roundSeconds)
+                .toList();
     }
 
     @Test
