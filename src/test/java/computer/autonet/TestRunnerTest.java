@@ -29,6 +29,7 @@ class TestRunnerTest {
                 -Dtests.reports=*) reports=${word#*=} stage=${word##*/} ;;
                 -Dsurefire.excludesFile=*) excludes=${word#*=} ;;
                 -Dtests.jvms=*) echo "${word#*=}" >"target/$stage.jvms" ;;
+                -Dsurefire.timeout=*) echo "${word#*=}" >"target/$stage.seconds" ;;
               esac
             done
             case $* in
@@ -210,6 +211,13 @@ class TestRunnerTest {
             run(0, "--suite models");
             assertThat(checkout.resolve("target/models.jvms")).hasContent(cores);
         }
+    }
+
+    @Test
+    void aLongSuiteMayRunForHoursAndAHangInTheGateEndsSooner() throws Exception {
+        run(0, "--suite models --suite compat");
+        assertThat(checkout.resolve("target/models.seconds")).hasContent("21600");
+        assertThat(checkout.resolve("target/compat.seconds")).hasContent("4200");
     }
 
     @Test
