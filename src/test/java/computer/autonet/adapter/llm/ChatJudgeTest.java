@@ -50,6 +50,9 @@ class ChatJudgeTest {
     private String retryAfter = "";
     private long nowMillis;
 
+    /** Only ends a hang. A request that times out is sent again, and many tests count requests. */
+    private Duration answerTimeout = Duration.ofMinutes(1);
+
     @BeforeEach
     void listen() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -82,12 +85,7 @@ class ChatJudgeTest {
     private ChatEndpoint endpoint(URI address, long tokens) {
         InstantSource clock = () -> Instant.ofEpochMilli(nowMillis);
         var transport = new ChatTransport(
-                address,
-                Optional.of("secret"),
-                Duration.ofSeconds(2),
-                Egress.DIRECT,
-                clock,
-                millis -> nowMillis += millis);
+                address, Optional.of("secret"), answerTimeout, Egress.DIRECT, clock, millis -> nowMillis += millis);
         return new ChatEndpoint(transport, "small", new DailyTokens(tokens, clock));
     }
 
@@ -168,7 +166,7 @@ class ChatJudgeTest {
                             List.of(down, wrong, address()),
                             "small",
                             Optional.of("from a file"),
-                            Duration.ofSeconds(2),
+                            answerTimeout,
                             Long.MAX_VALUE),
                     true);
             assertThat(judge.judge(BRIEF).choice()).isEqualTo(1);
@@ -212,6 +210,7 @@ class ChatJudgeTest {
     /** Its first bytes come at once and the rest does not. */
     @Test
     void whoStopsInTheMiddleOfAnAnswerIsGivenUp() {
+        answerTimeout = Duration.ofSeconds(2);
         var forever = new CountDownLatch(1);
         server.removeContext("/v1/chat/completions");
         server.createContext("/v1/chat/completions", exchange -> {
