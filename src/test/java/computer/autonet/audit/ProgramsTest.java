@@ -38,9 +38,9 @@ import computer.autonet.protocol.program.ProgramRequest;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.protocol.program.Run;
 import computer.autonet.protocol.program.TrainedModel;
+import computer.autonet.testkit.Recounted;
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -238,18 +238,8 @@ class ProgramsTest {
         eval(program, "Spawn('" + ProgramState.text(BlobId.of(LUA).hash()) + "', {})");
         assertThat(problem()).isEmpty();
 
-        assertThat(chainOf(new ExportFolder(temp.resolve("export")).log(program)))
+        assertThat(Recounted.programChain(new ExportFolder(temp.resolve("export")).log(program)))
                 .isEqualTo(state(program).next() + " " + state(program).chain().toHex());
-    }
-
-    /** How many messages a log has, and the chain over them, as the script says. */
-    static String chainOf(Path log) throws IOException, URISyntaxException {
-        Path script =
-                Path.of(ProgramsTest.class.getResource("/program_chain.py").toURI());
-        Process python = new ProcessBuilder("python3", script.toString(), log.toString())
-                .redirectErrorStream(true)
-                .start();
-        return new String(python.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip();
     }
 
     @Test

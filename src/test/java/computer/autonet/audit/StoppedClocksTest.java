@@ -16,6 +16,7 @@ import computer.autonet.protocol.process.Outcome;
 import computer.autonet.protocol.program.Letter;
 import computer.autonet.protocol.program.ProgramRequest;
 import computer.autonet.protocol.program.ProgramState;
+import computer.autonet.testkit.Recounted;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -93,7 +94,7 @@ class StoppedClocksTest {
         Path folder = temp.resolve("export");
         new Exporter(network, line -> {}).write(folder);
         assertThat(new Verifier(new ExportFolder(folder)).verify().problem()).isEmpty();
-        assertThat(ProgramsTest.chainOf(new ExportFolder(folder).log(program)))
+        assertThat(Recounted.programChain(new ExportFolder(folder).log(program)))
                 .endsWith(network.state(program, ProgramState.class).chain().toHex());
     }
 

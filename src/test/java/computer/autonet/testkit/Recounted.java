@@ -1,5 +1,7 @@
 package computer.autonet.testkit;
 
+import static org.junit.jupiter.api.Assumptions.abort;
+
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
@@ -7,7 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What the scripts of a stranger make of exports. */
+/** Runs the independent Python scripts that check exports, or skips the calling test if Python is missing. */
 public final class Recounted {
     private Recounted() {}
 
@@ -21,6 +23,11 @@ public final class Recounted {
         return run("/recount/digits.py", Stream.of(resource("/data/optdigits-1797.u8.gz"), export));
     }
 
+    /** The number of messages in a program's log, and their hash chain. */
+    public static String programChain(Path log) throws IOException, URISyntaxException {
+        return run("/program_chain.py", Stream.of(log)).strip();
+    }
+
     private static Path resource(String name) throws URISyntaxException {
         return Path.of(Recounted.class.getResource(name).toURI());
     }
@@ -29,7 +36,12 @@ public final class Recounted {
         List<String> command = Stream.concat(
                         Stream.of("python3", "-B", resource(script).toString()), arguments.map(Path::toString))
                 .toList();
-        Process python = new ProcessBuilder(command).redirectErrorStream(true).start();
+        Process python;
+        try {
+            python = new ProcessBuilder(command).redirectErrorStream(true).start();
+        } catch (IOException e) {
+            return abort("the independent check of exports needs Python: " + e.getMessage());
+        }
         return new String(python.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 }
