@@ -17,6 +17,7 @@ from zipfile import ZipFile
 
 CHECKOUT = Path(__file__).resolve().parents[3]
 README_HASHES = re.findall(r"(?m)^ +\d .* ([0-9a-f]{8})$", (CHECKOUT / "README.md").read_text())
+[GUIDE_SNIPPET] = re.findall(r"(?s)```python\n(.*?)```", (CHECKOUT / "docs/guides/train.md").read_text())
 NOBODY = 65534
 AS_USER = {"user": NOBODY, "group": NOBODY, "extra_groups": []} if os.geteuid() == 0 else {}
 # Root's own Python may be in a folder that others cannot read.
@@ -73,6 +74,10 @@ class Installed(unittest.TestCase):
 
     def test_the_version_and_the_commit_are_the_checkouts(self):
         self.assertEqual(self.user("autonet", "--version"), self.version)
+
+    def test_the_guides_snippet_prints_predictions(self):
+        shutil.copytree(CHECKOUT / "examples", self.home / "examples")
+        self.assertRegex(self.user("python", "-c", GUIDE_SNIPPET), r"(?s)Adelie.*Chinstrap")
 
     def test_later_commands_load_classes_from_the_archive(self):
         self.user("autonet", "--version", AUTONET_CLASS_ARCHIVE="")

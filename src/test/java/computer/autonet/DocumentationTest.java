@@ -1,7 +1,10 @@
 package computer.autonet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.testkit.Guide;
+import computer.autonet.testkit.GuidePage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,9 +22,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Relative links in the documentation resolve, and every page is listed in an index. */
 class DocumentationTest {
     private static final Path README = Path.of("README.md");
+    private static final Path INDEX = Path.of("docs/README.md");
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```$");
     private static final Pattern LINK = Pattern.compile("\\]\\((?![a-z]+:)([^)\\s]+)[^)]*\\)");
-    private static final Pattern FIGURE = Pattern.compile("-?\\d+[.,]\\d+(%| s\\b)?");
+    private static final Pattern FIGURE = Pattern.compile("-?\\d+([.,]\\d+)?(%| s\\b| MB)|-?\\d+[.,]\\d+");
+    private static final Pattern WORD = Pattern.compile("\\w\\S*");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ +(.+)$");
 
     @Test
@@ -36,11 +41,12 @@ class DocumentationTest {
     }
 
     @Test
-    void everyPageIsInTheReadmesTableOrItsFoldersIndex() throws IOException {
+    void everyPageIsInTheNearestIndex() throws IOException {
         List<String> missing = new ArrayList<>();
         for (Path page : pages()) {
             Path sibling = page.resolveSibling(README);
-            Path index = Files.exists(sibling) && !sibling.equals(page) ? sibling : README;
+            Path outer = page.equals(INDEX) ? README : INDEX;
+            Path index = Files.exists(sibling) && !sibling.equals(page) ? sibling : outer;
             boolean listed = prose(index)
                     .lines()
                     .filter(line -> line.startsWith("|"))
@@ -58,6 +64,28 @@ class DocumentationTest {
         String readme = prose(README);
         String table = readme.substring(readme.indexOf("## Figures"), readme.indexOf("## Limits"));
         assertThat(figures(table)).isNotEmpty().isSubsetOf(figures(prose(Path.of("docs/measurements.md"))));
+    }
+
+    @Test
+    void theReadmeAndTheGuidesStayShortAndLeaveOldVersionsToTheReference() throws IOException {
+        List<Path> entries = new ArrayList<>(List.of(README, Guide.WALKTHROUGH));
+        pages().stream().filter(page -> page.startsWith("docs/guides")).forEach(entries::add);
+        for (Path page : entries) {
+            assertThat(WORD.matcher(prose(page)).results().count())
+                    .as("words in %s: move details to a reference page", page)
+                    .isLessThanOrEqualTo(650);
+            assertThat(prose(page)).as("%s", page).doesNotContainIgnoringCase("rules version");
+        }
+        assertThat(links(prose(README))).as("list further pages in %s", INDEX).hasSizeLessThanOrEqualTo(12);
+    }
+
+    @Test
+    void aGuidesOutputMustBePrintedInWholeLinesAndInOrder() {
+        String page = "```text\nloss 0.5\n  ...\nsaved ... in model\n```\n";
+        new GuidePage(page).assertShows("round 1\nloss 0.5\nsaved a1 in model\n");
+        for (String printed : List.of("loss 0.55\nsaved a1 in model", "saved a1 in model\nloss 0.5", "")) {
+            assertThatThrownBy(() -> new GuidePage(page).assertShows(printed)).hasMessageContaining("missing");
+        }
     }
 
     private static List<String> figures(String text) {

@@ -41,6 +41,9 @@ class JavaExampleTest {
         assertThat(printed).matches("\\p{XDigit}{64} predicts Adelie\\R");
         assertThat(java.exitValue()).isZero();
         assertThat(Files.readString(Path.of("README.md"))).contains("  " + printed.substring(0, 8) + "\n\nresult ");
+        assertThat(Path.of("docs/guides/train.md"))
+                .content()
+                .contains("java -cp \"target/autonet.jar:target/lib/*\" examples/Penguins.java\n");
         assertThat(Files.readAllLines(example)).hasSizeLessThanOrEqualTo(10);
     }
 }

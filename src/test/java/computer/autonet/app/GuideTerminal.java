@@ -1,0 +1,101 @@
+package computer.autonet.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.testkit.Forked;
+import computer.autonet.testkit.Subprocess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Runs a guide's commands for one person, who has a home folder and an environment of their own. */
+class GuideTerminal implements AutoCloseable {
+    static final long SECONDS = 120;
+
+    private static final String PROGRAM = "(\\./)?autonet ";
+
+    /** Also the working directory. */
+    final Path home;
+
+    private final List<String> jvmFlags;
+    private final List<String> environment = new ArrayList<>(List.of("env"));
+    private final List<Forked> started = new ArrayList<>();
+    private final List<Forked> services = new ArrayList<>();
+
+    GuideTerminal(Path home, List<String> variables, List<String> jvmFlags) throws IOException {
+        this.home = Files.createDirectories(home);
+        this.jvmFlags = new ArrayList<>(jvmFlags);
+        this.jvmFlags.add("-Duser.home=" + home);
+        System.getenv().keySet().stream()
+                .filter(variable -> variable.matches("(?i)AUTONET_.*|.*_PROXY"))
+                .forEach(variable -> environment.add("--unset=" + variable));
+        environment.addAll(List.of(
+                "--chdir=" + home, "HOME=" + home, "AUTONET_GATEWAY_HOST=127.0.0.1", "AUTONET_OPERATOR_PORT=0"));
+        environment.addAll(variables);
+    }
+
+    /** Runs each line, and returns what the commands printed. A node or worker keeps running. */
+    final String type(String block) throws Exception {
+        var printed = new StringBuilder();
+        for (String line : block.lines().toList()) {
+            printed.append(run(line));
+        }
+        return printed.toString();
+    }
+
+    String run(String line) throws Exception {
+        if (line.matches(PROGRAM + "(node|worker) .*")) {
+            services.add(start(line));
+            // A worker is idle only after it has announced itself, which train checks.
+            service().await(line.contains("autonet node") ? "joined" : "idle", SECONDS);
+            return "";
+        }
+        if (line.matches(PROGRAM + ".*")) {
+            return finish(start(line));
+        }
+        if (line.startsWith("export ")) {
+            environment.add(line.substring("export ".length()));
+            return "";
+        }
+        assertThat(line).as("a command that a test may give to the shell").matches("(awk|mkdir|printf) .*");
+        return Subprocess.output(List.of("env", "--chdir=" + home, "sh", "-ec", line));
+    }
+
+    final Forked start(String line) throws IOException {
+        Forked command = Forked.start(
+                home.resolve("output-" + started.size()),
+                environment,
+                List.of(),
+                jvmFlags,
+                line.replaceFirst(PROGRAM, "").split(" ", -1));
+        started.add(command);
+        return command;
+    }
+
+    /** The running node or worker that was started last. */
+    final Forked service() {
+        return services.get(services.size() - 1);
+    }
+
+    /** Stops {@link #service()} as Ctrl-C does, and returns all that it printed. */
+    final String stopService() throws Exception {
+        service().terminate();
+        return finish(services.remove(services.size() - 1));
+    }
+
+    /** Waits for the command to succeed, and returns what it printed. */
+    static String finish(Forked command) throws Exception {
+        assertThat(command.status(SECONDS)).as(command.text()).isZero();
+        System.out.print(command.text());
+        return command.text();
+    }
+
+    @Override
+    public final void close() throws InterruptedException {
+        for (Forked process : started) {
+            process.close();
+        }
+    }
+}

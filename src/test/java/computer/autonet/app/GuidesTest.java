@@ -1,0 +1,130 @@
+package computer.autonet.app;
+
+import static computer.autonet.app.GuideTerminal.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.testkit.Forked;
+import computer.autonet.testkit.GuidePage;
+import computer.autonet.testkit.Local;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the commands of the README and of docs/guides, and compares the output that they show. {@link WalkthroughTest} has the operator's guide. */
+@Timeout(900)
+class GuidesTest {
+    private static final Path PENGUINS = Path.of("examples/penguins.csv");
+
+    @TempDir
+    Path home;
+
+    private int port;
+    private GuideTerminal terminal;
+
+    @BeforeEach
+    void prepare() throws IOException {
+        port = Local.freePort();
+        terminal = new GuideTerminal(home, List.of("AUTONET_GATEWAY_PORT=" + port), List.of());
+        Files.createDirectory(home.resolve("examples"));
+        Files.copy(PENGUINS, home.resolve(PENGUINS));
+    }
+
+    @AfterEach
+    void stop() throws InterruptedException {
+        terminal.close();
+    }
+
+    @Test
+    @Tag("integration")
+    void theReadmesCommandsPrintWhatItShows() throws Exception {
+        GuidePage page = read("README.md");
+        List<String> commands = page.commands().lines().toList();
+        assertThat(commands).hasSize(3).endsWith("./autonet test");
+
+        page.assertShows(terminal.type(commands.get(0)));
+        assertThat(terminal.type(commands.get(1))).contains("Adelie", "Chinstrap", "Gentoo");
+        page.assertFinished();
+    }
+
+    @Test
+    @Tag("models")
+    void theTrainingGuideEndsWithPredictionsAndAVerifiedModel() throws Exception {
+        GuidePage page = read("docs/guides/train.md");
+        assertThat(terminal.type(page.commands())).contains("bill_length_mm");
+        page.assertShows(terminal.type(page.commands()));
+        assertThat(home.resolve("model/report.html")).isNotEmptyFile();
+
+        terminal.type(page.commands());
+        assertThat(Files.readAllLines(home.resolve("data/predictions.csv")))
+                .hasSameSizeAs(Files.readAllLines(home.resolve("data/test.csv")))
+                .anyMatch(line -> line.contains("probability_Gentoo"));
+        assertThat(terminal.type(page.commands())).contains("reproduced true", "not shown");
+
+        // WheelsTest and JavaExampleTest run these two.
+        page.next("python");
+        page.next("sh");
+        page.assertFinished();
+    }
+
+    @Test
+    @Tag("faults")
+    @Tag("alone")
+    void theWorkersGuideEndsWithMoreThanTheGrantAndNoLockedStake() throws Exception {
+        GuidePage page = read("docs/guides/earn.md");
+        startNodeAndJoin(page);
+        terminal.type(page.commands());
+        terminal.service().await("withdrew", SECONDS);
+        page.assertShows(terminal.service().text());
+
+        String balance = terminal.type(page.commands()).replaceFirst("(?s).*?balance +([\\d.]+).*", "$1");
+        assertThat(Double.parseDouble(balance)).isGreaterThan(600);
+        assertThat(terminal.stopService()).doesNotContainPattern("(?m)^(locked|charged) ");
+        terminal.stopService();
+        page.assertFinished();
+    }
+
+    @Test
+    @Tag("faults")
+    void theFederationGuideGivesThreeMembersTheSameModel() throws Exception {
+        GuidePage page = read("docs/guides/federate.md");
+        startNodeAndJoin(page);
+        Files.writeString(home.resolve("data/study.conf"), page.next("properties"));
+        terminal.type(page.commands());
+        assertThat(terminal.type(page.commands())).contains("bill_length_mm");
+
+        List<Forked> members = new ArrayList<>();
+        for (String line : page.commands().lines().toList()) {
+            members.add(terminal.start(line));
+        }
+        for (Forked member : members) {
+            assertThat(GuideTerminal.finish(member)).contains("\nresult ", "\nhere ");
+        }
+        assertThat(home.resolve("data/north-model/model.safetensors"))
+                .hasSameBinaryContentAs(home.resolve("data/south-model/model.safetensors"))
+                .hasSameBinaryContentAs(home.resolve("data/west-model/model.safetensors"));
+
+        terminal.stopService();
+        assertThat(terminal.type(page.commands())).contains("Adelie", "Chinstrap", "Gentoo");
+        page.assertFinished();
+    }
+
+    private void startNodeAndJoin(GuidePage page) throws Exception {
+        terminal.type(page.commands());
+        assertThat(terminal.type(page.commands()))
+                .as("an invitation to loopback")
+                .contains("warning");
+        assertThat(terminal.type(page.commands())).as("the grant").contains("600");
+    }
+
+    private GuidePage read(String file) throws IOException {
+        return new GuidePage(Files.readString(Path.of(file)).replace("127.0.0.1:9090", "127.0.0.1:" + port));
+    }
+}
