@@ -7,7 +7,6 @@ import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
-import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -41,7 +40,6 @@ import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Profile;
 import computer.autonet.terminal.SignerOptions;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -199,7 +197,9 @@ public final class WorkerCommand implements Callable<Integer> {
         }
         var seen = new KnownCertificate(workDir);
         var past = new CertifiedPast(
-                seen.trusted(certificate, gateway), Timer.MACHINE::millis, new Findings(seen, console, ending.over()));
+                seen.trusted(certificate, gateway),
+                Timer.MACHINE::millis,
+                new WorkerFindings(gateway, seen, console, ending.over()));
         try (var outside = RemoteNode.connect(gateway, past.witness());
                 past) {
             var client = outside.client();
@@ -263,75 +263,6 @@ public final class WorkerCommand implements Callable<Integer> {
             }
         } finally {
             threads.shutdownNow();
-        }
-    }
-
-    /** CERT-12: who works for a node that shows another past earns nothing, and may sign what it is charged for. */
-    final class Findings implements CertifiedPast.Findings {
-        private static final String ASK_FOR_NEWER =
-                "get a newer checkpoint from a trusted source (committee show) and pass --certificate";
-
-        private final KnownCertificate seen;
-        private final ProfileCheckpoint profile = new ProfileCheckpoint(gateway);
-        private final Console console;
-        private final CompletableFuture<String> over;
-
-        Findings(KnownCertificate seen, Console console, CompletableFuture<String> over) {
-            this.seen = seen;
-            this.console = console;
-            this.over = over;
-        }
-
-        @Override
-        public void certified(Hash id) {
-            try {
-                seen.write(id);
-                profile.accept(id);
-            } catch (UserError e) {
-                over.completeExceptionally(e);
-            }
-        }
-
-        @Override
-        public void differs(String why) {
-            over.completeExceptionally(new UserError(
-                    "NODE_UNRELIABLE",
-                    "the node at " + gateway.address() + " does not match the validators' checkpoint: " + why,
-                    "work through another node (--gateway HOST:PORT)"));
-        }
-
-        @Override
-        public void lostTrack(String why) {
-            over.completeExceptionally(new UserError(
-                    "NODE_UNRELIABLE",
-                    "the node at " + gateway.address() + " may be serving a forged network: " + why,
-                    ASK_FOR_NEWER));
-        }
-
-        /** CERT-16: a halt of the committee looks the same, and work has to go on after it. */
-        @Override
-        public void unconfirmed(long sinceMillis, String why) {
-            Instant since = Instant.ofEpochSecond(sinceMillis / 1_000);
-            console.say(
-                    "unchecked",
-                    "what the node at " + gateway.address() + " has shown since " + since + " may be forged: " + why
-                            + "; if the network still produces checkpoints, " + ASK_FOR_NEWER
-                            + ", or use another --gateway",
-                    event -> event.with("since", since.toString()).with("why", why));
-        }
-
-        @Override
-        public void stale(String why, String remedy, boolean fatal) {
-            if (fatal) {
-                over.completeExceptionally(new UserError("CHECKPOINT_STALE", why, remedy));
-            } else {
-                console.say("stale", why + "; " + remedy, event -> event.with("why", why));
-            }
-        }
-
-        @Override
-        public void confirmed() {
-            console.say("checked", "checkpoints confirm the node's data again", event -> event);
         }
     }
 

@@ -1,16 +1,8 @@
 package computer.autonet.ml.data.dataset;
 
-import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
-import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamWriteFeature;
-import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.DataLimits;
@@ -26,7 +18,6 @@ import computer.autonet.ml.data.image.Resampling;
 import computer.autonet.ml.data.image.SampleRange;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.port.training.ExampleSchema;
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Collections;
@@ -56,29 +47,8 @@ public record Preprocessing(
         @OmittedIfNull @Nullable SortedMap<String, ColumnFormat> conventions,
         @OmittedIfNull @Nullable String encoding,
         @OmittedIfNull @Nullable ReaderRevision reader) {
-    /** The input type of a table that needs more than means, scales and exact categories. Scripts that know only those then fail. */
-    private static final String EXTENDED_TABLE = "extended-table";
-
-    /** Likewise for a table whose categories are known only by their hashes. */
-    private static final String HASHED_TABLE = "hashed-table";
-    /** Likewise for a table with ranks or label means. */
-    private static final String TREE_TABLE = "tree-table";
-
-    /** Likewise for images with a sample range. */
-    private static final String DEEP_IMAGE = "deep-image";
-
-    /** Likewise for images that are resized as a pretrained model expects. */
-    private static final String RESAMPLED_IMAGE = "resampled-image";
-
     /** Its name among a manifest's preprocessing files. */
     public static final String FILE = "preprocessing.json";
-
-    /** Jackson's own double writer is used because {@code Double.toString} differs between JDK 17 and later ones. */
-    private static final ObjectMapper JSON = JsonMapper.builder()
-            .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
-            .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
-            .defaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
-            .build();
 
     public Preprocessing(InputEncoding input, TargetEncoding target) {
         this(input, target, null, null);
@@ -98,14 +68,15 @@ public record Preprocessing(
         @JsonSubTypes.Type(
                 value = TableInput.class,
                 name = "table",
-                names = {EXTENDED_TABLE, HASHED_TABLE, TREE_TABLE}),
+                names = {PreprocessingJson.EXTENDED_TABLE, PreprocessingJson.HASHED_TABLE, PreprocessingJson.TREE_TABLE
+                }),
         @JsonSubTypes.Type(value = TextInput.class, name = "text"),
         @JsonSubTypes.Type(value = TextTableInput.class, name = "text-and-table"),
         @JsonSubTypes.Type(value = CorpusInput.class, name = "corpus"),
         @JsonSubTypes.Type(
                 value = ImageInput.class,
                 name = "image",
-                names = {DEEP_IMAGE, RESAMPLED_IMAGE})
+                names = {PreprocessingJson.DEEP_IMAGE, PreprocessingJson.RESAMPLED_IMAGE})
     })
     public sealed interface InputEncoding {
         ExampleSchema.Input schema();
@@ -387,13 +358,6 @@ public record Preprocessing(
             this(size, null);
         }
 
-        private String type() {
-            if (resampling != null) {
-                return RESAMPLED_IMAGE;
-            }
-            return range == null ? "image" : DEEP_IMAGE;
-        }
-
         @Override
         public ExampleSchema.Pixels schema() {
             return new ExampleSchema.Pixels(size.channels(), size.height(), size.width());
@@ -546,47 +510,17 @@ public record Preprocessing(
     }
 
     public JsonNode toJson() {
-        ObjectNode json = JSON.valueToTree(this);
-        if (input instanceof TableInput table) {
-            boolean extended = labelAdjustment().offset() != null
-                    || table.numeric().stream()
-                            .anyMatch(column -> column.adjustment() != null || column.cycles() != null)
-                    || table.categorical().stream()
-                            .anyMatch(column -> format(column.column()).respelled());
-            String type = extended ? EXTENDED_TABLE : "table";
-            boolean hashed = table.categorical().stream().anyMatch(CategoricalColumn::hasBuckets);
-            boolean forTrees = table.numeric().stream().anyMatch(column -> column.ranks() != null)
-                    || table.categorical().stream().anyMatch(column -> column.means() != null);
-            json.withObjectProperty("input").put("type", hashed ? HASHED_TABLE : forTrees ? TREE_TABLE : type);
-        } else if (input instanceof TextTableInput) {
-            json.withObjectProperty("input").withObjectProperty("table").put("type", EXTENDED_TABLE);
-        } else if (input instanceof ImageInput image) {
-            json.withObjectProperty("input").put("type", image.type());
-        }
-        return json;
+        return PreprocessingJson.tree(this);
     }
 
     /** The canonical JSON. */
     public byte[] toBytes() {
-        try {
-            return JSON.writeValueAsBytes(toJson());
-        } catch (JsonProcessingException e) {
-            throw new IllegalStateException("preprocessing always has a JSON form", e);
-        }
+        return PreprocessingJson.write(this);
     }
 
     /** Reads it from a manifest's preprocessing files, which may come from a stranger. */
     public static Preprocessing from(Map<String, byte[]> files) {
-        try {
-            return Optional.ofNullable(JSON.readValue(files.getOrDefault(FILE, new byte[0]), Preprocessing.class))
-                    .orElseThrow(() -> new IOException("null"));
-        } catch (IOException e) {
-            throw new DataException(
-                    Reason.MODEL_MALFORMED,
-                    "the model's preprocessing is missing, damaged or from a later version",
-                    "fetch the model again, or upgrade Autonet",
-                    e);
-        }
+        return PreprocessingJson.read(files.getOrDefault(FILE, new byte[0]));
     }
 
     static Map<String, Integer> indexOf(List<String> values) {
