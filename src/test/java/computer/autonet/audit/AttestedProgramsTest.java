@@ -177,7 +177,7 @@ class AttestedProgramsTest {
         var gift = new Answer(1, "", Bytes.of(new byte[] {'{', '}'}), false, List.of(), List.of());
         var forged = new Input.Computed(
                 new ProgramRequest.Computed(1, List.of(gift), state(program).root(), Optional.empty()));
-        assertThat(network.offer(program, forged)).isInstanceOf(Outcome.Record.class);
+        assertThat(network.handle(program, forged)).isInstanceOf(Outcome.Record.class);
         ClaimedResults.Checked checked =
                 new ClaimedResults(network, program).next(state -> true).orElseThrow();
         assertThat(checked.agrees()).isFalse();
@@ -187,7 +187,7 @@ class AttestedProgramsTest {
         assertThat(network.offer(Claim.attest(CAROL, program.hash(), checked.slot(), checked.digest())
                         .raw()))
                 .isInstanceOf(Outcome.Record.class);
-        assertThat(network.offer(program, forged)).as("the same once more").isInstanceOf(Outcome.Stale.class);
+        assertThat(network.handle(program, forged)).as("the same once more").isInstanceOf(Outcome.Stale.class);
         // An honest host takes over.
         network.settle();
         assertThat(state(program).answered()).isEqualTo(1);
@@ -205,7 +205,7 @@ class AttestedProgramsTest {
         var gift = new Answer(1, "", Bytes.of(new byte[] {'{', '}'}), false, List.of(), List.of());
         var forged =
                 new ProgramRequest.Computed(1, List.of(gift), state(program).root(), Optional.empty());
-        network.offer(program, new Input.Computed(forged));
+        network.handle(program, new Input.Computed(forged));
         attest(BOB, program, forged.digest());
         attest(CAROL, program, forged.digest());
         assertThat(state(program).answered()).isEqualTo(2);
@@ -238,7 +238,7 @@ class AttestedProgramsTest {
     private void lie(ProcessId program) {
         var gift = new Answer(1, "", Bytes.of(new byte[] {'{', '}'}), false, List.of(), List.of());
         var forged = new ProgramRequest.Computed(0, List.of(gift), Hash.digest("gift"), Optional.empty());
-        assertThat(network.offer(program, new Input.Computed(forged))).isInstanceOf(Outcome.Record.class);
+        assertThat(network.handle(program, new Input.Computed(forged))).isInstanceOf(Outcome.Record.class);
     }
 
     private Hash claimed(ProcessId program) {

@@ -61,7 +61,7 @@ class LongLogTest {
                 for (long slot = fromSlot; slot < ENTRIES && !LogSource.isFull(part); slot++) {
                     var declare = new SolverCommand.Declare((int) (1 + slot % 2), projects);
                     part.add(network.submit(key, solver, declare).stored());
-                    network.log(solver).clear();
+                    network.host(solver).journal.clear();
                 }
             }
             return part;
@@ -93,7 +93,7 @@ class LongLogTest {
         private static void forge(KernelNetwork network, ProcessId source, Path folder) throws IOException {
             ProcessId receiver = network.account(KernelNetwork.key("receiver"));
             var asked = new Payload.Ask(new AccountCommand.Transfer(source.hash(), Amount.ofTokens(1)));
-            network.offer(
+            network.handle(
                     receiver,
                     new Input.FromProcess(source, ENTRIES - 1, 0, network.nowMillis, Hash.digest("made up"), 1, asked));
             byte[] entry = network.log(receiver).get(0).stored().toArray();

@@ -32,6 +32,7 @@ import computer.autonet.protocol.program.Post;
 import computer.autonet.protocol.program.ProgramEvent;
 import computer.autonet.protocol.program.ProgramRequest;
 import computer.autonet.protocol.program.ProgramState;
+import computer.autonet.testkit.ManualLedger.Undelivered;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -101,7 +102,7 @@ class PayingProgramsTest {
                         ? Answer.failed(1, "TRAPPED")
                         : new Answer(1, "", Bytes.of(new byte[] {'{', '}'}), false, posts, List.of()));
         var result = new ProgramRequest.Computed(state.answered(), answers, state.root(), Optional.empty());
-        assertThat(network.offer(program, new Input.Computed(result))).isInstanceOf(Outcome.Record.class);
+        assertThat(network.handle(program, new Input.Computed(result))).isInstanceOf(Outcome.Record.class);
     }
 
     private boolean waits(ProcessId program) {
@@ -112,14 +113,14 @@ class PayingProgramsTest {
     /** Between two processes messages keep their order, and all others may overtake one another. */
     private void deliver(SplittableRandom random) {
         Set<List<ProcessId>> ways = new HashSet<>();
-        List<KernelNetwork.Undelivered> first = network.underWay.stream()
+        List<Undelivered> first = network.underWay.stream()
                 .filter(next -> ways.add(List.of(next.message().source(), next.receiver())))
                 .toList();
-        KernelNetwork.Undelivered next = first.get(random.nextInt(first.size()));
+        Undelivered next = first.get(random.nextInt(first.size()));
         network.underWay.remove(next);
-        assertThat(network.offer(next.receiver(), next.message())).isInstanceOf(Outcome.Record.class);
+        assertThat(network.handle(next.receiver(), next.message())).isInstanceOf(Outcome.Record.class);
         if (random.nextInt(3) == 0) {
-            assertThat(network.offer(next.receiver(), next.message())).isInstanceOf(Outcome.Redelivered.class);
+            assertThat(network.handle(next.receiver(), next.message())).isInstanceOf(Outcome.Redelivered.class);
         }
     }
 
@@ -140,7 +141,7 @@ class PayingProgramsTest {
                 sum = sum.plus(network.state(process, AccountState.class).total());
             }
         }
-        for (KernelNetwork.Undelivered next : network.underWay) {
+        for (Undelivered next : network.underWay) {
             if (next.message().payload().command() instanceof AccountCommand.Credit credit) {
                 sum = sum.plus(credit.amount());
             }

@@ -292,7 +292,7 @@ class ProgramsTest {
                 1,
                 new Payload.Ask(
                         new ProgramRequest.Deliver(new Post(program.hash(), Bytes.EMPTY, List.of(), Bytes.EMPTY))));
-        assertThat(network.offer(program, letter)).isInstanceOf(Outcome.Early.class);
+        assertThat(network.handle(program, letter)).isInstanceOf(Outcome.Early.class);
         network.settle();
         assertThat(state(program).answered()).isEqualTo(1_001);
         assertThat(eval(program, "return #Inbox")).contains("1000");

@@ -16,7 +16,7 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.process.Outcome;
 import computer.autonet.testkit.FirstGenesis;
-import computer.autonet.testkit.MemoryProcesses;
+import computer.autonet.testkit.ManualLedger;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -35,15 +35,15 @@ class ReplicaTest {
             ProcessId.owned(Kind.ACCOUNT, GENESIS.networkId(), ADA.identity().address());
     private static final long NOW = 1_700_000_000_000L;
 
-    private final MemoryProcesses processes = new MemoryProcesses(GENESIS);
+    private final ManualLedger ledger = new ManualLedger(GENESIS);
 
     private SealedEntry transfer(long nonce) {
         var command = new AccountCommand.Transfer(Hash.digest("bob"), Amount.parseTokens("1"));
         var raw = MessageCodec.sign(ADA, GENESIS.networkId(), ACCOUNT, command, nonce, NOW + 60_000)
                 .raw();
-        var accepted = (MessageCodec.Accepted) MessageCodec.parse(raw);
-        assertThat(processes.submit(ACCOUNT, accepted.input())).isInstanceOf(Outcome.Known.class);
-        return processes.log(ACCOUNT).get((int) nonce - 1);
+        assertThat(ledger.offer(raw)).isInstanceOf(Outcome.Record.class);
+        ledger.settle();
+        return ledger.log(ACCOUNT).get((int) nonce - 1);
     }
 
     @Test
@@ -54,7 +54,7 @@ class ReplicaTest {
         assertThat(replica.take(transfer(2))).isTrue();
         assertThat(replica.take(first)).isFalse();
         assertThat(replica.nextSlot()).isEqualTo(2);
-        assertThat(replica.state()).isEqualTo(processes.state(ACCOUNT).domain());
+        assertThat(replica.state()).isEqualTo(ledger.process(ACCOUNT).domain());
     }
 
     @Test

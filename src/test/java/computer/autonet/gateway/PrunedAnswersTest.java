@@ -54,11 +54,11 @@ class PrunedAnswersTest {
         ProcessId program = ((MessageCodec.Accepted) MessageCodec.parse(spawn)).target(network.genesis.networkId());
         for (int number = 1; number < MESSAGES; number++) {
             network.nowMillis += 1_000;
-            network.offer(program, new Input.Tick(network.nowMillis));
+            network.handle(program, new Input.Tick(network.nowMillis));
             if (number % 2 == 1) {
                 var result = new ProgramRequest.Computed(
                         number - 1, List.of(answer(number - 1), answer(number)), Hash.digest(), Optional.empty());
-                assertThat(network.offer(program, new Input.Computed(result))).isInstanceOf(Outcome.Record.class);
+                assertThat(network.handle(program, new Input.Computed(result))).isInstanceOf(Outcome.Record.class);
             }
         }
         return program;
@@ -75,7 +75,7 @@ class PrunedAnswersTest {
         ProcessId program = run(network);
         assertThat(network.state(program, ProgramState.class).answers()).hasSize(rows);
         var repeated = new ProgramRequest.Computed(0, List.of(answer(0)), Hash.digest(), Optional.empty());
-        assertThat(network.offer(program, new Input.Computed(repeated))).isInstanceOf(Outcome.Stale.class);
+        assertThat(network.handle(program, new Input.Computed(repeated))).isInstanceOf(Outcome.Stale.class);
 
         ProcessState<?> state =
                 new LogCursor(network, network.genesis, program).advance(Long.MAX_VALUE, (before, entry) -> {});

@@ -4,13 +4,11 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
-import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.codec.GenesisCodec;
+import computer.autonet.client.GatewayApi;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.KindCodec;
-import computer.autonet.codec.LawCodec;
 import computer.autonet.codec.MessageCodec;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.codec.StateProof;
@@ -18,18 +16,13 @@ import computer.autonet.port.Evaluators;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Input;
-import computer.autonet.protocol.process.Kernel;
 import computer.autonet.protocol.process.Outcome;
 import computer.autonet.protocol.process.ProcessState;
-import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.program.Answer;
 import computer.autonet.protocol.program.ProgramEvent;
 import computer.autonet.protocol.program.ProgramRequest;
 import computer.autonet.protocol.program.Results;
-import computer.autonet.service.local.DirectListing;
-import computer.autonet.v1.AccountState;
 import computer.autonet.v1.AggregatorState;
-import computer.autonet.v1.CoordinatorState;
 import computer.autonet.v1.FindIdentityRequest;
 import computer.autonet.v1.FindIdentityResponse;
 import computer.autonet.v1.GatewayService;
@@ -87,7 +80,6 @@ import computer.autonet.v1.NumberedAnswer;
 import computer.autonet.v1.OutlineBlobRequest;
 import computer.autonet.v1.OutlineBlobResponse;
 import computer.autonet.v1.ProgramAnswer;
-import computer.autonet.v1.ProjectState;
 import computer.autonet.v1.ProlongBlobRequest;
 import computer.autonet.v1.ProlongBlobResponse;
 import computer.autonet.v1.PutBlobRequest;
@@ -100,7 +92,6 @@ import computer.autonet.v1.RepairBlobRequest;
 import computer.autonet.v1.RepairBlobResponse;
 import computer.autonet.v1.RouteKeyRequest;
 import computer.autonet.v1.RouteKeyResponse;
-import computer.autonet.v1.SolverState;
 import computer.autonet.v1.StatBlobRequest;
 import computer.autonet.v1.StatBlobResponse;
 import computer.autonet.v1.SubmitAllRequest;
@@ -115,36 +106,65 @@ import computer.autonet.v1.WatchResponse;
 import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.grpc.GrpcServiceException;
 import org.apache.pekko.stream.Materializer;
+import org.apache.pekko.stream.javadsl.JavaFlowSupport;
 import org.apache.pekko.stream.javadsl.Source;
 
-/** A whole network in memory: the real rules and codecs behind the gateway's interface, and a clock that a test moves. */
+/**
+ * A {@link ManualLedger} behind the gateway's service interface, for clients on any thread. Everything that follows from a command has
+ * happened when its receipt arrives.
+ */
 public final class InMemoryNetwork implements GatewayService {
-    private final Genesis genesis;
-    private final MemoryProcesses processes;
+    private final ManualLedger ledger;
+    private final GatewayApi gateway;
     private final MemoryWatches watches;
     private final MemoryBlobs blobs;
-    private final DirectListing listing;
     private final MemoryModels models = new MemoryModels();
     private volatile Runnable onEntry = () -> {};
+    private long entries;
 
     public InMemoryNetwork(Genesis genesis, Materializer materializer) {
-        this.genesis = genesis;
-        blobs = new MemoryBlobs(materializer);
-        processes = new MemoryProcesses(genesis, blobs.shelf());
-        watches = new MemoryWatches(processes);
-        listing = new DirectListing(processes::changes, id -> Optional.of(processes.state(id)));
-        processes.onLogged(entry -> {
+        ledger = new ManualLedger(genesis);
+        gateway = new SettlingGateway().api();
+        blobs = new MemoryBlobs(ledger.blobs, materializer);
+        watches = new MemoryWatches(ledger);
+        ledger.onEntry(entry -> {
+            entries++;
             var unused = CompletableFuture.runAsync(onEntry);
             watches.logged(entry);
         });
+    }
+
+    /** Serves no blobs: {@link MemoryBlobs} does, with the faults that tests need. */
+    private final class SettlingGateway extends ManualGateway {
+        SettlingGateway() {
+            super(ledger, Map.of());
+        }
+
+        @Override
+        protected Optional<Outcome> offer(ProcessId target, Input input) {
+            if (!MessageCodec.verify(((Input.Signed) input).raw())) {
+                throw new IllegalStateException("a client of ours sent a bad signature");
+            }
+            Optional<Outcome> outcome = super.offer(target, input);
+            ledger.settle();
+            return outcome;
+        }
+    }
+
+    private <T> T locked(Supplier<T> action) {
+        synchronized (ledger) {
+            return action.get();
+        }
     }
 
     /** Runs at once, on a thread of its own, whenever an entry has been logged. */
@@ -154,29 +174,31 @@ public final class InMemoryNetwork implements GatewayService {
 
     /** How many entries all logs have. */
     public long entries() {
-        return processes.entries();
+        return locked(() -> entries);
     }
 
     public List<SealedEntry> log(ProcessId id) {
-        return processes.log(id);
+        return locked(() -> ledger.log(id));
     }
 
     public Object state(ProcessId id) {
-        return processes.state(id).domain();
+        return locked(() -> ledger.process(id).domain());
     }
 
     public List<ProcessId> processes() {
-        return processes.ids();
+        return locked(ledger::processes);
     }
 
     /** Moves the clock to the next deadline of any process and lets it act; false if there is none. */
     public boolean tickNext() {
-        return processes.tickNext();
+        return locked(ledger::tickNext);
     }
 
     /** Moves the clock on. */
     public void pass(long millis) {
-        processes.pass(millis);
+        synchronized (ledger) {
+            ledger.skip(millis);
+        }
     }
 
     /** How many watches are open. */
@@ -230,43 +252,14 @@ public final class InMemoryNetwork implements GatewayService {
 
     @Override
     public CompletionStage<GetNetworkResponse> getNetwork(GetNetworkRequest in) {
-        return CompletableFuture.completedFuture(GetNetworkResponse.newBuilder()
-                .setNetworkId(Ids.bytes(genesis.networkId()))
-                .setName(genesis.name())
-                .setLuaModule(Ids.bytes(Evaluators.library("lua").orElseThrow().hash()))
-                .setTimeDivisor(genesis.timeDivisor())
-                .setLaw(LawCodec.toProto(genesis.law()))
-                .setTreasury(Ids.bytes(genesis.treasury().address()))
-                .setNowMillis(processes.nowMillis())
-                .setGenesis(ByteString.copyFromUtf8(GenesisCodec.toJson(genesis)))
-                .build());
+        ByteString lua = Ids.bytes(Evaluators.library("lua").orElseThrow().hash());
+        return gateway.getNetwork(in)
+                .thenApply(network -> network.toBuilder().setLuaModule(lua).build());
     }
 
     @Override
     public CompletionStage<SubmitResponse> submit(SubmitRequest in) {
-        Bytes raw = Ids.bytes(in.getMessage());
-        MessageCodec.Parsed parsed = MessageCodec.parse(raw, genesis.networkId());
-        if (parsed instanceof MessageCodec.Refused refused) {
-            return CompletableFuture.failedFuture(RefusedCall.of(refused.refusal()));
-        }
-        var accepted = (MessageCodec.Accepted) parsed;
-        if (!MessageCodec.verify(raw)) {
-            throw new IllegalStateException("a client of ours sent a bad signature");
-        }
-        Outcome outcome = processes.submit(accepted.target(genesis.networkId()), accepted.input());
-        if (outcome instanceof Outcome.Refused refused) {
-            return CompletableFuture.failedFuture(RefusedCall.of(refused.refusal()));
-        }
-        Receipt receipt = ((Outcome.Known) outcome).receipt();
-        return CompletableFuture.completedFuture(SubmitResponse.newBuilder()
-                .setReceipt(computer.autonet.v1.Receipt.newBuilder()
-                        .setProcess(Ids.toProto(receipt.process()))
-                        .setSlot(receipt.slot())
-                        .setTimestampMillis(receipt.timestampMillis())
-                        .setEntryHash(Ids.bytes(receipt.entryHash()))
-                        .addAllCreated(
-                                receipt.created().stream().map(Ids::toProto).toList()))
-                .build());
+        return gateway.submit(in);
     }
 
     @Override
@@ -276,10 +269,7 @@ public final class InMemoryNetwork implements GatewayService {
 
     @Override
     public CompletionStage<GetNonceResponse> getNonce(GetNonceRequest in) {
-        long last = Kernel.lastNonce(
-                processes.state(Ids.fromProto(in.getProcess())), new Identity(Ids.hash(in.getSender())));
-        return CompletableFuture.completedFuture(
-                GetNonceResponse.newBuilder().setNextNonce(last + 1).build());
+        return gateway.getNonce(in);
     }
 
     /** It has no nodes. */
@@ -292,7 +282,7 @@ public final class InMemoryNetwork implements GatewayService {
     private List<NumberedAnswer> answers(ProcessId program) {
         List<NumberedAnswer> answers = new ArrayList<>();
         var results = new Results();
-        for (SealedEntry entry : processes.log(program)) {
+        for (SealedEntry entry : log(program)) {
             Optional<ProgramRequest.Computed> result = results.with(entry.draft());
             if (result.isPresent()) {
                 for (Answer answer : result.get().answers()) {
@@ -317,7 +307,7 @@ public final class InMemoryNetwork implements GatewayService {
         ProcessId program = Ids.fromProto(in.getProgram());
         long number = in.getMessage().isEmpty()
                 ? in.getNumber()
-                : processes.log(program).stream()
+                : log(program).stream()
                         .filter(entry -> entry.draft().input() instanceof Input.Signed signed
                                 && signed.id().equals(Ids.hash(in.getMessage())))
                         .flatMap(entry -> entry.draft().events().stream())
@@ -341,30 +331,25 @@ public final class InMemoryNetwork implements GatewayService {
 
     @Override
     public CompletionStage<TryMessageResponse> tryMessage(TryMessageRequest in) {
-        return CompletableFuture.completedFuture(TryMessageResponse.newBuilder()
-                .setReplyBytes(
-                        Ids.bytes(processes.consult(Ids.fromProto(in.getProgram()), Ids.bytes(in.getMessageBytes()))))
-                .build());
+        Bytes reply = locked(() -> ledger.consult(Ids.fromProto(in.getProgram()), Ids.bytes(in.getMessageBytes())));
+        return CompletableFuture.completedFuture(
+                TryMessageResponse.newBuilder().setReplyBytes(Ids.bytes(reply)).build());
     }
 
     @Override
     public CompletionStage<GetCertifiedStateResponse> getCertifiedState(GetCertifiedStateRequest request) {
-        return CompletableFuture.completedFuture(GetCertifiedStateResponse.getDefaultInstance());
+        return gateway.getCertifiedState(request);
     }
 
     @Override
     public CompletionStage<GetProofResponse> getProof(GetProofRequest in) {
-        ProcessState<?> state = processes.state(Ids.fromProto(in.getProcess()));
+        ProcessState<?> state = locked(() -> ledger.process(Ids.fromProto(in.getProcess())));
         StateProof proof = in.getTable().isEmpty()
                 ? StateProof.of(state)
                 : StateProof.of(state, in.getTable(), Ids.bytes(in.getKey())).orElseThrow();
         return CompletableFuture.completedFuture(GetProofResponse.newBuilder()
                 .setProof(Ids.bytes(proof.encode()))
                 .build());
-    }
-
-    private ProcessState<?> owned(Kind kind, ByteString owner) {
-        return processes.state(ProcessId.owned(kind, genesis.networkId(), Ids.hash(owner)));
     }
 
     private static Head head(ProcessState<?> state) {
@@ -381,34 +366,22 @@ public final class InMemoryNetwork implements GatewayService {
 
     @Override
     public CompletionStage<GetProcessResponse> getProcess(GetProcessRequest in) {
-        ProcessState<?> state = processes.state(Ids.fromProto(in.getProcess()));
-        return CompletableFuture.completedFuture(GetProcessResponse.newBuilder()
-                .setHead(head(state))
-                .setState(domain(state).toByteString())
-                .build());
+        return gateway.getProcess(in);
     }
 
     @Override
     public CompletionStage<GetAccountResponse> getAccount(GetAccountRequest in) {
-        ProcessState<?> state = owned(Kind.ACCOUNT, in.getOwner());
-        return CompletableFuture.completedFuture(GetAccountResponse.newBuilder()
-                .setHead(head(state))
-                .setAccount((AccountState) domain(state))
-                .build());
+        return gateway.getAccount(in);
     }
 
     @Override
     public CompletionStage<GetProjectResponse> getProject(GetProjectRequest in) {
-        ProcessState<?> state = processes.state(Ids.fromProto(in.getProject()));
-        return CompletableFuture.completedFuture(GetProjectResponse.newBuilder()
-                .setHead(head(state))
-                .setProject((ProjectState) domain(state))
-                .build());
+        return gateway.getProject(in);
     }
 
     @Override
     public CompletionStage<GetTaskResponse> getTask(GetTaskRequest in) {
-        ProcessState<?> state = processes.state(Ids.fromProto(in.getTask()));
+        ProcessState<?> state = locked(() -> ledger.process(Ids.fromProto(in.getTask())));
         return CompletableFuture.completedFuture(GetTaskResponse.newBuilder()
                 .setHead(head(state))
                 .setTask((TaskState) domain(state))
@@ -417,25 +390,18 @@ public final class InMemoryNetwork implements GatewayService {
 
     @Override
     public CompletionStage<GetSolverResponse> getSolver(GetSolverRequest in) {
-        ProcessState<?> state = owned(Kind.SOLVER, in.getOwner());
-        return CompletableFuture.completedFuture(GetSolverResponse.newBuilder()
-                .setHead(head(state))
-                .setSolver((SolverState) domain(state))
-                .build());
+        return gateway.getSolver(in);
     }
 
     @Override
     public CompletionStage<GetCoordinatorResponse> getCoordinator(GetCoordinatorRequest in) {
-        ProcessState<?> state = owned(Kind.COORDINATOR, in.getOwner());
-        return CompletableFuture.completedFuture(GetCoordinatorResponse.newBuilder()
-                .setHead(head(state))
-                .setCoordinator((CoordinatorState) domain(state))
-                .build());
+        return gateway.getCoordinator(in);
     }
 
     @Override
     public CompletionStage<GetAggregatorResponse> getAggregator(GetAggregatorRequest in) {
-        ProcessState<?> state = owned(Kind.AGGREGATOR, in.getProject().getHash());
+        ProcessState<?> state = locked(() -> ledger.process(
+                ledger.owned(Kind.AGGREGATOR, Ids.hash(in.getProject().getHash()))));
         return CompletableFuture.completedFuture(GetAggregatorResponse.newBuilder()
                 .setHead(head(state))
                 .setAggregator((AggregatorState) domain(state))
@@ -495,7 +461,7 @@ public final class InMemoryNetwork implements GatewayService {
 
     @Override
     public CompletionStage<GetOverlayResponse> getOverlay(GetOverlayRequest in) {
-        return CompletableFuture.completedFuture(GetOverlayResponse.getDefaultInstance());
+        return gateway.getOverlay(in);
     }
 
     @Override
@@ -529,17 +495,12 @@ public final class InMemoryNetwork implements GatewayService {
 
     @Override
     public Source<ReadEntriesResponse, NotUsed> readEntries(ReadEntriesRequest in) {
-        return Source.from(processes.log(Ids.fromProto(in.getProcess())).stream()
-                .skip(in.getFromSlot())
-                .map(entry -> ReadEntriesResponse.newBuilder()
-                        .setEntry(Ids.bytes(entry.stored()))
-                        .build())
-                .toList());
+        return JavaFlowSupport.Source.fromPublisher(gateway.readEntries(in));
     }
 
     @Override
     public Source<ListProcessesResponse, NotUsed> listProcesses(ListProcessesRequest in) {
-        return Source.from(listing.answer(in));
+        return JavaFlowSupport.Source.fromPublisher(locked(() -> gateway.listProcesses(in)));
     }
 
     /** It has no project index, like the gRPC gateway of an earlier release. */

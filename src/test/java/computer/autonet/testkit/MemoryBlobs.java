@@ -2,12 +2,10 @@ package computer.autonet.testkit;
 
 import com.google.protobuf.ByteString;
 import computer.autonet.base.BlobId;
-import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Tables;
 import computer.autonet.codec.Ids;
 import computer.autonet.gateway.Problem;
-import computer.autonet.port.Evaluator;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.storage.Layout;
@@ -21,7 +19,6 @@ import computer.autonet.v1.PutBlobResponse;
 import io.grpc.Status;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,44 +34,28 @@ import org.apache.pekko.stream.javadsl.Source;
 final class MemoryBlobs {
     private static final int CHUNK = 64 * 1024;
 
-    private final Map<Hash, byte[]> blobs = new ConcurrentHashMap<>();
+    private final Map<BlobId, byte[]> blobs;
     private final Materializer materializer;
     private final AtomicLong sent = new AtomicLong();
     private final Set<Hash> keptBack = ConcurrentHashMap.newKeySet();
     private volatile Predicate<Hash> full = blob -> false;
     private volatile Consumer<Hash> uploads = blob -> {};
 
-    MemoryBlobs(Materializer materializer) {
+    MemoryBlobs(Map<BlobId, byte[]> blobs, Materializer materializer) {
+        this.blobs = blobs;
         this.materializer = materializer;
     }
 
-    /** For processes' computations. */
-    Evaluator.Shelf shelf() {
-        return new Evaluator.Shelf() {
-            @Override
-            public Optional<Bytes> blob(BlobId id) {
-                return Optional.ofNullable(blobs.get(id.hash())).map(Bytes::of);
-            }
-
-            @Override
-            public BlobId keep(Bytes content) {
-                BlobId id = BlobId.of(content.toArray());
-                blobs.put(id.hash(), content.toArray());
-                return id;
-            }
-        };
-    }
-
     byte[] at(Hash id) {
-        return Tables.at(blobs, id);
+        return Tables.at(blobs, new BlobId(id));
     }
 
     void keep(Hash id, byte[] content) {
-        blobs.put(id, content);
+        blobs.put(new BlobId(id), content);
     }
 
     void forget(Hash id) {
-        blobs.remove(id);
+        blobs.remove(new BlobId(id));
     }
 
     /** How many bytes readers took. */
@@ -101,7 +82,7 @@ final class MemoryBlobs {
                 .thenApply(all -> {
                     Hash id = Hash.digest(all.toByteArray());
                     uploads.accept(id);
-                    blobs.put(id, all.toByteArray());
+                    keep(id, all.toByteArray());
                     return PutBlobResponse.newBuilder()
                             .setId(Ids.bytes(id))
                             .setSize(all.size())
@@ -122,12 +103,12 @@ final class MemoryBlobs {
 
     Source<GetBlobResponse, NotUsed> get(GetBlobRequest in) {
         if (full.test(Ids.hash(in.getId()))) {
-            return Source.failed(RefusedCall.of(new Refusal(Code.FULL, "too much is being sent", "repeat later")));
+            return Source.failed(Problem.of(new Refusal(Code.FULL, "too much is being sent", "repeat later")));
         }
         if (keptBack.contains(Ids.hash(in.getId()))) {
             return Source.failed(Problem.unavailable("not all other nodes answer", "ask again in some seconds"));
         }
-        byte[] content = blobs.get(Ids.hash(in.getId()));
+        byte[] content = blobs.get(new BlobId(Ids.hash(in.getId())));
         if (content == null) {
             return Source.failed(Problem.of(Status.Code.NOT_FOUND, "NO_SUCH_BLOB", "no such blob", "check the id"));
         }

@@ -4,6 +4,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.SealedEntry;
+import computer.autonet.gateway.Problem;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.v1.WatchRequest;
@@ -24,19 +25,19 @@ import org.apache.pekko.stream.javadsl.Source;
 /**
  * Those who follow logs of a network in memory, and which of them have an entry still to take.
  *
- * <p>The processes' lock is theirs too: else an entry could be logged between a look at the log and the wait for it, or
+ * <p>The ledger's lock is theirs too: else an entry could be logged between a look at the log and the wait for it, or
  * be counted while nobody is behind yet.
  */
 final class MemoryWatches {
-    private final MemoryProcesses processes;
+    private final ManualLedger ledger;
     private final Map<Place, List<Waiting>> waiting = new HashMap<>();
     private final Set<Watcher> behind = new HashSet<>();
     private final Set<Watcher> open = new HashSet<>();
     private final Set<Watcher> ended = new HashSet<>();
     private final Map<Kind, Code> refused = new ConcurrentHashMap<>();
 
-    MemoryWatches(MemoryProcesses processes) {
-        this.processes = processes;
+    MemoryWatches(ManualLedger ledger) {
+        this.ledger = ledger;
     }
 
     /** One who follows a log: behind, until it asks for an entry that is not there yet. */
@@ -50,14 +51,14 @@ final class MemoryWatches {
 
     /** How many are open. */
     int count() {
-        synchronized (processes) {
+        synchronized (ledger) {
             return open.size();
         }
     }
 
     /** Whether all have taken every entry of the log that they follow. */
     boolean allCaughtUp() {
-        synchronized (processes) {
+        synchronized (ledger) {
             return behind.isEmpty();
         }
     }
@@ -71,7 +72,7 @@ final class MemoryWatches {
         ProcessId id = Ids.fromProto(in.getProcess());
         Code why = refused.get(id.kind());
         if (why != null) {
-            return Source.failed(RefusedCall.of(new Refusal(why, "it cannot be watched", "ask instead")));
+            return Source.failed(Problem.of(new Refusal(why, "it cannot be watched", "ask instead")));
         }
         var watcher = new Watcher();
         begin(watcher);
@@ -91,7 +92,7 @@ final class MemoryWatches {
 
     /** Gives an entry to those who wait for it. */
     void logged(SealedEntry entry) {
-        synchronized (processes) {
+        synchronized (ledger) {
             List<Waiting> watchers =
                     waiting.remove(new Place(entry.process(), entry.draft().slot()));
             if (watchers != null) {
@@ -106,8 +107,8 @@ final class MemoryWatches {
     }
 
     private CompletableFuture<SealedEntry> entry(ProcessId id, long slot, Watcher watcher) {
-        synchronized (processes) {
-            Optional<SealedEntry> logged = processes.entry(id, slot);
+        synchronized (ledger) {
+            Optional<SealedEntry> logged = ledger.entry(id, slot);
             if (logged.isPresent()) {
                 return CompletableFuture.completedFuture(logged.get());
             }
@@ -120,14 +121,14 @@ final class MemoryWatches {
     }
 
     private void begin(Watcher watcher) {
-        synchronized (processes) {
+        synchronized (ledger) {
             behind.add(watcher);
             open.add(watcher);
         }
     }
 
     private void end(Watcher watcher) {
-        synchronized (processes) {
+        synchronized (ledger) {
             behind.remove(watcher);
             open.remove(watcher);
             ended.add(watcher);

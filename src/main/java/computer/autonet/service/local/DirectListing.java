@@ -19,19 +19,19 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /** Answers ListProcesses for a network inside this JVM. */
-public final class DirectListing {
+final class DirectListing {
     private final Function<Bytes, Changes> changes;
     private final Function<ProcessId, Optional<ProcessState<?>>> states;
     private final Set<ProcessId> unfinished = new TreeSet<>();
     private Bytes cursor = Bytes.EMPTY;
 
     /** @param states empty for a process that is down */
-    public DirectListing(Function<Bytes, Changes> changes, Function<ProcessId, Optional<ProcessState<?>>> states) {
+    DirectListing(Function<Bytes, Changes> changes, Function<ProcessId, Optional<ProcessState<?>>> states) {
         this.changes = changes;
         this.states = states;
     }
 
-    public synchronized List<ListProcessesResponse> answer(ListProcessesRequest request) {
+    synchronized List<ListProcessesResponse> answer(ListProcessesRequest request) {
         ProcessQuery query = ProcessQuery.of(request);
         if (request.getCursorOnly()) {
             refresh();

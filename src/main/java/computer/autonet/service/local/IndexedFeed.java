@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 
 /** Sends a subscriber the items 0, 1, 2 and so on, as far as it requests them. */
-final class IndexedFeed<T> implements Flow.Subscription {
+public final class IndexedFeed<T> implements Flow.Subscription {
     private final Flow.Subscriber<? super T> subscriber;
     private final IntFunction<Optional<T>> items;
     private final boolean live;
@@ -22,7 +22,7 @@ final class IndexedFeed<T> implements Flow.Subscription {
     private int sent;
 
     /** At a missing item a live feed waits for {@link #wake}, and any other completes. */
-    IndexedFeed(
+    public IndexedFeed(
             Flow.Subscriber<? super T> subscriber, IntFunction<Optional<T>> items, boolean live, Executor executor) {
         this.subscriber = subscriber;
         this.items = items;
@@ -45,7 +45,7 @@ final class IndexedFeed<T> implements Flow.Subscription {
         return ended;
     }
 
-    void wake() {
+    public void wake() {
         if (wakes.getAndIncrement() == 0) {
             executor.execute(this::drain);
         }

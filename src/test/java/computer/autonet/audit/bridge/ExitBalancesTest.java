@@ -14,7 +14,6 @@ import computer.autonet.base.Tables;
 import computer.autonet.codec.GenesisCodec;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.codec.LogsSnapshot;
-import computer.autonet.codec.MessageCodec;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.KeyUse;
@@ -34,10 +33,8 @@ import computer.autonet.protocol.crypto.Secp256k1Key;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.process.Command;
-import computer.autonet.protocol.process.Kernel;
-import computer.autonet.protocol.process.Outcome;
 import computer.autonet.protocol.process.ProcessState;
-import computer.autonet.testkit.MemoryProcesses;
+import computer.autonet.testkit.ManualLedger;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -61,7 +58,7 @@ class ExitBalancesTest {
             Tables.empty(),
             USER.identity(),
             List.of());
-    private final MemoryProcesses processes = new MemoryProcesses(genesis);
+    private final ManualLedger ledger = new ManualLedger(genesis);
     private final ProcessId account =
             ProcessId.owned(Kind.ACCOUNT, genesis.networkId(), USER.identity().address());
     private final ProcessId bridge = ProcessId.created(BridgeRules.KIND, account, 0, 0);
@@ -78,7 +75,7 @@ class ExitBalancesTest {
 
         @Override
         public List<Bytes> entries(ProcessId process, long fromSlot) {
-            return processes.log(process).stream()
+            return ledger.log(process).stream()
                     .skip(fromSlot)
                     .map(SealedEntry::stored)
                     .toList();
@@ -91,12 +88,8 @@ class ExitBalancesTest {
     };
 
     private void send(ProcessId target, Command command) {
-        long nonce = Kernel.lastNonce(processes.state(target), USER.identity()) + 1;
-        var message = MessageCodec.sign(USER, genesis.networkId(), target, command, nonce, 1_700_000_060_000L);
-        assertThat(processes.submit(
-                        target,
-                        ((MessageCodec.Accepted) MessageCodec.parse(message.raw(), genesis.networkId())).input()))
-                .isInstanceOf(Outcome.Known.class);
+        ledger.submit(USER, target, command);
+        ledger.settle();
     }
 
     @Test
@@ -117,7 +110,7 @@ class ExitBalancesTest {
                         USER.identity(), terms, new BridgeMembers(SignerSet.of(0, keys, terms.bond()), keys, keys)));
         send(account, AccountCommand.RegisterKey.derived(KeyUse.CHAIN, USER, genesis.networkId(), 0));
         List<Long> founded = source.processes().stream()
-                .map(id -> processes.state(id).nextSlot())
+                .map(id -> ledger.process(id).nextSlot())
                 .toList();
         var log = new BridgeLog(source, bridge);
         // The first withdrawal is refused and returns, because deposit 0 is not confirmed yet.
@@ -169,7 +162,7 @@ class ExitBalancesTest {
     private List<ProcessState<?>> history(int process, List<Long> from) {
         ProcessId id = source.processes().get(process);
         var cursor = new LogCursor(source, genesis, id);
-        return LongStream.rangeClosed(from.get(process), processes.state(id).nextSlot())
+        return LongStream.rangeClosed(from.get(process), ledger.process(id).nextSlot())
                 .<ProcessState<?>>mapToObj(entries -> cursor.advance(entries, (before, entry) -> {}))
                 .toList();
     }

@@ -3,28 +3,23 @@ package computer.autonet.engine.federation;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.BlobId;
-import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
-import computer.autonet.codec.MessageCodec;
 import computer.autonet.port.federation.StudySettings;
 import computer.autonet.port.training.WorkStore;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.federation.FederationCommand;
-import computer.autonet.protocol.federation.FederationEvent;
 import computer.autonet.protocol.federation.FederationRules;
 import computer.autonet.protocol.federation.FederationState;
-import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.process.Code;
-import computer.autonet.protocol.process.Context;
-import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Input;
-import computer.autonet.protocol.process.Origin;
+import computer.autonet.protocol.process.Outcome;
 import computer.autonet.service.local.LocalFederation;
+import computer.autonet.testkit.ManualLedger;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,12 +27,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 
-/** A node with the real rules on virtual time, for members that run on the test's thread. A test may show them other logs. */
+/** A federation on a {@link ManualLedger}, for members that run on the test's thread. A test may show them other logs. */
 final class ScriptedNode {
     /** Thrown where a member would wait. The same call continues later. */
     static final class Waiting extends RuntimeException {
@@ -79,15 +73,14 @@ final class ScriptedNode {
     final List<SigningKey> keys;
 
     final List<Draft> log = new ArrayList<>();
-    final Map<BlobId, byte[]> blobs = new HashMap<>();
+    final Map<BlobId, byte[]> blobs;
     private final ProcessId federation;
-    private final Genesis genesis;
-    private final FederationRules rules = new FederationRules();
-    private FederationState state = FederationState.EMPTY;
+    private final ManualLedger ledger;
 
     ScriptedNode(int members, int colluders, boolean waitsForAll) {
-        genesis = LocalFederation.genesis(members);
-        network = genesis.networkId();
+        ledger = new ManualLedger(LocalFederation.genesis(members));
+        blobs = ledger.blobs;
+        network = ledger.genesis.networkId();
         keys = IntStream.range(0, members)
                 .mapToObj(LocalFederation::key)
                 .sorted(Comparator.comparing(SigningKey::identity))
@@ -99,10 +92,15 @@ final class ScriptedNode {
                 waitsForAll,
                 Duration.ofMinutes(1));
         federation = FederationRules.id(network, study.nameHash());
+        ledger.onEntry(entry -> {
+            if (entry.process().equals(federation)) {
+                log.add(entry.draft());
+            }
+        });
     }
 
     FederationState state() {
-        return state;
+        return ledger.state(federation, FederationState.class);
     }
 
     Identity identity(int member) {
@@ -111,9 +109,7 @@ final class ScriptedNode {
 
     /** An entry with a member's signed command, which no rule has judged. */
     Draft signed(int member, FederationCommand command, List<? extends Event> events) {
-        Bytes raw = MessageCodec.sign(keys.get(member), network, federation, command, 1, 1)
-                .raw();
-        return entry(((MessageCodec.Accepted) MessageCodec.parse(raw, network)).input(), events);
+        return entry(ledger.sign(keys.get(member), federation, command), events);
     }
 
     static Draft entry(Input input, List<? extends Event> events) {
@@ -132,32 +128,15 @@ final class ScriptedNode {
 
     /** Logs a command if the rules accept it. */
     void submit(int member, FederationCommand command) {
-        Decision<FederationEvent> decision = rules.decide(state, command, context(new Origin.Signer(identity(member))));
-        if (decision instanceof Decision.Refused<FederationEvent> refused) {
+        Outcome outcome = ledger.handle(federation, ledger.sign(keys.get(member), federation, command));
+        if (outcome instanceof Outcome.Refused refused) {
             assertThat(refused.refusal().code()).isIn(Code.WRONG_PHASE, Code.ALREADY_DONE);
-        } else {
-            append(signed(member, command, ((Decision.Accepted<FederationEvent>) decision).events()));
         }
     }
 
     /** Returns false if there is no deadline. */
     boolean passDeadline() {
-        if (rules.deadlineMillis(state).isEmpty()) {
-            return false;
-        }
-        append(entry(
-                new Input.Tick(1),
-                rules.onDeadline(state, context(new Origin.Clock())).events()));
-        return true;
-    }
-
-    private void append(Draft entry) {
-        entry.events().forEach(event -> state = rules.evolve(state, (FederationEvent) event));
-        log.add(entry);
-    }
-
-    private Context context(Origin origin) {
-        return new Context(federation, origin, log.size(), 1, genesis, genesis.law(), Set.of());
+        return ledger.tickNext();
     }
 
     /** A connection that shows this log, and hands commands to the test. */

@@ -2,7 +2,6 @@ package computer.autonet.engine.governance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import computer.autonet.audit.CertifiedLogs;
 import computer.autonet.audit.KernelNetwork;
 import computer.autonet.base.Amount;
@@ -46,7 +45,7 @@ final class CheckpointedNetwork {
 
     final KernelNetwork kernels;
     final ProcessId committee;
-    final Map<Hash, ByteString> blobs = new HashMap<>();
+    final Map<Hash, byte[]> blobs = new HashMap<>();
     final MemorySnapshot disk = new MemorySnapshot();
     final MeteredGateway gateway;
     final List<Certificate> checkpoints = new ArrayList<>();
@@ -134,14 +133,13 @@ final class CheckpointedNetwork {
 
     Batch lastBatch() {
         return BatchCodec.decode(Tables.at(
-                        blobs,
-                        state().certification()
-                                .last()
-                                .orElseThrow()
-                                .certificate()
-                                .batch()
-                                .hash())
-                .toByteArray());
+                blobs,
+                state().certification()
+                        .last()
+                        .orElseThrow()
+                        .certificate()
+                        .batch()
+                        .hash()));
     }
 
     static Certifier machine(MeteredGateway through, SnapshotStore store) {

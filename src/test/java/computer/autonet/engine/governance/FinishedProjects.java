@@ -3,7 +3,6 @@ package computer.autonet.engine.governance;
 import static computer.autonet.engine.governance.CheckpointedNetwork.VALIDATORS;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import computer.autonet.adapter.journal.SnapshotDatabase;
 import computer.autonet.audit.CertifiedLogs;
 import computer.autonet.audit.ExportFolder;
@@ -150,8 +149,10 @@ public final class FinishedProjects {
                 network.state().beacon(),
                 genesis.law(),
                 logs);
-        Certificate next = CertifiedHeads.next(
-                heads, batch, chain.parent(), new BlobId(gateway.store(ByteString.copyFrom(BatchCodec.encode(batch)))));
+        byte[] encoded = BatchCodec.encode(batch);
+        BlobId blob = BlobId.of(encoded);
+        network.blobs.put(blob.hash(), encoded);
+        Certificate next = CertifiedHeads.next(heads, batch, chain.parent(), blob);
         heads = heads.with(batch);
         assertThat(heads.match(next)).isTrue();
         kernels.submit(VALIDATORS.get(0), network.committee, new CommitteeCommand.Propose(next, kernels.nowMillis));

@@ -324,7 +324,7 @@ class StateSyncTest {
 
     @Test
     void sync05LostBatchesStopNoNewValidatorWithOrWithoutASource() {
-        Map<Hash, ByteString> all = Map.copyOf(network.blobs);
+        Map<Hash, byte[]> all = Map.copyOf(network.blobs);
         IntStream.of(0, 7, 8, 10, network.checkpoints.size() - 2)
                 .forEach(i ->
                         network.blobs.remove(network.checkpoints.get(i).batch().hash()));

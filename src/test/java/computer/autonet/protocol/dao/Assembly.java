@@ -10,7 +10,6 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.RollBook;
-import computer.autonet.codec.MessageCodec;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountEvent;
@@ -179,10 +178,7 @@ public final class Assembly {
     }
 
     private Optional<Refusal> refusal(int person, ProcessId target, Command command) {
-        long nonce = network.nextNonce(people.get(person), target);
-        var message = MessageCodec.sign(
-                people.get(person), network.genesis.networkId(), target, command, nonce, network.nowMillis + 60_000);
-        Outcome outcome = network.offer(message.raw());
+        Outcome outcome = network.handle(target, network.sign(people.get(person), target, command));
         return outcome instanceof Outcome.Refused refused ? Optional.of(refused.refusal()) : Optional.empty();
     }
 

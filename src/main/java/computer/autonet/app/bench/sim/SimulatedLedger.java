@@ -30,7 +30,7 @@ public abstract class SimulatedLedger<H extends SimulatedProcess<?, ?, ?>> {
     public final ChangeIndex changes = new ChangeIndex();
     final VirtualClock clock = new VirtualClock();
     private final Map<List<Object>, ProcessId> names = new HashMap<>();
-    private final Timekeeper timekeeper;
+    protected final Timekeeper timekeeper;
 
     protected SimulatedLedger(long seed, Genesis genesis) {
         this.random = new SplittableRandom(seed);
@@ -172,7 +172,7 @@ public abstract class SimulatedLedger<H extends SimulatedProcess<?, ?, ?>> {
     }
 
     /** Schedules the tick for the process's deadline. */
-    protected final void alarm(H host) {
+    protected void alarm(H host) {
         host.deadlineMillis()
                 .ifPresent(due -> unlessRestarted(
                         host,
