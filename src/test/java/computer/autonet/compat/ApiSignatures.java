@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * Lists public signatures as text. To record a release, run it with that release's jars on the class path. The arguments are
  * the release's {@code src/main/java} and the previous release's {@code java-api.txt}.
  */
-final class ApiSignatures {
+public final class ApiSignatures {
     private static final String ROOT = "computer.autonet.";
 
     /** Generated messages are left out: the proto files are checked instead. */
@@ -38,7 +38,7 @@ final class ApiSignatures {
     private ApiSignatures() {}
 
     /** The types from which the public API is reached, besides those of earlier releases. */
-    static List<String> roots(Path sources) throws IOException {
+    public static List<String> roots(Path sources) throws IOException {
         Path root = sources.resolve("computer/autonet");
         try (Stream<Path> files = Files.walk(root)) {
             return files.map(file -> root.relativize(file).toString().replace('\\', '/'))
@@ -49,11 +49,23 @@ final class ApiSignatures {
     }
 
     public static void main(String[] arguments) throws IOException, ClassNotFoundException {
-        SortedMap<String, SortedSet<String>> api = new TreeMap<>();
-        Deque<String> reached = new ArrayDeque<>(roots(Path.of(arguments[0])));
-        Files.readAllLines(Path.of(arguments[1])).stream()
+        List<String> roots = new ArrayList<>(roots(Path.of(arguments[0])));
+        roots.addAll(types(Path.of(arguments[1])));
+        reachedFrom(roots)
+                .forEach((name, signatures) -> System.out.println(name + "\n  " + String.join("\n  ", signatures)));
+    }
+
+    /** The types in a recorded list. */
+    public static List<String> types(Path list) throws IOException {
+        return Files.readAllLines(list).stream()
                 .filter(line -> !line.startsWith(" "))
-                .forEach(reached::add);
+                .toList();
+    }
+
+    /** The signatures of these types, and of the public types that they mention, transitively. */
+    public static SortedMap<String, SortedSet<String>> reachedFrom(List<String> roots) throws ClassNotFoundException {
+        SortedMap<String, SortedSet<String>> api = new TreeMap<>();
+        Deque<String> reached = new ArrayDeque<>(roots);
         while (!reached.isEmpty()) {
             String name = reached.pop();
             Class<?> type = load(name);
@@ -69,7 +81,7 @@ final class ApiSignatures {
                         .forEach(part -> reached.add(part.substring(ROOT.length())));
             }
         }
-        api.forEach((name, signatures) -> System.out.println(name + "\n  " + String.join("\n  ", signatures)));
+        return api;
     }
 
     static Class<?> load(String name) throws ClassNotFoundException {

@@ -35,9 +35,6 @@ public final class EmbeddedReadJournal
                 EventsByPersistenceIdQuery,
                 Revisions,
                 LogIndex {
-    /** The plugin id to give to {@code PersistenceQuery.getReadJournalFor}. */
-    public static final String IDENTIFIER = "autonet.embedded-journal.query";
-
     /** Ids or events read at a time. */
     private static final int PAGE = 128;
 

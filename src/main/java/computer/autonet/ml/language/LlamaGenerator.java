@@ -54,13 +54,6 @@ record LlamaGenerator(
     }
 
     @Override
-    public TextGenerator restrictedTo(List<String> texts) {
-        return texts.isEmpty()
-                ? new LlamaGenerator(batch, tokenizer, endTokens, vocabulary, Optional.empty(), cacheOwner)
-                : restrictedTo(new TextChoices(texts));
-    }
-
-    @Override
     public LlamaGenerator withPrefixCache(String owner) {
         return new LlamaGenerator(batch, tokenizer, endTokens, vocabulary, grammar, Optional.of(owner));
     }
@@ -73,11 +66,6 @@ record LlamaGenerator(
     @Override
     public int vocabularySize() {
         return batch.decoder().shape().vocabulary();
-    }
-
-    @Override
-    public long cacheBytesPerToken() {
-        return batch.decoder().cacheBytesPerToken();
     }
 
     @Override

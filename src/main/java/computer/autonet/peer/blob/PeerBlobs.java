@@ -93,12 +93,6 @@ public final class PeerBlobs implements Blobs, PrunableBlobs {
      * Starts the keeper of this node. Once per actor system, which must be part of a cluster.
      *
      * @param name of a member, for clients: where the others reach it is for its operator alone
-     */
-    public PeerBlobs(ActorSystem<?> system, Blobs local, Function<Member, String> name) {
-        this(system, local, name, member -> true, Optional.empty());
-    }
-
-    /**
      * @param isHost false for a gateway, whose disk may go with it
      * @param ledger present if this node has a retention time
      */

@@ -134,11 +134,6 @@ public final class PeerStorage {
         return keeper;
     }
 
-    /** The bytes of the shards here. */
-    public long keptBytes() {
-        return shelf.usedBytes();
-    }
-
     /** STOR-24: the confined blobs with a fragment here that lack redundancy in their zones, or that this node must not hold. */
     public int degradedConfinedBlobs() {
         return zones.degraded();

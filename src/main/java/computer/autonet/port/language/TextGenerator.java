@@ -15,9 +15,6 @@ public interface TextGenerator extends AutoCloseable {
 
     int vocabularySize();
 
-    /** The heap that a running generation needs for each token of its prompt and completion. */
-    long cacheBytesPerToken();
-
     boolean hasChatTemplate();
 
     /** Tokenizes a raw prompt, which may spell out special tokens. */
@@ -70,9 +67,6 @@ public interface TextGenerator extends AutoCloseable {
 
     /** A view that generates only texts of this grammar. Its log probabilities are among the allowed tokens. */
     TextGenerator restrictedTo(OutputGrammar grammar);
-
-    /** A view that generates only one of these texts, and then stops. An empty list allows any text. */
-    TextGenerator restrictedTo(List<String> texts);
 
     /**
      * A view that reuses the work of earlier calls on a common prefix. The time of an answer reveals such a prefix, so only

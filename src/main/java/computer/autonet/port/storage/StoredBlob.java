@@ -25,9 +25,5 @@ public record StoredBlob(Manifest manifest, List<Claim> claims, List<Keeper> kee
      *
      * @param zone empty if the node names none
      */
-    public record Keeper(int shard, OverlayId node, Identity identity, HostPort address, String zone) {
-        public Keeper(int shard, OverlayId node, Identity identity, HostPort address) {
-            this(shard, node, identity, address, "");
-        }
-    }
+    public record Keeper(int shard, OverlayId node, Identity identity, HostPort address, String zone) {}
 }

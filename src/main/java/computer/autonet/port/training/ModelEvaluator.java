@@ -6,7 +6,4 @@ import java.util.concurrent.CompletionStage;
 public interface ModelEvaluator extends ModelRuntime {
     /** The loss of each example, and the metric over all of them (TRAIN-07). */
     CompletionStage<Trainer.Measured> measure(ModelDefinition model, float[] parameters, Examples examples);
-
-    /** A view that fetches frozen weights from {@code source} when it first needs them. */
-    ModelEvaluator withBlobs(BlobSource source);
 }

@@ -2,7 +2,6 @@ package computer.autonet.process.access;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
-import computer.autonet.base.Changes;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.MessageCodec;
@@ -20,8 +19,6 @@ import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.wire.ParsedBytes;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -226,15 +223,6 @@ public final class Processes {
     /** The logs of these kinds, or of all if there are none, that have grown since a cursor (JRN-23). */
     public CompletionStage<ChangedLogs> changedLogs(Bytes since, Set<Kind> kinds) {
         return log.changedLogs(since, kinds);
-    }
-
-    /** The same, collected. */
-    public CompletionStage<Changes> changes(Bytes since, Set<Kind> kinds) {
-        Map<ProcessId, Long> revisions = new LinkedHashMap<>();
-        return changedLogs(since, kinds)
-                .thenCompose(changed -> changed.revisions()
-                        .runForeach(next -> revisions.put(next.getKey(), next.getValue()), system)
-                        .thenApply(done -> new Changes(revisions, changed.cursor(), changed.everything())));
     }
 
     /**

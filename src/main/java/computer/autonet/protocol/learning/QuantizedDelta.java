@@ -98,11 +98,6 @@ public final class QuantizedDelta {
         return out;
     }
 
-    /** The number of parameters. */
-    public int count() {
-        return levels.length;
-    }
-
     /**
      * Adds this difference to {@code start}.
      *

@@ -3,7 +3,6 @@ package computer.autonet.protocol.overlay;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
-import computer.autonet.base.Identity;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.SignatureScheme;
 
@@ -55,9 +54,5 @@ public record Letter(Bytes sender, Bytes receiver, long writtenMillis, Bytes que
     /** Whether it was written about now. */
     public boolean isFresh(long nowMillis) {
         return Math.abs(nowMillis - writtenMillis) <= PATIENCE_MILLIS;
-    }
-
-    public Identity writer() {
-        return Identity.ofOwner(sender.toArray());
     }
 }

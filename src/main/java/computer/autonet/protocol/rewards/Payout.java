@@ -69,14 +69,8 @@ public record Payout(
                 .share(1, slots);
     }
 
-    /** OWNED-08: divides a reward so that each accepted solver gets {@link #perUpdate}. */
-    public static Payout atFixedPrice(
-            Law law, Amount reward, int slots, List<Identity> accepted, SortedMap<Identity, Long> dividends) {
-        return atFixedPrice(law, reward, perUpdate(law, reward, slots), accepted, dividends, Tables.empty());
-    }
-
     /**
-     * PROPOSE-07: the same at a given price.
+     * OWNED-08, PROPOSE-07: divides a reward so that each accepted solver gets {@code price}.
      *
      * @param proposals per proposer, Q32.32 shares of the proposers' part, which the price must then leave out
      */

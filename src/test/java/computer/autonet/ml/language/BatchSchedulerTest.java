@@ -138,7 +138,9 @@ class BatchSchedulerTest {
                 random.nextInt(4) == 0 ? List.of("A") : List.of(),
                 random.nextInt(3),
                 new LogitAdjustments(random.nextInt(2), 0, Map.of()));
-        var view = (LlamaGenerator) generator.restrictedTo(random.nextInt(8) == 0 ? List.of("yes", "no") : List.of());
+        var view = random.nextInt(8) == 0
+                ? (LlamaGenerator) generator.restrictedTo(new TextChoices(List.of("yes", "no")))
+                : generator;
         GeneratedText alone = view.generate(prompt, settings);
         histories.add(join(prompt, alone.ids()));
         return new Request(view.withPrefixCache(owner).completion(prompt, settings), alone.tokens(), cancelStep);

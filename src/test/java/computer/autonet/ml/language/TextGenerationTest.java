@@ -66,7 +66,7 @@ class TextGenerationTest {
     void tokensAndLogprobsHaveTheReleasedBitsAlsoFromTheCache() {
         int[] prompt = IntStream.range(0, 150).toArray();
         TextGenerator cached = generator.withPrefixCache("");
-        String bits = Stream.of(cached, cached.restrictedTo(List.of("yes", "no")))
+        String bits = Stream.of(cached, cached.restrictedTo(new TextChoices(List.of("yes", "no"))))
                 .flatMap(view -> Stream.of(0.0, 0.7, 2.0)
                         .map(temperature ->
                                 new GenerationSettings(60, temperature, temperature < 1 ? 0.9 : 1, 5, List.of(), 20))

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import computer.autonet.ml.language.TextChoices;
 import computer.autonet.port.language.GeneratedText;
 import computer.autonet.port.language.GeneratedToken;
 import computer.autonet.port.language.GenerationSettings;
@@ -162,7 +163,7 @@ class CompletionParametersTest {
         try (TextGenerator generator = TinyLlama.open(folder.resolve("reference"))) {
             for (int seed = 0; seed < 8; seed++) {
                 GeneratedText expected = generator
-                        .restrictedTo(texts)
+                        .restrictedTo(new TextChoices(texts))
                         .generate(generator.encode("a"), new GenerationSettings(40, 2, 1, seed, List.of(), 0));
                 JsonNode answer = choice("'prompt':'a','temperature':2,'max_tokens':40,'logprobs':0,'seed':" + seed
                         + ",'response_format':{'type':'json_schema','json_schema':{'schema':"

@@ -50,11 +50,7 @@ public sealed interface WorkEvent {
     record Halted(long sinceMillis) implements WorkEvent {}
 
     /** @param hiddenTasks whether the set has an environment's tasks, and not held-out examples */
-    record Proposed(int round, int attempt, boolean hiddenTasks) implements WorkEvent {
-        public Proposed(int round, int attempt) {
-            this(round, attempt, false);
-        }
-    }
+    record Proposed(int round, int attempt, boolean hiddenTasks) implements WorkEvent {}
 
     record TruthRevealed(int round, int attempt) implements WorkEvent {}
 

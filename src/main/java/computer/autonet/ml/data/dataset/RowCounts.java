@@ -28,11 +28,6 @@ final class RowCounts {
         }
     }
 
-    /** @param reason completes "3 more ... left out" */
-    void leaveOut(TableRow row, String reason) {
-        others.computeIfAbsent(reason, key -> new LineTally()).add(row.line());
-    }
-
     long used() {
         return used;
     }

@@ -38,11 +38,6 @@ public final class DecoderMemory {
         this.adapterBytes = (long) Float.BYTES * ADAPTER_COPIES * lora.layout().size();
     }
 
-    /** Checks the least that the architecture needs: its weights in 16 bits. */
-    public static void requireRoom(DecoderShape shape) {
-        requireRoom(new LlamaConfig(shape, new float[0]));
-    }
-
     /** Checks the weights, and a pass over one token. */
     public static void requireRoom(LlamaConfig config) {
         DecoderMemory.of(config, 1, List.of()).requireHeap(1);

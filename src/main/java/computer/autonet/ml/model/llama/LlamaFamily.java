@@ -41,10 +41,6 @@ public final class LlamaFamily extends ReproducibleFamily {
         return schema.input() instanceof ExampleSchema.Tokens && schema.target() instanceof ExampleSchema.NextToken;
     }
 
-    public static int loraRank(ModelManifest manifest) {
-        return LoraAdapter.of(manifest).rank();
-    }
-
     @Override
     public Design design(Request request) {
         var checkpoint = new DecoderCheckpoint(request.pretrained()

@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 
 /** The grammar of a list of texts. A generation ends at the first token that completes one of them. */
-final class TextChoices implements OutputGrammar, OutputGrammar.Automaton {
+public final class TextChoices implements OutputGrammar, OutputGrammar.Automaton {
     private final Map<Long, Integer> transitions = new HashMap<>();
     private final BitSet complete = new BitSet();
 
-    TextChoices(List<String> texts) {
+    public TextChoices(List<String> texts) {
         for (String text : texts) {
             int state = START;
             for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
