@@ -540,6 +540,7 @@
               <target>
                 <delete dir="${project.build.directory}/lib"/>
                 <copy todir="${project.build.directory}/lib" flatten="true">
+                  <fileset dir="${project.basedir}" includes="deploy/jvm-options"/>
                   <restrict>
                     <path refid="maven.runtime.classpath"/>
                     <name name="*.jar"/>

@@ -367,6 +367,16 @@ class LauncherTest {
         assertThat(run("status")).isEqualTo(build);
     }
 
+    @Test
+    void aBuiltProgramRunsWithoutTheFolderDeploy() throws Exception {
+        Path lib = Files.createDirectories(checkout.resolve("target/lib"));
+        Files.move(checkout.resolve("deploy/jvm-options"), lib.resolve("jvm-options"));
+        assertThat(launch("--jvm-options").inputReader().lines()).contains("-XX:+UseSerialGC");
+
+        Files.move(lib, checkout.resolve("lib"));
+        assertThat(launch("--jvm-options").inputReader().lines()).contains("-XX:+UseSerialGC");
+    }
+
     /** Tells of each file that it is given whether Java finds it. */
     static final class Finder {
         private Finder() {}
