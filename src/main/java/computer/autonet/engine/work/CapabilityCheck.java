@@ -16,6 +16,7 @@ import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.MemoryAllowance;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.TrainingException;
 import computer.autonet.protocol.crypto.Sealing;
 import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.protocol.learning.Parameters;
@@ -83,6 +84,19 @@ record CapabilityCheck(
         });
     }
 
+    /** Whether the last check's failure lies in the terms or the machine, so that an immediate retry would fail too. */
+    boolean isLasting(Throwable failure) {
+        if (failure instanceof TrainingException unable) {
+            return switch (unable.reason()) {
+                case ENGINE_UNAVAILABLE, NOT_REPRODUCIBLE, RECIPE_INVALID -> true;
+                default -> false;
+            };
+        }
+        return failure instanceof RefusedException refused
+                && refused.is(Code.INVALID_ARGUMENT)
+                && speed.filter(SpeedCheck::isUndecided).isEmpty();
+    }
+
     /** SEAM-05: checks the declared sizes before anything is fetched. Opening the model checks its activations and further copies. */
     private void requireMemory(ProjectTerms terms) {
         ModelDefinition model = Recipes.model(terms.recipe());
@@ -93,6 +107,9 @@ record CapabilityCheck(
                 && terms.safeguardsOrNone().aggregation().comparesUpdates();
         long updates = holdsAll ? terms.solvers() * Parameters.size(parameters) : 0;
         MemoryAllowance.require("the project's model", MemoryAllowance.forWeights(parameters, 0) + frozen + updates);
+        if (TrainingSource.of(terms).usesDevice(context.role())) {
+            context.trainer().requireDeviceRoom(model);
+        }
     }
 
     private boolean screens(ProjectTerms terms) {

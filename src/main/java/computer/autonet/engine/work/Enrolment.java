@@ -1,6 +1,7 @@
 package computer.autonet.engine.work;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
@@ -60,6 +61,7 @@ final class Enrolment {
     private final Declarations declarations;
     private final PastProjects past;
     private final CapabilityCheck capability;
+    private final AdmissionBackoff backoff;
     private final Optional<CommitteeSeat> seat;
     private final StakeNotice notice;
     private final PendingStake pending;
@@ -96,12 +98,13 @@ final class Enrolment {
         this.past = past;
         this.notice = new StakeNotice(context);
         this.pending = new PendingStake(context, context.role().label());
+        this.backoff = new AdmissionBackoff(context.network().timer()::millis);
         this.capability = new CapabilityCheck(
                 context, data, objection, testsSpeed ? Optional.of(new SpeedCheck(context)) : Optional.empty());
     }
 
-    boolean isTooSlow() {
-        return capability.speed().filter(SpeedCheck::hasFailed).isPresent();
+    AdmissionBackoff backoff() {
+        return backoff;
     }
 
     /** Nothing is being done beside the participant's own work. */
@@ -305,8 +308,21 @@ final class Enrolment {
                         .thenRun(() -> requireFunds(
                                 StakeReuse.available(account, law),
                                 situation.project().terms().minimumStake(context.role(), law))))
-                .thenCompose(funded -> capability.check(situation.project()))
+                .thenCompose(funded -> admit(situation.project()))
                 .thenCompose(able -> prepared(info, account, situation));
+    }
+
+    private CompletionStage<Void> admit(ProjectState.Founded project) {
+        Optional<Throwable> refusal = backoff.refusal();
+        if (refusal.isPresent()) {
+            return CompletableFuture.failedFuture(refusal.get());
+        }
+        // A stage of its own, because the check may also throw.
+        return Duty.NOTHING.thenCompose(begun -> capability.check(project)).whenComplete((able, failure) -> {
+            if (failure != null && capability.isLasting(Causes.of(failure))) {
+                backoff.refuse(Causes.of(failure));
+            }
+        });
     }
 
     /** Before anything dear: a node that an autoscaler adds has no ATN, and would load its engine and time a training at each try. */

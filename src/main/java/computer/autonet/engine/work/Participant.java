@@ -19,6 +19,7 @@ import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.TaskState;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -121,9 +122,19 @@ public final class Participant implements AutoCloseable {
         finish.complete(null);
     }
 
-    /** Whether it will never stake, because it would miss a deadline or quorum (WORK-25). */
-    public boolean isTooSlow() {
-        return enrolment.isTooSlow();
+    /**
+     * If its machine lacks the speed or memory for the project, keeps it from staking until {@link #resume} (WORK-25).
+     *
+     * @return the time until another try is due; empty if it is not refused, and may stake at any moment
+     */
+    public Optional<Duration> suspendIfRefused() {
+        return enrolment.backoff().suspend();
+    }
+
+    /** Checks a suspended participant's machine again, and stakes if it passes. */
+    public void resume() {
+        enrolment.backoff().resume();
+        routine.wake();
     }
 
     /** Closes, and removes the local copy of the owner's data. For a project that every participant of this engine has left. */

@@ -102,10 +102,16 @@ public final class DispatchingTrainer implements Trainer {
 
     @Override
     public Optional<CpuReference> reference(ModelDefinition model) {
+        if (cpuOnly || !(model instanceof ModelManifest manifest)) {
+            return Optional.empty();
+        }
         return models.device()
-                .filter(device -> !cpuOnly && device.supports(model))
+                .filter(device -> device.supports(manifest))
                 .map(device -> new CpuReference(
-                        new DispatchingTrainer(builtIn, models, blobs, true), device::isEnabled, device::disable));
+                        new DispatchingTrainer(builtIn, models, blobs, true),
+                        () -> device.runs(manifest),
+                        device::disable,
+                        () -> device.requireRoom(manifest)));
     }
 
     private <T> CompletionStage<T> run(ModelManifest manifest, Function<TrainableModel, T> job) {

@@ -1,11 +1,11 @@
 package computer.autonet.ml.training;
 
 import computer.autonet.ml.training.opencl.DeviceException;
-import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.Notice;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,22 +27,34 @@ public final class GuardedDevice {
         this.samples = samples;
     }
 
-    boolean supports(ModelDefinition model) {
-        return model instanceof ModelManifest manifest && device.supports(manifest);
+    boolean supports(ModelManifest manifest) {
+        return device.supports(manifest);
     }
 
     boolean isEnabled() {
         return enabled.get();
     }
 
-    /** Refuses a model that the device should run and cannot hold (DEVICE-01). */
+    /** Whether the device works and has room for a supported model. */
+    boolean runs(ModelManifest manifest) {
+        return isEnabled() && shortage(manifest).isEmpty();
+    }
+
+    /** Refuses a supported model that the device cannot hold (DEVICE-01). */
     void requireRoom(ModelManifest manifest) {
+        shortage(manifest).ifPresent(tooLarge -> {
+            throw DeviceAdmission.refusal(tooLarge);
+        });
+    }
+
+    private Optional<DeviceException> shortage(ModelManifest manifest) {
         try {
-            if (isEnabled() && supports(manifest)) {
+            if (isEnabled()) {
                 device.requireRoom(manifest);
             }
-        } catch (DeviceException e) {
-            throw DeviceAdmission.refusal(e);
+            return Optional.empty();
+        } catch (DeviceException tooLarge) {
+            return Optional.of(tooLarge);
         }
     }
 
@@ -53,6 +65,12 @@ public final class GuardedDevice {
                 notices.accept(Notice.note("this " + manifest.family()
                         + " model runs on the CPU: the device takes only LoRA of Llama-family and BERT-family models"));
             }
+            return cpuModel;
+        }
+        Optional<DeviceException> tooLarge = shortage(manifest);
+        if (tooLarge.isPresent()) {
+            notices.accept(Notice.warning("this " + manifest.family() + " model runs on the CPU: "
+                    + tooLarge.get().getMessage()));
             return cpuModel;
         }
         try {

@@ -126,11 +126,6 @@ final class OpenModels {
     }
 
     private CompletableFuture<TrainableModel> open(ModelManifest manifest, BlobSource blobs) {
-        try {
-            device.ifPresent(target -> target.requireRoom(manifest));
-        } catch (TrainingException tooLarge) {
-            return CompletableFuture.failedFuture(tooLarge);
-        }
         return blobs.stream(manifest.frozen())
                 .thenCompose(frozen -> frozen instanceof LazyBlobs
                         // Streamed weights are downloaded while the model is built, which must not hold up other

@@ -17,6 +17,11 @@ public interface Trainer extends TrainingRunner, ModelEvaluator, ModelPredictor,
         return Optional.empty();
     }
 
+    /** Refuses a model that this trainer's device should run and cannot hold (DEVICE-01). Reads no weights. */
+    default void requireDeviceRoom(ModelDefinition model) {
+        reference(model).map(CpuReference::requireRoom).ifPresent(Runnable::run);
+    }
+
     /** Runs {@code work} on the training thread, with the open model of a manifest whose target is {@link ExampleSchema.Reward}. */
     default <T> CompletionStage<T> withEnvironment(ModelManifest model, Function<EnvironmentModel, T> work) {
         return CompletableFuture.failedFuture(new TrainingException(

@@ -21,7 +21,7 @@ import computer.autonet.protocol.task.Quorum;
 public record RoundWork(
         int solvers, long trainingMillis, long validationMillis, int parameters, long updateBytes, long shardBytes) {
     static final long MIN_PHASE_MILLIS = 60_000;
-    /** Participants stake only if they need at most half of a phase, so this admits machines three times slower than the reference. */
+    /** Participants stake only if they need at most half of a phase, so deadlines allow for a third of the reference's speed. Quorums can be stricter. */
     static final int MARGIN = 6;
 
     /** Covers a cold JVM or a long garbage collection, so that a healthy member is not cut off. */

@@ -73,6 +73,7 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
         TrainingJob planned = planner.job(read.inputs().initial(), data, scaling);
         TrainingJob job = importer.options().revision().isCurrent() ? planner.adapted(planned) : planned;
         SavedModel initial = job.initial();
+        trainer.requireDeviceRoom(initial.manifest());
         Interruptibly.join(trainer.withBlobs(initial.frozenSource()).warmUp(initial.manifest()));
         listener.line("model      %s, %s", initial.manifest().family(), size(initial.manifest()));
         read.chooser().suggestAuto(importer, path, read.analysis());

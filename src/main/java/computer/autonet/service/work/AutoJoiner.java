@@ -75,6 +75,11 @@ public final class AutoJoiner implements AutoCloseable {
     private static final class Engagement {
         final Upload upload;
         final Map<MemberKey, Participant> started = new HashMap<>();
+        /** The stake with which each started participant joins. */
+        final Map<MemberKey, Amount> amounts = new HashMap<>();
+        /** When each suspended participant may try again. Until then, other projects can use its stake. */
+        final Map<MemberKey, Long> retryMillis = new HashMap<>();
+
         long activeMillis;
         int round;
         boolean leaving;
@@ -108,9 +113,14 @@ public final class AutoJoiner implements AutoCloseable {
             nextReviewMillis = dormant ? nowMillis + silence / REVIEWS_PER_SILENCE : 0;
         }
 
+        boolean isWaiting(MemberKey member, long nowMillis) {
+            return !started.containsKey(member) || nowMillis >= retryMillis.getOrDefault(member, Long.MAX_VALUE);
+        }
+
         long arriving(Role role, ProjectState.Founded project) {
             return started.keySet().stream()
                     .filter(member -> member.role() == role && !project.roster().containsKey(member))
+                    .filter(member -> !retryMillis.containsKey(member))
                     .count();
         }
     }
@@ -201,11 +211,12 @@ public final class AutoJoiner implements AutoCloseable {
             if (part.started.isEmpty()) {
                 stakes.forget(id);
             }
-            part.started.forEach((member, participant) -> {
-                if (participant.isTooSlow()) {
-                    stakes.forget(id, member);
-                }
-            });
+            part.started.forEach((member, participant) -> participant
+                    .suspendIfRefused()
+                    .ifPresent(wait -> {
+                        part.retryMillis.putIfAbsent(member, nowMillis + wait.toMillis());
+                        stakes.forget(id, member);
+                    }));
             if (nowMillis >= part.nextReviewMillis) {
                 due.add(id);
             }
@@ -356,6 +367,8 @@ public final class AutoJoiner implements AutoCloseable {
         if (part.leaving && members.isEmpty()) {
             part.started.values().forEach(participant -> participant.abandon(project.terms()));
             part.started.clear();
+            part.amounts.clear();
+            part.retryMillis.clear();
             part.leaving = false;
             // Two projects can each hold stakes that the other waits for. After leaving both, workers meet in the
             // first.
@@ -370,15 +383,15 @@ public final class AutoJoiner implements AutoCloseable {
             returns.values().forEach(stake -> stake.leave(id, project));
         } else if (part.leftAtSlot == 0
                 || project.roster().values().stream().anyMatch(member -> member.since() >= part.leftAtSlot)) {
-            join(id, project, part, stakes);
+            join(id, project, part, stakes, nowMillis);
         }
         part.scheduleReview(seen.nextSlot(), nowMillis);
     }
 
-    private void join(ProcessId id, ProjectState.Founded project, Engagement part, StakeBudget stakes) {
+    private void join(ProcessId id, ProjectState.Founded project, Engagement part, StakeBudget stakes, long nowMillis) {
         List<MemberKey> waiting = candidates.keySet().stream()
                 .filter(member ->
-                        !part.started.containsKey(member) && project.terms().admits(member.role(), member.identity()))
+                        part.isWaiting(member, nowMillis) && project.terms().admits(member.role(), member.identity()))
                 .toList();
         if (waiting.isEmpty()) {
             return;
@@ -412,11 +425,13 @@ public final class AutoJoiner implements AutoCloseable {
                     .keySet()
                     .forEach(each -> accounts.computeIfAbsent(each.identity(), who -> account(who.address())));
             Amount minimum = project.terms().minimumStake(member.role(), law);
-            Stream.of(policy.stake(job, minimum, law), minimum)
-                    .filter(stake -> stakes.grant(id, member, stake, accounts, law))
+            Amount earlier = part.amounts.get(member);
+            Stream<Amount> choices =
+                    earlier == null ? Stream.of(policy.stake(job, minimum, law), minimum) : Stream.of(earlier);
+            choices.filter(stake -> stakes.grant(id, member, stake, accounts, law))
                     .findFirst()
                     .ifPresentOrElse(
-                            stake -> start(id, project, part, member, Stake.fixed(stake)),
+                            stake -> startOrResume(id, project, part, member, stake),
                             () -> unfunded.add(job.identity() + " (" + minimum.briefUp() + " ATN)"));
         }
         if (!unfunded.isEmpty()) {
@@ -432,6 +447,16 @@ public final class AutoJoiner implements AutoCloseable {
                 .filter(member -> member.role() == role)
                 .toList();
         return own.size() > 1 && own.stream().noneMatch(part.started::containsKey);
+    }
+
+    private void startOrResume(
+            ProcessId id, ProjectState.Founded project, Engagement part, MemberKey member, Amount stake) {
+        if (part.retryMillis.remove(member) != null) {
+            Tables.at(part.started, member).resume();
+        } else {
+            start(id, project, part, member, Stake.fixed(stake));
+            part.amounts.put(member, stake);
+        }
     }
 
     private void start(ProcessId id, ProjectState.Founded project, Engagement part, MemberKey member, Stake stake) {

@@ -63,7 +63,7 @@ public final class WorkReporter implements WorkListener {
         }
         // These four say nothing about whether a trouble is over.
         if (event instanceof WorkEvent.Timed timed) {
-            if (acts || timed.risk().isPresent()) {
+            if (acts) {
                 speed(name, timed);
             }
             return;
@@ -161,14 +161,9 @@ public final class WorkReporter implements WorkListener {
     private void speed(String who, WorkEvent.Timed timed) {
         console.say(
                 "speed",
-                who + " in " + timed.project().hash().brief() + ": " + DutyTimes.describe(timed.speed())
-                        + timed.risk()
-                                .map(why -> "; it may be late and unpaid, because " + why)
-                                .orElse(""),
-                report -> report.with("who", who)
-                        .with("project", timed.project())
-                        .with("speed", timed.speed())
-                        .with("risk", timed.risk()));
+                who + " in " + timed.project().hash().brief() + ": " + DutyTimes.describe(timed.speed()),
+                report ->
+                        report.with("who", who).with("project", timed.project()).with("speed", timed.speed()));
     }
 
     private void idle(String who, ProcessId project, String why) {

@@ -61,6 +61,9 @@ public class SoftmaxTrainer implements Trainer {
 
     public volatile Duration exampleTime = Duration.ofNanos(10_000);
 
+    /** Whether it refuses to open a model. */
+    public volatile boolean lacksMemory;
+
     /** How often a step was timed. */
     public final AtomicInteger timings = new AtomicInteger();
 
@@ -227,6 +230,9 @@ public class SoftmaxTrainer implements Trainer {
 
     @Override
     public CompletionStage<Void> warmUp() {
-        return CompletableFuture.completedFuture(null);
+        return lacksMemory
+                ? CompletableFuture.failedFuture(new TrainingException(
+                        TrainingException.Reason.ENGINE_UNAVAILABLE, "the model needs more memory", "raise the heap"))
+                : CompletableFuture.completedFuture(null);
     }
 }

@@ -14,6 +14,7 @@ import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.training.opencl.DeviceInfo;
 import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.CpuReference;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
@@ -133,9 +134,23 @@ class GuardedDeviceTest {
     /** DEVICE-01 */
     @Test
     void aModelThatDoesNotFitIsRefusedBeforeItsWeightsAreRead() {
-        assertThatThrownBy(() ->
-                        Town.get(device(Fault.TOO_SMALL).trainer(EVERYTHING).warmUp(MODEL)))
+        assertThatThrownBy(() -> device(Fault.TOO_SMALL).trainer(EVERYTHING).requireDeviceRoom(MODEL))
                 .hasStackTraceContaining("ENGINE_UNAVAILABLE: the model is too large; use a smaller model");
+    }
+
+    @Test
+    void owedWorkOnAModelThatDoesNotFitRunsOnTheCpuWithoutDisablingTheDevice() {
+        FaultyDevice device = device(Fault.TOO_SMALL);
+        Trainer trainer = trainer(device);
+        CpuReference reference = trainer.reference(MODEL).orElseThrow();
+
+        assertAllJobsAreRight(reference.trainer());
+        assertAllJobsAreRight(trainer);
+
+        assertThat(device.steps).hasValue(0);
+        assertThat(device.warnings()).containsExactly("this bert model runs on the CPU: the model is too large");
+        assertThat(reference.deviceEnabled().getAsBoolean()).isFalse();
+        assertThatThrownBy(() -> trainer.requireDeviceRoom(MODEL)).hasMessageContaining("too large");
     }
 
     @Test
@@ -161,13 +176,17 @@ class GuardedDeviceTest {
                 return Backend.cpu(1).run(pass);
             }
         };
-        Trainer trainer = trainer(new FaultyDevice(waiting, Fault.NONE));
+        var device = new FaultyDevice(waiting, Fault.NONE);
+        Trainer trainer = trainer(device);
 
         assertThat(Town.get(trainer.exampleTime(PLAN))).isGreaterThan(wait.dividedBy(64));
         Duration onDevice = Town.get(trainer.stepTime(PLAN));
         trainer.reference(MODEL).orElseThrow().disableDevice().accept("a test");
+        device.steps.set(0);
+        Town.get(trainer.stepTime(PLAN));
 
-        assertThat(onDevice).isGreaterThan(wait).isNotEqualTo(Town.get(trainer.stepTime(PLAN)));
+        assertThat(onDevice).isGreaterThan(wait);
+        assertThat(device.steps).hasValue(0);
     }
 
     @Test

@@ -35,12 +35,14 @@ final class Machine {
     private final long skewMillis;
     private final Function<Timer, SoftmaxTrainer> trainers;
     private final List<Consumer<WorkEngine>> staff = new ArrayList<>();
+    private final Thread simulation = Thread.currentThread();
+    private volatile Optional<AssertionError> strayThread = Optional.empty();
     private Run run;
 
     /** Whether it certifies logs for those of its participants who are on the committee. */
     boolean certifies;
 
-    /** Replaces the softmax trainer from the next start on. */
+    /** Replaces the softmax trainer from the next start on. It must complete its jobs on the simulation's thread. */
     Optional<Trainer> otherTrainer = Optional.empty();
 
     /** How often it has crashed. */
@@ -105,6 +107,9 @@ final class Machine {
 
         /** Less and less often while nothing happens, as three days would take long otherwise. */
         private void certifyLater() {
+            if (strayThread.isPresent()) {
+                throw strayThread.get();
+            }
             if (world.entries() != entries) {
                 entries = world.entries();
                 sinceMillis = world.nowMillis();
@@ -130,11 +135,19 @@ final class Machine {
 
         @Override
         public Executor after(long millis) {
-            return task -> world.after(millis, () -> {
-                if (up) {
-                    task.run();
+            return task -> {
+                if (!simulation.equals(Thread.currentThread())) {
+                    // Thrown later, because a future would swallow it here.
+                    strayThread = Optional.of(new AssertionError(
+                            "the event queue is not thread-safe: compute on Runnable::run or the machine's timer"));
+                    return;
                 }
-            });
+                world.after(millis, () -> {
+                    if (up) {
+                        task.run();
+                    }
+                });
+            };
         }
 
         @Override

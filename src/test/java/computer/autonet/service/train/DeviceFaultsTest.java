@@ -1,7 +1,10 @@
 package computer.autonet.service.train;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.api.ParsedFlags;
+import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.tensor.Backend;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ModelDefinition;
@@ -10,11 +13,14 @@ import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.testkit.FaultyDevice;
 import computer.autonet.testkit.FaultyDevice.Fault;
+import computer.autonet.testkit.TinyLlama;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -63,6 +69,20 @@ class DeviceFaultsTest {
 
     private static Trainer trainer(Fault fault) {
         return new FaultyDevice(Backend.cpu(1), fault).trainer(FaultyDevice.LAST_ONLY);
+    }
+
+    @Test
+    void device01ALocalTrainingRefusesAModelThatExceedsTheDevice() throws IOException {
+        TrainSettings settings =
+                ParsedFlags.of("--model=" + TinyLlama.write(folder.resolve("llama")), "--max-tokens=16");
+        var locations = new TrainWorkflow.Locations(folder, Optional.empty(), Optional.empty(), Optional.empty());
+        try (var importer = new DataImporter(settings.reading(), note -> {})) {
+            var workflow = new TrainWorkflow(TrainingListener.NONE, importer, trainer(Fault.TOO_SMALL), locations);
+
+            assertThatThrownBy(() -> workflow.prepare(
+                            DeviceProject.corpus(folder), new JobPlanner(settings), JobPlanner.Scaling.ON))
+                    .hasMessageContaining("ENGINE_UNAVAILABLE: the model is too large");
+        }
     }
 
     @Test

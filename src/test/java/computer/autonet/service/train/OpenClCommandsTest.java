@@ -13,9 +13,11 @@ import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +28,7 @@ class OpenClCommandsTest {
     private static final long SECONDS = 600;
     private static final int NARROW = 48;
     private static final int WIDE = 16_384;
+    private static final Pattern OPENCL_CODE = Pattern.compile("opencl[.]\\w+|libOpenCL|libjsig");
 
     @TempDir
     Path folder;
@@ -78,6 +81,36 @@ class OpenClCommandsTest {
         assertThat(run(1, OpenClDriver.RUSTICL.environment(), "device", "check"))
                 .contains("inexact", "differs in");
         assertThat(run(2, noDriver(), "device", "check")).contains("ENGINE_UNAVAILABLE", "driver");
+    }
+
+    /** DEVICE-01 */
+    @Test
+    void onlyACommandThatAsksForADeviceLoadsOpenClClassesOrLibraries() throws Exception {
+        assertThat(loadedOfOpenCl(2, "device", "check")).contains("opencl.OpenClApi", "libOpenCL");
+        assertThat(loadedOfOpenCl(0, List.of(new TrainRuns(folder).command("cpu", job(NARROW)))))
+                .isEmpty();
+        try (Forked node = node()) {
+            List<Object> worker = new ArrayList<>(worker(node, fund(node, NARROW)));
+            worker.remove("--engine=opencl");
+            assertThat(loadedOfOpenCl(0, worker)).isEmpty();
+        }
+    }
+
+    /** Runs a command, and searches the logs of the JVM's class loader and of the dynamic linker. */
+    private List<String> loadedOfOpenCl(int status, Object... words) throws Exception {
+        Path logs = Files.createTempDirectory(folder, "loaded");
+        Map<String, String> logging = new HashMap<>(noDriver());
+        logging.put("_JAVA_OPTIONS", "-Xlog:class+load:file=" + logs.resolve("classes-%p"));
+        logging.put("LD_DEBUG", "files");
+        logging.put("LD_DEBUG_OUTPUT", logs.resolve("libraries").toString());
+        run(status, logging, words);
+        List<String> loaded = new ArrayList<>();
+        try (var files = Files.newDirectoryStream(logs)) {
+            for (Path log : files) {
+                OPENCL_CODE.matcher(Files.readString(log)).results().forEach(match -> loaded.add(match.group()));
+            }
+        }
+        return loaded;
     }
 
     @Test

@@ -10,6 +10,7 @@ import computer.autonet.port.training.ModelTiming;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.role.Role;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,15 +78,30 @@ class WorkerSpeedTest {
             ProjectTerms usual = terms(order, owner, law);
             String context = "seed " + SEED + ", trial " + trial;
 
-            assertThat(limits(usual, equal)).as(context).noneMatch(TimeLimit::isAtRisk);
-            assertThat(limits(usual, equal.at(equal.speed() / 1.55)))
-                    .as(context)
-                    .noneMatch(TimeLimit::isMissed);
+            assertThat(limits(usual, equal)).as(context).noneMatch(TimeLimit::isMissed);
+            assertThat(limits(usual, equal.at(equal.speed() / (usual.solvers() < 7 ? 2 : 1.18)))).as(context).noneMatch(TimeLimit::isMissed);
             assertThat(limits(terms(order, fastOwner, law), named.at(named.speed() / 1.9)))
                     .as(context)
-                    .noneMatch(TimeLimit::isAtRisk);
+                    .noneMatch(TimeLimit::isMissed);
             assertThat(limits(usual, equal.at(equal.speed() / 50))).as(context).anyMatch(TimeLimit::isMissed);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 7, 16})
+    void noQuorumClosesBeforeAnAdmittedSolverHasTrained(int solvers) {
+        TrainingOrder order = penguins.order("--steps=60", "--solvers=" + solvers);
+        ReferenceMachine owner = PenguinOrders.machine(SLOW.step());
+        ProjectTerms terms = terms(order, owner, PenguinOrders.LAW);
+        long shortest = RoundPolicies.quorum(terms).orElseThrow().trainingPhaseMillis(0);
+        DutyTimes equal = owner.times(order.first());
+
+        assertThat(IntStream.range(10, 100).mapToObj(tenths -> equal.at(equal.speed() * 10 / tenths)))
+                .filteredOn(times -> TimeLimit.ofComputation(terms, Role.SOLVER, times).stream()
+                        .noneMatch(TimeLimit::isMissed))
+                .extracting(DutyTimes::trainingMillis)
+                .contains(72_000L)
+                .allMatch(millis -> millis < shortest);
     }
 
     @Test

@@ -20,7 +20,7 @@ import computer.autonet.codec.KnownVersions;
 import computer.autonet.engine.work.SoftmaxTrainer;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.WorkEngine;
-import computer.autonet.engine.work.training.WorkListener;
+import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.ml.data.DataSets;
 import computer.autonet.port.keys.Keys;
 import computer.autonet.port.training.BlobSource;
@@ -55,8 +55,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -104,6 +104,7 @@ class JoiningTest {
     private final Local local = new Local();
     private final StringWriter printed = new StringWriter();
     private final SoftmaxTrainer trainer = new SoftmaxTrainer(ForkJoinPool.commonPool());
+    private final List<WorkEvent> events = new CopyOnWriteArrayList<>();
     private InMemoryNetwork network;
     private NetworkClient client;
     private Console console;
@@ -148,7 +149,12 @@ class JoiningTest {
 
     private WorkEngine engine() {
         return new WorkEngine(
-                client, trainer, new WorkFolder(folder), ForkJoinPool.commonPool(), () -> true, WorkListener.NONE);
+                client,
+                trainer,
+                new WorkFolder(folder),
+                ForkJoinPool.commonPool(),
+                () -> true,
+                (who, role, event) -> events.add(event));
     }
 
     @AfterEach
@@ -241,23 +247,45 @@ class JoiningTest {
         awaitBalance(900);
     }
 
-    @Test
-    void work25AProjectThatIsTooFastForTheMachineLeavesItsStakeForAnother() {
+    /** A project whose participant has been refused and suspended in the first minute. The machine has since recovered. */
+    private ProcessId refusedProject(AutoJoiner joiner, boolean forMemory) {
+        trainer.lacksMemory = forMemory;
         trainer.stepTime = Duration.ofMinutes(1);
-        ProcessId tooFast = project(100, 100);
-        AutoJoiner joiner = joiner("0", "100");
+        ProcessId project = project(100, 100);
         joiner.scan(0);
-        Patience.await("a timing", 10, () -> trainer.timings.get() > 0);
-
+        Patience.await(
+                "a refusal", 10, () -> events.toString().contains(forMemory ? "more memory" : "this machine needs"));
+        joiner.scan(MINUTE);
+        trainer.lacksMemory = false;
         trainer.stepTime = Duration.ZERO;
-        ProcessId other = project(100, 100, 3);
-        var now = new AtomicLong(MINUTE);
-        Patience.await("a stake", 20, () -> {
-            joiner.scan(now.addAndGet(100));
-            return !state(other).roster().isEmpty();
-        });
+        return project;
+    }
 
-        assertThat(state(tooFast).roster()).isEmpty();
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void work25ARefusedProjectLeavesItsStakeForAnotherAndDoesNotTakeItBack(boolean forMemory) {
+        AutoJoiner joiner = joiner("0", "100");
+        ProcessId refused = refusedProject(joiner, forMemory);
+        ProcessId other = project(100, 100, 3);
+
+        joiner.scan(2 * MINUTE);
+        Patience.await("a stake", 10, () -> !state(other).roster().isEmpty());
+        joiner.scan(7 * MINUTE);
+
+        assertThat(printed.toString())
+                .contains(refused.hash().brief() + ": --max-stake or the balance leaves no stake");
+        assertThat(state(refused).roster()).isEmpty();
+    }
+
+    @Test
+    void work25ARefusedProjectIsJoinedOnceTheRefusalHasExpired() {
+        AutoJoiner joiner = joiner("0", "100");
+        ProcessId refused = refusedProject(joiner, false);
+
+        joiner.scan(7 * MINUTE);
+
+        awaitBalance(900);
+        Patience.await("a stake", 10, () -> !state(refused).roster().isEmpty());
     }
 
     @Test

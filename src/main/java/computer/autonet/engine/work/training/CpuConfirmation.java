@@ -1,6 +1,7 @@
 package computer.autonet.engine.work.training;
 
 import computer.autonet.port.training.CpuReference;
+import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.protocol.task.TaskTerms;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -16,8 +17,12 @@ final class CpuConfirmation {
 
     /** In a confidential project, the key must already be open. */
     CpuConfirmation(ParticipantContext context, TaskTerms terms) {
+        this(context, Recipes.model(terms.recipe()));
+    }
+
+    CpuConfirmation(ParticipantContext context, ModelDefinition model) {
         this.context = context;
-        this.reference = context.trainer().reference(Recipes.model(terms.recipe()));
+        this.reference = context.trainer().reference(model);
     }
 
     /** The participant without its device, and without the device's cached results. */

@@ -4,6 +4,7 @@ import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ModelTiming;
+import computer.autonet.port.training.StepTimer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundPolicies;
@@ -12,6 +13,7 @@ import computer.autonet.protocol.task.VerificationPolicy;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
+import java.util.concurrent.CompletionStage;
 
 /**
  * How long a machine computes for each duty of a round. Owners derive deadlines from these times, and workers compare their own with
@@ -28,6 +30,14 @@ public record DutyTimes(TrainingPlan plan, DatasetSize size, ModelTiming timing,
 
     public DutyTimes(TrainingPlan plan, DatasetSize size, ModelTiming timing) {
         this(plan, size, timing, 1);
+    }
+
+    /** Times what a training or its replay needs. The result says nothing about validation. */
+    static CompletionStage<DutyTimes> ofReplay(StepTimer timer, TrainingPlan plan, DatasetSize size) {
+        CompletionStage<ModelTiming> timed = embeds(plan.model())
+                ? ModelTiming.measure(timer, plan)
+                : timer.stepTime(plan).thenApply(step -> new ModelTiming(step, Duration.ZERO));
+        return timed.thenApply(timing -> new DutyTimes(plan, size, timing));
     }
 
     /** Whether a training may begin by embedding its examples, which timed steps find in a cache. */

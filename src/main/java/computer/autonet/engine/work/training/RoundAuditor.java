@@ -7,7 +7,6 @@ import computer.autonet.client.RefusedException;
 import computer.autonet.engine.challenge.ChallengeExaminer;
 import computer.autonet.engine.challenge.Examination;
 import computer.autonet.port.training.ModelManifest;
-import computer.autonet.port.training.ModelTiming;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.challenge.ChallengeOutcome;
@@ -62,10 +61,7 @@ public final class RoundAuditor {
         TrainingPlan plan = Recipes.toTrainer(round.terms().recipe());
         DatasetSize size =
                 plan.model() instanceof ModelManifest ? audit(round, work).dataSize(dataKey) : DatasetSize.NONE;
-        var timing = new ModelTiming(
-                await(round.trainer().stepTime(plan)),
-                DutyTimes.embeds(plan.model()) ? await(round.trainer().exampleTime(plan)) : Duration.ZERO);
-        return Duration.ofMillis(new DutyTimes(plan, size, timing)
+        return Duration.ofMillis(await(DutyTimes.ofReplay(round.trainer(), plan, size))
                 .replayMillis(work.segment() == 0 ? plan.steps() : plan.segmentSteps()));
     }
 

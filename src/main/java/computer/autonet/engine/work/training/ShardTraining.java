@@ -3,6 +3,7 @@ package computer.autonet.engine.work.training;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.StepTimer;
 import computer.autonet.port.training.Trace;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingException;
@@ -31,9 +32,14 @@ record ShardTraining(ParticipantContext context, TaskTerms terms, Identity solve
         return new ShardTraining(other, terms, solver, start, shard);
     }
 
-    /** An estimate from a few timed steps. */
+    /** An estimate from a few timed steps and the length of the shard's texts. */
     CompletionStage<Duration> duration() {
-        return context.trainer().stepTime(plan()).thenApply(step -> step.multipliedBy(plan().steps()));
+        return duration(context.trainer(), plan(), shard);
+    }
+
+    static CompletionStage<Duration> duration(StepTimer timer, TrainingPlan plan, Examples shard) {
+        return DutyTimes.ofReplay(timer, plan, DatasetSize.of(plan.model(), List.of(shard), shard))
+                .thenApply(times -> Duration.ofMillis(times.trainingMillis()));
     }
 
     /** Replays as one job of the trainer. Fails with CANCELLED once {@code wanted} is false. */

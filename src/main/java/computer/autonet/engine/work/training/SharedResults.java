@@ -79,8 +79,10 @@ public final class SharedResults {
     /** @param repeat 0 for the first timing of this project's model */
     record TimingRun(ProcessId project, int repeat) {}
 
-    final Memoizer<TimingRun, Duration> stepTimes = new Memoizer<>(MAX_TASKS, time -> 1);
-    final Memoizer<TimingRun, Duration> exampleTimes = new Memoizer<>(MAX_TASKS, time -> 1);
+    record Timing(Duration time, long measuredAtMillis) {}
+
+    final Memoizer<TimingRun, Timing> stepTimes = new Memoizer<>(MAX_TASKS, time -> 1);
+    final Memoizer<TimingRun, Timing> exampleTimes = new Memoizer<>(MAX_TASKS, time -> 1);
 
     /** One round's average is the next round's base, so it is measured once. */
     final Memoizer<Validated, Trainer.Measured> validations =

@@ -53,6 +53,11 @@ abstract sealed class SolverDataSource extends TrainingSource permits PledgedDat
         return ByteBuffer.wrap(mixed.toArray()).getLong();
     }
 
+    @Override
+    public boolean usesDevice(Role role) {
+        return role == Role.SOLVER;
+    }
+
     /** DEVICE-04: these scores decide each solver's pay, so no device computes them. */
     @Override
     SeatVoter voter(ParticipantContext context) {

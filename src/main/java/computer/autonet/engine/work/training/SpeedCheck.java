@@ -1,6 +1,8 @@
 package computer.autonet.engine.work.training;
 
 import computer.autonet.client.RefusedException;
+import computer.autonet.engine.work.training.SharedResults.Timing;
+import computer.autonet.engine.work.training.SharedResults.TimingRun;
 import computer.autonet.port.training.ModelTiming;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.process.Code;
@@ -11,9 +13,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /** Times a participant's machine before it stakes, and refuses a project if it would miss a {@link TimeLimit} (WORK-25). */
 public final class SpeedCheck {
+    /** A machine's load changes, so an older timing neither admits nor refuses it. */
+    public static final Duration TIMING_LIFETIME = Duration.ofMinutes(5);
+
     /** A timing can be spoilt by other load or a cold JIT compiler, so a refused machine is timed again. */
     private static final int MAX_TIMINGS = 3;
 
@@ -25,38 +32,30 @@ public final class SpeedCheck {
     private static final Duration LONG_STEP = Duration.ofSeconds(1);
 
     private final ParticipantContext context;
-    private int timings;
+    private final AtomicBoolean reported = new AtomicBoolean();
+    private int misses;
     private long nextTimingMillis;
-    private Optional<RefusedException> refusal = Optional.empty();
-    private boolean decided;
+    private Optional<RefusedException> provisional = Optional.empty();
 
     public SpeedCheck(ParticipantContext context) {
         this.context = context;
     }
 
-    /** Whether the participant will never stake in this project. */
-    public synchronized boolean hasFailed() {
-        return decided && refusal.isPresent();
+    /** Whether the machine was too slow, but will be timed again in a few seconds. */
+    public synchronized boolean isUndecided() {
+        return provisional.isPresent();
     }
 
-    /** Fails with the first limit that the machine would miss. Calls must not overlap. */
+    /** Throws or fails with the first limit that the machine would miss. Calls must not overlap. */
     public CompletionStage<Void> check(ProjectTerms terms, DatasetSize size, int parameters) {
-        checkTransfers(terms, parameters);
-        CompletionStage<Void> timed = computes(terms) && isDue()
-                ? measure(terms, size).thenAccept(times -> judge(terms, times))
+        for (TimeLimit limit : TimeLimit.ofTransfers(terms, context.role(), parameters)) {
+            if (limit.isMissed()) {
+                throw new RefusedException(Code.INVALID_ARGUMENT.name(), limit.cause(), "join another project");
+            }
+        }
+        return computes(terms)
+                ? measure(terms, size, nextRun()).thenAccept(times -> judge(terms, times))
                 : Duty.NOTHING;
-        return timed.thenRun(this::throwRefusal);
-    }
-
-    private synchronized void checkTransfers(ProjectTerms terms, int parameters) {
-        TimeLimit.ofTransfers(terms, context.role(), parameters).stream()
-                .filter(TimeLimit::isMissed)
-                .findFirst()
-                .ifPresent(limit -> {
-                    refusal = Optional.of(
-                            new RefusedException(Code.INVALID_ARGUMENT.name(), limit.cause(), "join another project"));
-                    decided = true;
-                });
     }
 
     private boolean computes(ProjectTerms terms) {
@@ -68,61 +67,74 @@ public final class SpeedCheck {
         };
     }
 
-    private synchronized boolean isDue() {
-        return !decided && context.network().timer().millis() >= nextTimingMillis;
+    /** Throws the provisional refusal during the pause between two timings. */
+    private synchronized TimingRun nextRun() {
+        if (provisional.isPresent() && nowMillis() < nextTimingMillis) {
+            throw provisional.get();
+        }
+        provisional = Optional.empty();
+        return new TimingRun(context.project(), misses);
     }
 
-    private synchronized SharedResults.TimingRun currentRun() {
-        return new SharedResults.TimingRun(context.project(), timings);
-    }
-
-    private CompletionStage<DutyTimes> measure(ProjectTerms terms, DatasetSize size) {
+    /** DEVICE-05: times the processor that would do the work. */
+    private CompletionStage<DutyTimes> measure(ProjectTerms terms, DatasetSize size, TimingRun run) {
         TrainingPlan plan = Recipes.toTrainer(terms.recipe());
-        SharedResults shared = context.outcomes();
-        SharedResults.TimingRun run = currentRun();
+        var processors = new CpuConfirmation(context, plan.model());
+        ParticipantContext timed =
+                TrainingSource.of(terms).usesDevice(context.role()) ? processors.fastest() : processors.cpu();
         boolean evaluates =
                 size.validation() > 0 && (context.role() == Role.COORDINATOR || DutyTimes.embeds(plan.model()));
         CompletionStage<Duration> step =
-                shared.stepTimes.get(run, () -> context.trainer().stepTime(plan));
+                recent(timed.outcomes().stepTimes, run, () -> timed.trainer().stepTime(plan));
         CompletionStage<Duration> example = evaluates
-                ? shared.exampleTimes.get(run, () -> context.trainer().exampleTime(plan))
+                ? recent(
+                        timed.outcomes().exampleTimes,
+                        run,
+                        () -> timed.trainer().exampleTime(plan))
                 : CompletableFuture.completedFuture(Duration.ZERO);
         return step.thenCombine(example, ModelTiming::new).thenApply(timing -> new DutyTimes(plan, size, timing));
     }
 
+    /** The engine's shared timing, which is repeated if it has expired. */
+    private CompletionStage<Duration> recent(
+            Memoizer<TimingRun, Timing> shared, TimingRun run, Supplier<CompletionStage<Duration>> timer) {
+        return shared.get(run, () -> timer.get().thenApply(time -> new Timing(time, nowMillis())))
+                .thenCompose(timing -> {
+                    if (nowMillis() - timing.measuredAtMillis() < TIMING_LIFETIME.toMillis()) {
+                        return CompletableFuture.completedFuture(timing.time());
+                    }
+                    shared.forget(run);
+                    return recent(shared, run, timer);
+                });
+    }
+
     private void judge(ProjectTerms terms, DutyTimes times) {
-        List<TimeLimit> limits = TimeLimit.ofComputation(terms, context.role(), times);
-        List<TimeLimit> missed = limits.stream().filter(TimeLimit::isMissed).toList();
-        remember(missed, times);
-        if (missed.isEmpty()) {
-            context.tell(new WorkEvent.Timed(
-                    context.project(),
-                    times.speed(),
-                    limits.stream()
-                            .filter(TimeLimit::isAtRisk)
-                            .map(TimeLimit::cause)
-                            .findFirst()));
+        List<TimeLimit> missed = TimeLimit.ofComputation(terms, context.role(), times).stream()
+                .filter(TimeLimit::isMissed)
+                .toList();
+        if (!missed.isEmpty()) {
+            throw recordMiss(missed, times);
+        }
+        if (!reported.getAndSet(true)) {
+            context.tell(new WorkEvent.Timed(context.project(), times.speed()));
         }
     }
 
-    private synchronized void remember(List<TimeLimit> missed, DutyTimes times) {
+    private synchronized RefusedException recordMiss(List<TimeLimit> missed, DutyTimes times) {
+        var refusal = new RefusedException(
+                Code.INVALID_ARGUMENT.name(),
+                missed.get(0).cause(),
+                "join another project, or ask the owner for one that allows for this machine's "
+                        + DutyTimes.describe(times.speed()) + " (train --worker-speed)");
         boolean clear = times.timing().step().compareTo(LONG_STEP) >= 0
                 && missed.stream().anyMatch(limit -> limit.neededMillis() > CLEAR_MISS * limit.allowedMillis());
-        timings++;
-        nextTimingMillis = context.network().timer().millis() + PAUSE_MILLIS;
-        decided = missed.isEmpty() || clear || timings == MAX_TIMINGS;
-        refusal = missed.stream()
-                .findFirst()
-                .map(limit -> new RefusedException(
-                        Code.INVALID_ARGUMENT.name(),
-                        limit.cause(),
-                        "join another project, or ask the owner for one that allows for this machine's "
-                                + DutyTimes.describe(times.speed())));
+        misses++;
+        nextTimingMillis = nowMillis() + PAUSE_MILLIS;
+        provisional = clear || misses >= MAX_TIMINGS ? Optional.empty() : Optional.of(refusal);
+        return refusal;
     }
 
-    private synchronized void throwRefusal() {
-        if (refusal.isPresent()) {
-            throw refusal.get();
-        }
+    private long nowMillis() {
+        return context.network().timer().millis();
     }
 }

@@ -14,14 +14,10 @@ import java.util.List;
 /**
  * One deadline or quorum of a role, and what a machine needs for it (WORK-25).
  *
- * @param safeMillis the most that is in time whatever the other members do
  * @param allowedMillis the most with which a participant stakes
- * @param cause explains a need above either, for people
+ * @param cause explains a need above that, for people
  */
-public record TimeLimit(long neededMillis, long safeMillis, long allowedMillis, String cause) {
-    /** Timings of equal machines differ with their load, so up to this multiple of a quorum's expected time counts as equal. */
-    private static final double TIMING_TOLERANCE = 1.6;
-
+public record TimeLimit(long neededMillis, long allowedMillis, String cause) {
     /** The part of a quorum's wait that is left for messages. */
     private static final long MESSAGE_MILLIS = 2_000;
 
@@ -31,10 +27,6 @@ public record TimeLimit(long neededMillis, long safeMillis, long allowedMillis, 
 
     public boolean isMissed() {
         return neededMillis > allowedMillis;
-    }
-
-    public boolean isAtRisk() {
-        return neededMillis > safeMillis;
     }
 
     /** The limits on a role's computation. */
@@ -90,15 +82,9 @@ public record TimeLimit(long neededMillis, long safeMillis, long allowedMillis, 
         TimeLimit deadline =
                 deadline(times.trainingMillis(), work, terms.phases().commitMillis(), act);
         return RoundPolicies.quorum(terms)
-                .map(quorum -> List.of(
-                        deadline,
-                        quorum(times.trainingMillis(), work, quorum, quorum.trainingMillis(), act)
-                                .allowing(Math.round(TIMING_TOLERANCE * quorum.trainingMillis()))))
+                .map(quorum ->
+                        List.of(deadline, quorum(times.trainingMillis(), work, quorum, quorum.trainingMillis(), act)))
                 .orElse(List.of(deadline));
-    }
-
-    private TimeLimit allowing(long millis) {
-        return new TimeLimit(neededMillis, safeMillis, Math.max(allowedMillis, millis), cause);
     }
 
     private static String steps(long count) {
@@ -110,7 +96,6 @@ public record TimeLimit(long neededMillis, long safeMillis, long allowedMillis, 
         return new TimeLimit(
                 needed,
                 given / 2,
-                given / 2,
                 "this machine needs " + Durations.format(needed) + " " + work + ", which is more than half of the "
                         + Durations.format(given) + " that the project gives to " + act);
     }
@@ -121,7 +106,6 @@ public record TimeLimit(long neededMillis, long safeMillis, long allowedMillis, 
         long safe = shortest - Math.min(MESSAGE_MILLIS, quorum.graceMillis() / 2);
         return new TimeLimit(
                 needed,
-                safe,
                 safe,
                 "this machine needs " + Durations.format(needed) + " " + work
                         + ", plus messages, and a quorum can end the time to " + act + " after "
@@ -165,7 +149,6 @@ public record TimeLimit(long neededMillis, long safeMillis, long allowedMillis, 
     private static TimeLimit transfer(long needed, long given, String act) {
         return new TimeLimit(
                 needed,
-                given,
                 given,
                 "the project gives " + Durations.format(given) + " to " + act + ", and an ordinary link needs "
                         + Durations.format(needed));

@@ -14,6 +14,7 @@ import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.DataShare;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
@@ -64,6 +65,11 @@ public abstract sealed class TrainingSource permits OwnerDataSource, SolverDataS
             case COORDINATOR -> context.trainer().warmUp(model).thenCompose(warm -> registerKey.get());
             case PROPOSER, AGGREGATOR -> Duty.NOTHING;
         };
+    }
+
+    /** Whether a participant in this role computes on its device, if it has one (DEVICE-04). */
+    public boolean usesDevice(Role role) {
+        return role == Role.SOLVER || role == Role.COORDINATOR;
     }
 
     /** The data root that a participant discloses when it joins. */

@@ -261,7 +261,6 @@ final class UpdateAudit {
                 : Optional.of(NOT_REVEALED);
     }
 
-    /** Applies {@code use} to the data, or {@code fault} to the finding that its absence leads to. */
     /** The size of the solver's data; none if it cannot be read, in which case nothing is replayed. */
     DatasetSize dataSize(Optional<Hash> disclosed) {
         return withData(
@@ -270,6 +269,7 @@ final class UpdateAudit {
                 data -> DatasetSize.of(round.model(), List.of(data.examples()), data.examples()));
     }
 
+    /** Applies {@code use} to the data, or {@code fault} to the finding that its absence leads to. */
     private <T> T withData(Optional<Hash> disclosed, Function<Examination, T> fault, Function<AuditData, T> use) {
         return source.withAuditData(round, claim.update(), share, disclosed, fault, use);
     }

@@ -5,7 +5,6 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import java.util.List;
-import java.util.Optional;
 import java.util.SortedMap;
 
 /** A progress event of a participant. All but {@link Failed} are for display only. */
@@ -29,9 +28,8 @@ public sealed interface WorkEvent {
      * Its machine is fast enough for the project (WORK-25).
      *
      * @param speed in training examples per second
-     * @param risk why it may still miss a quorum
      */
-    record Timed(ProcessId project, double speed, Optional<String> risk) implements WorkEvent {}
+    record Timed(ProcessId project, double speed) implements WorkEvent {}
 
     /** It locked its stake. */
     record Staked() implements WorkEvent {}
