@@ -94,7 +94,10 @@ final class OpenModels {
         concurrentTrainings.shutdownNow();
         executor.shutdownNow();
         models.clear();
-        device.ifPresent(GuardedDevice::close);
+        // A method reference would load the device's classes in every command.
+        if (device.isPresent()) {
+            device.get().close();
+        }
     }
 
     Optional<GuardedDevice> device() {

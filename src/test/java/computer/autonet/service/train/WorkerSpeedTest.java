@@ -79,7 +79,9 @@ class WorkerSpeedTest {
             String context = "seed " + SEED + ", trial " + trial;
 
             assertThat(limits(usual, equal)).as(context).noneMatch(TimeLimit::isMissed);
-            assertThat(limits(usual, equal.at(equal.speed() / (usual.solvers() < 7 ? 2 : 1.18)))).as(context).noneMatch(TimeLimit::isMissed);
+            assertThat(limits(usual, equal.at(equal.speed() / (usual.solvers() < 7 ? 2 : 1.18))))
+                    .as(context)
+                    .noneMatch(TimeLimit::isMissed);
             assertThat(limits(terms(order, fastOwner, law), named.at(named.speed() / 1.9)))
                     .as(context)
                     .noneMatch(TimeLimit::isMissed);
