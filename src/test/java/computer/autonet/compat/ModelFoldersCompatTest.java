@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.api.Autonet;
+import computer.autonet.api.VerifyOptions;
 import computer.autonet.codec.GenesisCodec;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.Printed;
@@ -70,6 +71,19 @@ class ModelFoldersCompatTest {
     @Test
     void prov04AStoredFolderWithTheFirstPredicateTypeIsStillReproduced() {
         assertThat(Autonet.verify(Path.of("src/test/resources/provenance/training-v1.zip"), LocalModels.PENGUINS)
+                        .problem())
+                .isEmpty();
+    }
+
+    /** The card has a linear probe's accuracy, so the probe's arithmetic must stay too. The conv-jepa has width 8, which keeps it small. */
+    @Test
+    void prov04AStoredEncoderWithALinearProbeIsStillReproduced() {
+        Path images = Path.of("src/test/resources/provenance/stripes.zip");
+
+        assertThat(Autonet.verify(
+                                images.resolveSibling("training-v1-probe.zip"),
+                                VerifyOptions.defaults().data(images).probe(images),
+                                event -> {})
                         .problem())
                 .isEmpty();
     }

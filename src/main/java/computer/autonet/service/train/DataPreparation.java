@@ -43,8 +43,8 @@ record DataPreparation(
         DataAnalysis fitted = analysis.fittedOn(data);
         SavedModel created = chooser.create(fitted, data.shards().get(0), data.trainingCount());
         UnaryOperator<SavedModel> weighting = planner.weighting(created, data);
-        List<String> description =
-                Stream.concat(analysis.description().stream(), Stream.of(split)).toList();
+        List<String> description = Stream.concat(analysis.summary().cardLines().stream(), Stream.of(split))
+                .toList();
         return new DataPreparation(
                 new TrainingInputs(weighting.apply(created), data, description), chooser, fitted, weighting);
     }

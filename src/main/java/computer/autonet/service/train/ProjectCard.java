@@ -1,7 +1,7 @@
 package computer.autonet.service.train;
 
 import computer.autonet.ml.data.folder.ModelCard;
-import computer.autonet.ml.model.llama.grpo.GrpoFamily;
+import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.report.HtmlReport;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.task.RoundReport;
@@ -42,7 +42,7 @@ record ProjectCard(
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("shape", model.manifest().toString());
         facts.putAll(settings(text));
-        facts.put("model", GrpoFamily.withoutEnvironment(model).id().toString());
+        facts.put("model", ModelFolder.savedId(model).toString());
         facts.put("project", text.project());
         List<HtmlReport.RoundLoss> losses = curve.entrySet().stream()
                 .map(point -> new HtmlReport.RoundLoss(
@@ -55,8 +55,6 @@ record ProjectCard(
     }
 
     private Map<String, String> settings(CardText text) {
-        Map<String, String> settings = recipe.describe(model.manifest());
-        text.oversight().forEach(setting -> settings.put(setting.name(), setting.text()));
-        return settings;
+        return recipe.describe(model.manifest(), text.oversight());
     }
 }

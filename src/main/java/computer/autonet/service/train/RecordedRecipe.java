@@ -62,7 +62,7 @@ record RecordedRecipe(
     }
 
     /** The settings for people, by name. */
-    Map<String, String> describe(ModelDefinition model) {
+    Map<String, String> describe(ModelDefinition model, Oversight oversight) {
         Map<String, String> lines = new LinkedHashMap<>();
         lines.put(
                 "training",
@@ -86,6 +86,7 @@ record RecordedRecipe(
         if (aggregation.comparesUpdates()) {
             lines.put("aggregate", aggregation.label());
         }
+        lines.putAll(oversight.describe((steps + segmentSteps - 1) / segmentSteps));
         return lines;
     }
 

@@ -1,10 +1,9 @@
 package computer.autonet.service.train;
 
 import computer.autonet.ml.data.folder.ModelMismatch;
-import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.model.ClassWeights;
-import computer.autonet.ml.model.llama.TreeDecoder;
 import computer.autonet.ml.model.trees.TreesFamily;
+import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.MemoryAllowance;
 import computer.autonet.port.training.ModelFamily;
@@ -12,9 +11,11 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.Parameters;
 import java.util.Map;
+import java.util.Objects;
+import java.util.TreeSet;
 
 /**
- * The architecture that a training started with, so that a verifier needs neither its release's defaults nor the rest of a search.
+ * The architecture that a training started with, so that a verifier does not need the rest of a search.
  *
  * @param sha256 of the initial parameters, which a verifier derives and never takes from the folder (PROV-03)
  */
@@ -40,20 +41,26 @@ record RecordedStart(
                 manifest,
                 "the class or row weights are not those of the data");
         if (!manifest.frozen().isEmpty()) {
-            ModelMismatch.requireEqual(
-                    derived.manifest().family(), family, "the model's family is not that of its base");
-        }
-        if (LanguageModels.generatesText(manifest)) {
-            ModelMismatch.requireEqual(
-                    TreeDecoder.shape(derived.manifest()),
-                    TreeDecoder.shape(manifest),
-                    "the model's architecture is not that of its base");
+            requireDesign(derived.manifest());
         }
         float[] weights =
                 ModelFamily.named(family).outline(manifest, derived.frozen()).initial(seed);
         var initial = new SavedModel(manifest, derived.frozen(), derived.preprocessing(), Parameters.of(weights));
         ModelMismatch.requireEqual(of(initial), this, "the initial weights are not those of the seed");
         return initial;
+    }
+
+    /** A base model and the options decide every setting, such as the pooling: no search varies a pretrained model. */
+    private void requireDesign(ModelManifest derived) {
+        ModelMismatch.requireEqual(derived.family(), family, "the model's family is not that of its base");
+        var names = new TreeSet<>(settings.keySet());
+        names.addAll(derived.settings().keySet());
+        for (String name : names) {
+            if (!Objects.equals(derived.settings().get(name), settings.get(name))) {
+                throw new ModelMismatch("the model's setting " + Safetensors.quote(name)
+                        + " is not what its base and the options give");
+            }
+        }
     }
 
     /** The model of {@code --from}, with the recorded room for new trees. */

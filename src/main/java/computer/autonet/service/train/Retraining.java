@@ -1,10 +1,13 @@
 package computer.autonet.service.train;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.folder.ModelCard;
 import computer.autonet.ml.data.folder.ModelMismatch;
 import computer.autonet.ml.data.folder.RecordedFolder;
+import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.task.RoundReport;
@@ -12,9 +15,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Derives a model folder again from its inputs, and throws {@link ModelMismatch} at the first difference (PROV-03, PROV-04). */
 final class Retraining {
@@ -50,6 +56,11 @@ final class Retraining {
                     ? e
                     : new ModelMismatch("the digest of " + changedFiles.get(0) + " differs from the record's, and "
                             + e.getMessage());
+        } catch (DataException e) {
+            // A reader's remedy names flags of train, which the record has fixed.
+            throw e.reason() == DataException.Reason.DATASET_MALFORMED
+                    ? new DataException(e.reason(), e.problem(), "give the file as the training read it", e)
+                    : e;
         } finally {
             trainer.shutDown();
         }
@@ -149,10 +160,35 @@ final class Retraining {
                 found.shards(), recorded.shards(), "the training examples are not the recorded ones");
         ModelMismatch.requireEqual(
                 found.validation(), recorded.validation(), "the validation examples are not the recorded ones");
-        ModelMismatch.requireEqual(
-                read.initial().manifest().preprocessing(),
-                folder.model().manifest().preprocessing(),
-                "the folder's preprocessing, labels or tokenizer are not those that the inputs give");
+        comparePreprocessing(read.initial());
+    }
+
+    private void comparePreprocessing(SavedModel derived) {
+        if (!derived.manifest().preprocessing().equals(folder.model().manifest().preprocessing())) {
+            throw new ModelMismatch("the folder's preprocessing, labels or tokenizer are not those that the inputs give"
+                    + firstDifference(
+                                    Preprocessing.from(derived.preprocessing()).toJson(),
+                                    Preprocessing.from(folder.model().preprocessing())
+                                            .toJson())
+                            .map(field -> "; see preprocessing" + field + " in config.json")
+                            .orElse(""));
+        }
+    }
+
+    /** The path to the first unequal value, such as {@code .target.labels[2]}. */
+    private static Optional<String> firstDifference(JsonNode found, JsonNode saved) {
+        if (found.equals(saved)) {
+            return Optional.empty();
+        }
+        Stream<Optional<String>> inner = found.isArray()
+                ? IntStream.range(0, found.size())
+                        .mapToObj(i ->
+                                firstDifference(found.path(i), saved.path(i)).map(rest -> "[" + i + "]" + rest))
+                : Stream.concat(found.propertyStream(), saved.propertyStream())
+                        .map(Map.Entry::getKey)
+                        .map(key -> firstDifference(found.path(key), saved.path(key))
+                                .map(rest -> "." + key + rest));
+        return Optional.of(inner.flatMap(Optional::stream).findFirst().orElse(""));
     }
 
     private SavedModel initial(SavedModel derived) {
@@ -163,12 +199,20 @@ final class Retraining {
         return record.start().continuing(derived);
     }
 
-    /** The lines name the file's format, the size of the test set and a local base model. */
+    /**
+     * The record's digests play no part here, because a forger chooses them. Without {@code --base} the folder's preprocessing reads the
+     * data, which gives the counts but does not describe the columns or the images' size.
+     */
     private void compareDescription(List<String> lines) {
-        if (changedFiles.isEmpty() && !record.data().localInputs().contains(InputRole.BASE)) {
-            requireLines("description of the data", lines, record.card().data());
-        } else if (!lines.equals(record.card().data())) {
-            notShown.accept("the card's description of the data");
+        List<String> recorded = record.card().data();
+        boolean partial = supplied.lacks(InputRole.BASE)
+                && record.delivery() == TrainingRecord.Delivery.TRAINED
+                && !LanguageModels.generatesText(folder.model().manifest());
+        if (partial && !recorded.isEmpty() && recorded.get(0).startsWith(lines.get(0))) {
+            requireLines("split", lines.subList(1, lines.size()), List.of(recorded.get(recorded.size() - 1)));
+            notShown.accept("the card's description of the data beyond its counts, unless you give --base");
+        } else {
+            requireLines("description of the data", lines, recorded);
         }
     }
 

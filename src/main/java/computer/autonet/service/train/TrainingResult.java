@@ -6,20 +6,15 @@ import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.folder.ModelCard;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
-import computer.autonet.ml.model.llama.grpo.GrpoFamily;
 import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.SavedModel;
-import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundSummary;
-import computer.autonet.protocol.task.BestRound;
 import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.terminal.Program;
 import computer.autonet.terminal.Report;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 
 /** The outcome of {@code train}, as text and JSON. It is {@code local} if the network was embedded. */
@@ -36,52 +31,7 @@ record TrainingResult(
 
     /** A project's settings for people, by name. */
     static Map<String, String> describe(ProjectTerms terms) {
-        Map<String, String> lines = RecordedRecipe.of(terms).describe(ModelDefinition.of(terms.recipe()));
-        lines.putAll(oversight(terms));
-        return lines;
-    }
-
-    /** The settings that decide when a project ends and how it is checked. */
-    static Map<String, String> oversight(ProjectTerms terms) {
-        Map<String, String> lines = new LinkedHashMap<>();
-        terms.scalingOrNone()
-                .bestRound()
-                .map(BestRound::patience)
-                .filter(patience -> patience > 0 && patience + 1 < terms.rounds())
-                .ifPresent(patience -> lines.put(
-                        "patience",
-                        "stops after " + Report.count(patience, "round") + " without a lower validation loss"));
-
-        lines.put("replay", replay(terms));
-        terms.taskProposers()
-                .ifPresent(proposers -> lines.put(
-                        "proposers",
-                        "up to " + proposers.proposers() + " per round, with " + proposers.tasks()
-                                + " hidden tasks each"));
-
-        terms.challenges()
-                .ifPresent(challenges -> lines.put(
-                        "challenges",
-                        "at " + challenges.court().brief() + ", for " + Unit.TIME.write(challenges.windowMillis())
-                                + " after each round"));
-        return lines;
-    }
-
-    private static String replay(ProjectTerms terms) {
-        if (terms.scalingOrNone().checkers()) {
-            return "every step, by a checker while the next round runs; a round is pending until it is checked";
-        }
-        if (terms.privateData()) {
-            return "none, because the solvers' data is private";
-        }
-        return terms.escapeProbability() == 0
-                ? "every step; the chance that a forged segment escapes is 0%"
-                : String.format(
-                        Locale.ROOT,
-                        "%d of %d segments; the chance that one forged segment escapes is %.0f%% (--samples 0 replays all)",
-                        terms.samples(),
-                        terms.recipe().segments(),
-                        100 * terms.escapeProbability());
+        return RecordedRecipe.of(terms).describe(ModelDefinition.of(terms.recipe()), Oversight.of(terms));
     }
 
     private Metric metric() {
@@ -101,7 +51,7 @@ record TrainingResult(
         run.encoder().ifPresent(monitor -> monitor.reportResult(model.parameters(), listener));
         listener.line(
                 "saved      model %s in %s",
-                GrpoFamily.withoutEnvironment(model).id().hash().brief(), TerminalText.escape(out.toString()));
+                ModelFolder.savedId(model).hash().brief(), TerminalText.escape(out.toString()));
         listener.line(
                 "report     %s",
                 ModelFolder.report(out)
@@ -162,7 +112,7 @@ record TrainingResult(
         run.encoder().ifPresent(monitor -> monitor.addResult(metrics, model.parameters()));
         return new Report()
                 .with("task", Preprocessing.from(model.preprocessing()).task())
-                .with("model", GrpoFamily.withoutEnvironment(model).id())
+                .with("model", ModelFolder.savedId(model))
                 .with("metrics", metrics)
                 .with("measured on", scores.measuredOn())
                 .with(

@@ -20,6 +20,7 @@ import computer.autonet.testkit.Printed;
 import computer.autonet.testkit.SingleNode;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -46,6 +48,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Timeout(600)
 class VerifyModelTest {
     private static final Path DATA = LocalModels.PENGUINS;
+    private static final String LFS_POINTER = "version https://git-lfs.github.com/spec/v1\n";
     private static final List<String> JOB = List.of("--label=species", "--rounds=2", "--steps=4", "--solvers=2");
 
     @TempDir
@@ -119,11 +122,83 @@ class VerifyModelTest {
     }
 
     @Test
-    void prov03TheSameRowsSavedOnWindowsGiveTheSameModel() throws IOException {
-        Path other = Files.writeString(
-                folder.resolve("other.csv"), "\uFEFF" + Files.readString(DATA).replace("\n", "\r\n"));
+    void prov03TheSameRowsSavedByASpreadsheetGiveTheSameModelAndCard() throws IOException {
+        String table = "\uFEFFPenguins\n\n" + Files.readString(DATA).replace(',', ';') + ";;;;;;;\n";
+        Path other = Files.writeString(folder.resolve("other.csv"), table.replace("\n", "\r\n"));
 
-        assertThat(new TrainRuns(folder).assertReproduced("model", other)).contains("its digest differs");
+        assertThat(new TrainRuns(folder).assertReproduced("model", other))
+                .contains("its digest differs")
+                .doesNotContain("description");
+        Files.writeString(other, table.replace('.', ','));
+        assertThat(model.exposedBy(other))
+                .as("a model keeps its data's decimal mark")
+                .contains("see preprocessing.input", "decimal");
+        Files.writeString(other, table.replaceFirst("Biscoe", "BISCOE"));
+        assertThat(refused("--data", other))
+                .contains("BISCOE", "as the training read it")
+                .doesNotContain("--categorical");
+    }
+
+    @Test
+    void prov04AFalseDigestOfTheDataHidesNoFalseDescription() throws IOException {
+        model.set("/data/inputs/0/digest/sha256", "0".repeat(64));
+        model.set("/card/data/0", "9,000 rows");
+        model.replace("README.md", "344 rows", "9,000 rows");
+
+        assertThat(model.exposedBy(DATA)).endsWith("description of the data should say '344 rows'");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "/oversight/replay, every step and audited",
+        "/oversight/replay, NOBODY",
+        "/oversight/court, the Supreme Court",
+        "/oversight/samples, -1",
+        "/contributors/0/role, auditor",
+        "/contributors/0/paid, accuracy=99% ATN",
+        "/project, certified"
+    })
+    void prov04AClaimThatCannotBeRecomputedHasNoFreeText(String field, String value) throws IOException {
+        model.set("/card" + field, value);
+
+        assertThat(refused()).contains("RECORD_MALFORMED");
+    }
+
+    private void resave(String name, Charset charset, UnaryOperator<String> editor) throws IOException {
+        Files.writeString(
+                model.path().resolve(name), editor.apply(Files.readString(trained.resolve("model/" + name))), charset);
+    }
+
+    @Test
+    void prov02WhatACheckoutOrAnEditorDidToAFileIsNamed() throws IOException {
+        Files.writeString(model.path().resolve("model.onnx"), LFS_POINTER);
+        assertThat(model.checkFiles().problem().orElseThrow()).contains("model.onnx", "git lfs pull");
+        resave("config.json", StandardCharsets.UTF_8, text -> text.replace("\" : ", "\": "));
+        assertThat(model.checkFiles().problem().orElseThrow()).contains("config.json", "white space");
+        resave("README.md", StandardCharsets.UTF_8, String::strip);
+        assertThat(model.checkFiles().problem().orElseThrow()).contains("README.md", "white space");
+        resave("README.md", StandardCharsets.UTF_8, text -> "\uFEFF" + text.replace("\n", "\r\n"));
+        assertThat(model.checkFiles().problem().orElseThrow()).contains("byte order mark");
+        resave("README.md", StandardCharsets.UTF_16, text -> text);
+        assertThat(model.checkFiles().problem().orElseThrow()).contains("UTF-16");
+        resave("README.md", StandardCharsets.UTF_8, text -> "\uFEFF" + text.replace("344", "345"));
+        assertThat(model.checkFiles().problem()).hasValue("README.md differs from its digest in the record");
+    }
+
+    @Test
+    void prov01ARecordThatAnEditorSavedIsReadOrItsFaultIsNamed() throws IOException {
+        for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)) {
+            resave(ModelStatement.FILE, charset, text -> "\uFEFF" + text.replace("\n", "\r\n"));
+            assertThat(Autonet.verify(model.path(), DATA).problem()).isEmpty();
+        }
+        resave(ModelStatement.FILE, StandardCharsets.ISO_8859_1, text -> text.replace("Adelie", "Adélie"));
+        assertThat(refused()).contains("is not UTF-8 text in line");
+        resave(ModelStatement.FILE, StandardCharsets.UTF_8, text -> text.replaceFirst(",", ",,"));
+        assertThat(refused()).contains("is not valid JSON in line 2");
+        resave(ModelStatement.FILE, StandardCharsets.UTF_8, text -> text.replaceFirst(",", ",\"_type\":1,"));
+        assertThat(refused()).contains("repeats a key in line 2");
+        resave(ModelStatement.FILE, StandardCharsets.UTF_8, text -> LFS_POINTER);
+        assertThat(refused()).contains("is a Git LFS pointer");
     }
 
     @Test
@@ -195,7 +270,7 @@ class VerifyModelTest {
         model.save(new SavedModel(honest.manifest(), Map.of(), Map.of(Preprocessing.FILE, renamed), honest.parameters())
                 .withPlainManifest());
 
-        assertThat(model.exposedBy(DATA)).contains("preprocessing, labels");
+        assertThat(model.exposedBy(DATA)).contains("preprocessing, labels", "preprocessing.target.labels[2]");
     }
 
     @Test
@@ -320,8 +395,9 @@ class VerifyModelTest {
 
         assertThat(accepted)
                 .as("fields on which this model does not depend")
-                .allMatch(pointer -> pointer.matches(
-                        "/data/inputs/0/digest.*|/withdrawnRounds|/data/treesAllowed|.*/(momentum|averaged|eightBit)"));
+                .allMatch(
+                        pointer -> pointer.matches(
+                                "/data/inputs/0/digest.*|/withdrawnRounds|/data/treesAllowed|.*/(momentum|averaged|eightBit|samples|hiddenTasks|challengeMillis)"));
     }
 
     @Test

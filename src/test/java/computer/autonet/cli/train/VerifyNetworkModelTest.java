@@ -21,6 +21,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -88,6 +89,12 @@ class VerifyNetworkModelTest {
             owner.train("model", resume, "--test", test);
             ForgedFolder.copy(network.resolve("model"), folder.resolve("resumed"));
             recipient.train("downloaded", resume);
+            try (Stream<Path> files = Files.list(network.resolve("model-run"))) {
+                assertThat(files.filter(Files::isRegularFile).map(Path::toFile))
+                        .as("one note of a project's inputs, within the documented size for four shards")
+                        .singleElement()
+                        .matches(note -> note.getName().startsWith("inputs-") && note.length() < 1_000 + 4 * 70);
+            }
         });
         Folders.delete(network);
 

@@ -1,8 +1,10 @@
 package computer.autonet.cli.train;
 
+import static computer.autonet.support.JsonMappers.JSON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.api.Autonet;
 import computer.autonet.api.VerifyOptions;
 import computer.autonet.app.demo.TinyTask;
@@ -15,12 +17,15 @@ import computer.autonet.testkit.OtherJdk;
 import computer.autonet.testkit.TinyGrpo;
 import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -111,9 +116,46 @@ class VerifyRunsTest {
 
     private void assertReproducedWithAndWithoutBase(Path data, Path base, Object... flags) throws IOException {
         runs.train("model", data, "--model", base, SHORT, List.of(flags));
-        assertThat(runs.assertReproduced("model", data, "--base", base)).doesNotContain("--base", "description");
-        Folders.delete(base);
+        Path renamed = Files.move(base, base.resolveSibling("renamed-" + base.getFileName()));
+        assertThat(runs.assertReproduced("model", data, "--base", renamed)).doesNotContain("--base", "description");
+        assertFalseDescriptionsAreFound(data, renamed);
+        Folders.delete(renamed);
         assertThat(runs.assertReproduced("model", data)).contains("--base");
+    }
+
+    private void assertFalseDescriptionsAreFound(Path data, Path base) throws IOException {
+        var forged = ForgedFolder.copy(folder.resolve("model"), folder.resolve("forged"));
+        String first = forged.get("/card/data/0").asText();
+        forged.set("/card/data/0", first + ", all licensed");
+        forged.replace("README.md", Pattern.quote(first), "$0, all licensed");
+        assertThat(problem(forged.path(), data, base)).contains("description of the data should say");
+        forged.set("/card/data/0", "9" + first);
+        assertThat(forged.exposedBy(data)).contains("description of the data should say");
+    }
+
+    private static String problem(Path model, Path data, Path base) {
+        return Autonet.verify(model, VerifyOptions.defaults().data(data).base(base), event -> {})
+                .problem()
+                .orElse("nothing differs");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anEncoderWithItsBasesWeightsAndOtherSettingsIsFound(boolean text) throws IOException {
+        Path data = text ? reviews() : LocalModels.images(folder.resolve("photos"));
+        Path base = text ? LocalModels.tinyEncoder(folder.resolve("base")) : TinyBackbone.write(folder.resolve("base"));
+        Path config = base.resolve("config.json");
+        String honest = Files.readString(config);
+        Files.writeString(
+                config,
+                JSON.readValue(honest, ObjectNode.class)
+                        .put("layer_norm_eps", 0.01)
+                        .toString());
+        runs.train("model", data, "--model", base, SHORT, text ? List.of("--text=text", "--label=y") : List.of());
+        Files.writeString(config, honest);
+
+        assertThat(problem(folder.resolve("model"), data, base))
+                .matches("the model's setting .*eps.* is not what its base .*");
     }
 
     private Path reviews() throws IOException {
@@ -136,7 +178,15 @@ class VerifyRunsTest {
     @Test
     void anImageBackbone() throws IOException {
         assertReproducedWithAndWithoutBase(
-                LocalModels.images(folder.resolve("photos")), TinyBackbone.write(folder.resolve("base")));
+                LocalModels.images(folder.resolve("photos")), TinyBackbone.write(folder.resolve("secret")));
+
+        try (Stream<Path> files = Files.list(folder.resolve("model"))) {
+            assertThat(files.filter(Files::isRegularFile))
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(file)
+                            .content(StandardCharsets.ISO_8859_1)
+                            .doesNotContain("secret", "photos"));
+        }
     }
 
     @Test
@@ -145,14 +195,25 @@ class VerifyRunsTest {
         runs.assertReproduced("model", "fashion");
     }
 
-    @Test
-    void aSelfSupervisedEncoder() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"jepa", "conv-jepa"})
+    void aSelfSupervisedEncoder(String family) throws IOException {
         Path images = LocalModels.images(folder.resolve("images"));
-        runs.train("model", images, "--model=jepa", "--probe", images, SHORT);
+        runs.train("model", images, "--model", family, "--probe", images, SHORT);
 
         assertThatThrownBy(() -> Autonet.verify(folder.resolve("model"), images))
                 .hasMessageContaining("name it with --probe");
         assertThat(runs.assertReproduced("model", images, "--probe", images)).doesNotContain("--probe");
+
+        var model = new ForgedFolder(folder.resolve("model"));
+        model.set("/card/result", model.get("/card/result").asText().replaceFirst("probe [0-9.]+", "probe 99.9"));
+        assertThat(Autonet.verify(
+                                model.path(),
+                                VerifyOptions.defaults().data(images).probe(images),
+                                event -> {})
+                        .problem()
+                        .orElseThrow())
+                .contains("result should say");
     }
 
     private Path corpus() throws IOException {

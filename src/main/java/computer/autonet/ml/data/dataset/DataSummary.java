@@ -6,8 +6,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** How data is read, for people: an overview, and the use of each column. */
-public record DataSummary(String overview, List<ColumnUse> columns) {
+/**
+ * How data is read, for people: an overview, and the use of each column.
+ *
+ * @param contents the overview without a table's file format and line numbers
+ */
+public record DataSummary(String overview, List<ColumnUse> columns, String contents) {
+    public DataSummary(String overview, List<ColumnUse> columns) {
+        this(overview, columns, overview);
+    }
+
     /** A column whose {@code role} is label, numeric, categorical, date, text or ignored. */
     public record ColumnUse(String name, String role, String detail) {}
 
@@ -37,7 +45,8 @@ public record DataSummary(String overview, List<ColumnUse> columns) {
                                     ? column
                                     : new ColumnUse(column.name(), column.role(), column.detail() + "; " + remark);
                         })
-                        .toList());
+                        .toList(),
+                contents);
     }
 
     /** Gives the reason for an ignored column. */
@@ -49,15 +58,30 @@ public record DataSummary(String overview, List<ColumnUse> columns) {
                                         && Cells.columnKey(column.name()).equals(Cells.columnKey(name))
                                 ? new ColumnUse(column.name(), column.role(), reason)
                                 : column)
-                        .toList());
+                        .toList(),
+                contents);
+    }
+
+    /** Replaces a phrase of the overview. */
+    DataSummary replacing(String phrase, String replacement) {
+        return new DataSummary(overview.replace(phrase, replacement), columns, contents.replace(phrase, replacement));
+    }
+
+    /** The lines of a model card, which stay true if a table is saved in another format (PROV-04). */
+    public List<String> cardLines() {
+        return lines(contents);
     }
 
     /** Aligned lines; a wide table is abridged. */
     public List<String> lines() {
+        return lines(overview);
+    }
+
+    private List<String> lines(String heading) {
         List<ColumnUse> shown = columns.stream().limit(LISTED_COLUMNS).toList();
         int width =
                 shown.stream().mapToInt(column -> column.name().length()).max().orElse(0) + 1;
-        List<String> lines = new ArrayList<>(List.of(overview));
+        List<String> lines = new ArrayList<>(List.of(heading));
         for (ColumnUse column : shown) {
             lines.add(String.format(
                     Locale.ROOT, "  %-" + width + "s %-11s  %s", column.name(), column.role(), column.detail()));

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -49,6 +50,22 @@ final class RowCounts {
                 (reason, rows) -> causes.add(rows.count() + " more " + reason + " left out (" + rows.lines() + ")"));
         table.skipped().forEach(rows -> causes.add(rows.describe()));
         return causes;
+    }
+
+    DataSummary summary(TableFile table, List<DataSummary.ColumnUse> columns) {
+        return new DataSummary(summary(table), columns, contents(table));
+    }
+
+    private String contents(TableFile table) {
+        var parts = new StringJoiner("; ").add(String.format(Locale.ROOT, "%,d rows", used));
+        if (unlabelled.count() > 0) {
+            parts.add(unlabelled.count() + " more without a label left out");
+        }
+        others.forEach((reason, rows) -> parts.add(rows.count() + " more " + reason + " left out"));
+        table.skipped().stream()
+                .filter(rows -> !rows.cause().isLayout())
+                .forEach(rows -> parts.add(rows.withoutLines()));
+        return parts.toString();
     }
 
     String summary(TableFile table) {

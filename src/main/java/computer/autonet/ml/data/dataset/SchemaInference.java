@@ -119,10 +119,11 @@ final class SchemaInference {
     }
 
     DataSummary summary() {
-        return new DataSummary(
-                profile.rows().summary(table),
-                Stream.concat(label.map(InferredLabel::use).stream(), uses.values().stream())
-                        .toList());
+        return profile.rows()
+                .summary(
+                        table,
+                        Stream.concat(label.map(InferredLabel::use).stream(), uses.values().stream())
+                                .toList());
     }
 
     /** Empty if the options name no label. */

@@ -408,7 +408,7 @@ final class SourceOpener {
                 purpose != Purpose.PREDICTION,
                 progress,
                 opened);
-        return new DataAnalysis(path, table, files, new DataSummary(table.summary(), List.of()));
+        return new DataAnalysis(path, table, files, table.summary());
     }
 
     DataAnalysis fit(DataAnalysis data, int[] shape) {
@@ -431,13 +431,11 @@ final class SourceOpener {
     private DataAnalysis withInput(DataAnalysis data, Preprocessing.InputEncoding input, String remark) {
         Map<String, byte[]> files = new HashMap<>(data.files());
         files.put(Preprocessing.FILE, data.preprocessing().withInput(input).toBytes());
-        String overview =
-                data.summary().overview().replace(data.schema().input().toString(), input.schema() + remark);
         return new DataAnalysis(
                 data.path,
                 open(data.path, files, Purpose.TRAINING).source,
                 files,
-                new DataSummary(overview, data.summary().columns()));
+                data.summary().replacing(data.schema().input().toString(), input.schema() + remark));
     }
 
     /** The named test data, or else the test part of a training folder. */

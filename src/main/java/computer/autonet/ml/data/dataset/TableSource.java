@@ -192,7 +192,7 @@ final class TableSource implements ExampleSource {
                     "use one of " + Cells.list(preprocessing.labels()));
         });
         if (!rows.leftOut(table).isEmpty()) {
-            progress.accept("note: " + table.name() + ": " + summary());
+            progress.accept("note: " + table.name() + ": " + rows.summary(table));
         }
         labelNotes.report(progress);
         features.ifPresent(encoder -> {
@@ -207,8 +207,8 @@ final class TableSource implements ExampleSource {
     }
 
     /** The rows that {@link #open} found. */
-    String summary() {
-        return rows.summary(table);
+    DataSummary summary() {
+        return rows.summary(table, List.of());
     }
 
     /** The cells that {@link #open} matched to no category, by column. */

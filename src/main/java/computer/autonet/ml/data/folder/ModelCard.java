@@ -1,7 +1,6 @@
 package computer.autonet.ml.data.folder;
 
 import computer.autonet.base.TerminalText;
-import computer.autonet.ml.model.llama.grpo.GrpoFamily;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.ModelOrigin;
@@ -160,7 +159,7 @@ public record ModelCard(
                 "# Model card",
                 introduction,
                 Stream.of(
-                        "model    " + GrpoFamily.withoutEnvironment(model).id(),
+                        "model    " + ModelFolder.savedId(model),
                         origin + project,
                         "shape    " + model.manifest(),
                         "result   " + result));

@@ -136,6 +136,11 @@ public final class ModelFolder {
         }
     }
 
+    /** The id that {@link #write} saves. It differs from the trained model's if that has a curriculum's parameters. */
+    public static BlobId savedId(SavedModel trained) {
+        return GrpoFamily.withoutEnvironment(trained).id();
+    }
+
     /** Writes a report.html without a model. It replaces only an earlier such report. */
     public static Path writeReport(Path folder, String html) {
         Path file = folder.resolve(REPORT);

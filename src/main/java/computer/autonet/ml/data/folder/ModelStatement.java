@@ -3,14 +3,17 @@ package computer.autonet.ml.data.folder;
 import static computer.autonet.support.JsonMappers.JSON;
 
 import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Hash;
+import computer.autonet.port.file.FileFormat;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.support.UserError;
 import java.io.IOException;
@@ -96,9 +99,26 @@ public record ModelStatement(SortedMap<String, Hash> subjects, Provenance proven
                     .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
                     .build()
                     .readTree(content);
+        } catch (StreamConstraintsException e) {
+            throw malformed("has too many, too long or too deeply nested values");
         } catch (IOException e) {
-            throw malformed("is not valid JSON, repeats a key or has too many values");
+            throw malformed(FileFormat.of(content)
+                    .filter(format -> !format.isText())
+                    .map(format -> "is " + format.description())
+                    .orElseGet(() -> syntaxError(e)));
         }
+    }
+
+    /** Quotes nothing: a stranger's file may be a link to a private one. */
+    private static String syntaxError(IOException failure) {
+        String message = String.valueOf(failure.getMessage());
+        String place = failure instanceof JsonProcessingException json && json.getLocation() != null
+                ? " in line " + json.getLocation().getLineNr()
+                : "";
+        if (message.startsWith("Invalid UTF-8")) {
+            return "is not UTF-8 text" + place;
+        }
+        return (message.startsWith("Duplicate field") ? "repeats a key" : "is not valid JSON") + place;
     }
 
     /** The error for a record that this release cannot have written. */

@@ -123,17 +123,21 @@ public record RecordedFolder(Path path, ModelStatement statement, SavedModel mod
         }
         try (InputStream in = files.open(name)) {
             if (!DataDigest.of(in).equals(recorded)) {
-                boolean converted =
-                        Hash.digest(text(files, name).replace("\r\n", "\n")).equals(recorded);
                 throw new ModelMismatch(name + " differs from its digest in the record"
-                        + (converted ? ": its line ends were converted, as Git's core.autocrlf does" : ""));
+                        + AccidentalChange.explain(head(files, name), recorded)
+                                .map(cause -> ": " + cause)
+                                .orElse(""));
             }
         }
     }
 
     private static String text(ModelSource files, String name) {
+        return new String(head(files, name), StandardCharsets.UTF_8);
+    }
+
+    private static byte[] head(ModelSource files, String name) {
         try (InputStream in = files.open(name)) {
-            return new String(in.readNBytes(MAX_TEXT_BYTES), StandardCharsets.UTF_8);
+            return in.readNBytes(MAX_TEXT_BYTES);
         } catch (IOException e) {
             throw DataException.unreadable(files.describe(name), e);
         }
@@ -154,16 +158,17 @@ public record RecordedFolder(Path path, ModelStatement statement, SavedModel mod
         return PeftAdapter.revisionIn(text(PeftAdapter.CONFIG));
     }
 
-    /** PROV-04: throws {@link ModelMismatch} unless saving this model and card gives these files. A card without a report skips that file. */
+    /** PROV-04: throws {@link ModelMismatch} unless saving this model and card gives these files. */
     public void requireFilesOf(SavedModel trained, ModelCard card) {
         SavedModel saved = GrpoFamily.withoutEnvironment(trained);
         ModelMismatch.requireEqual(
                 saved.id(), model.id(), ModelHub.WEIGHTS + " has other weights than the training gives");
         Map<String, byte[]> files = ModelFolder.contents(
                 saved, card.render(trained, statement.provenance().origin()), revision());
-        card.html()
-                .filter(html -> statement.subjects().containsKey(ModelFolder.REPORT))
-                .ifPresent(html -> files.put(ModelFolder.REPORT, ModelFolder.marked(html)));
+        // Saving leaves a user's own report.html in place, and the record then has none.
+        if (statement.subjects().containsKey(ModelFolder.REPORT)) {
+            files.put(ModelFolder.REPORT, ModelFolder.marked(card.html().orElseThrow()));
+        }
         files.forEach((name, content) -> {
             if (!statement.lists(name, Hash.digest(content))) {
                 throw new ModelMismatch(name + difference(name, content));
@@ -171,7 +176,7 @@ public record RecordedFolder(Path path, ModelStatement statement, SavedModel mod
         });
         Set<String> written = ModelFolder.digests(saved, files).keySet();
         for (String name : statement.subjects().keySet()) {
-            if (!written.contains(name) && !name.equals(ModelFolder.REPORT)) {
+            if (!written.contains(name)) {
                 throw new ModelMismatch(name + " is not a file that the training gives");
             }
         }

@@ -5,8 +5,8 @@ import computer.autonet.ml.data.image.PixelGrid;
 import computer.autonet.ml.data.image.Resampling;
 import computer.autonet.ml.model.vision.BackboneConfig;
 import computer.autonet.ml.model.vision.ImageProcessor;
+import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.TrainingException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -42,12 +42,9 @@ public final class PretrainedBackbone {
         }
     }
 
-    /** The name on the hub, or the last part of the folder's path. */
+    /** The name on the hub. A folder stays unnamed, because this text enters the model card (PROV-01). */
     public String name() {
-        Path path = Path.of(name);
-        return Files.isDirectory(path)
-                ? String.valueOf(path.toAbsolutePath().normalize().getFileName())
-                : name;
+        return PathNames.isFolder(name) ? "a local backbone" : name;
     }
 
     /** The complete folder, with the weights downloaded if necessary. */

@@ -23,6 +23,11 @@ public record SkippedRows(Cause cause, long count, List<Long> firstLines) {
         Cause(String noun) {
             this.noun = noun;
         }
+
+        /** Whether such a row belongs to the file's layout, and is no record. */
+        public boolean isLayout() {
+            return this != WEIGHTLESS && this != UNUSABLE;
+        }
     }
 
     SkippedRows plus(SkippedRows more) {
@@ -37,9 +42,17 @@ public record SkippedRows(Cause cause, long count, List<Long> firstLines) {
 
     /** For example {@code 2 empty rows left out (lines 3, 9)}. */
     public String describe() {
-        String plural = count == 1 ? "" : "s";
-        return count + " " + cause.noun.formatted(plural) + " left out (line" + plural + " "
+        return withoutLines() + " (line" + plural() + " "
                 + firstLines.stream().map(String::valueOf).collect(Collectors.joining(", "))
                 + (count > firstLines.size() ? ", ...)" : ")");
+    }
+
+    /** For example {@code 2 empty rows left out}. */
+    public String withoutLines() {
+        return count + " " + cause.noun.formatted(plural()) + " left out";
+    }
+
+    private String plural() {
+        return count == 1 ? "" : "s";
     }
 }
