@@ -8,6 +8,7 @@ import computer.autonet.ml.data.folder.ModelCard;
 import computer.autonet.ml.data.folder.ModelMismatch;
 import computer.autonet.ml.data.folder.RecordedFolder;
 import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.ml.model.vision.VisionFamily;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.task.RoundReport;
@@ -101,8 +102,15 @@ final class Retraining {
                 ? new EnvironmentPreparation(workflow, planner).inputs(source)
                 : DataPreparation.of(workflow, source, planner, scaling).inputs();
         RecordedData found = RecordedData.of(workflow, source, settings, scaling, read);
-        compareBase(found);
-        compareData(found, read);
+        // The cause comes first: a backbone's frozen centring depends on the images, and a text's examples on the
+        // base's tokenizer.
+        if (read.initial().manifest().family().equals(VisionFamily.NAME)) {
+            compareData(found, read);
+            compareBase(found);
+        } else {
+            compareBase(found);
+            compareData(found, read);
+        }
         SavedModel initial = initial(read.initial());
         RecordReplay.Outcome outcome = new RecordReplay(
                         record, initial, read.data(), workflow.trainer().withBlobs(initial.frozenSource()), listener)

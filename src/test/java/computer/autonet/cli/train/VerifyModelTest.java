@@ -132,7 +132,7 @@ class VerifyModelTest {
         Files.writeString(other, table.replace('.', ','));
         assertThat(model.exposedBy(other))
                 .as("a model keeps its data's decimal mark")
-                .contains("see preprocessing.input", "decimal");
+                .contains("bill_depth_mm.decimal in config.json");
         Files.writeString(other, table.replaceFirst("Biscoe", "BISCOE"));
         assertThat(refused("--data", other))
                 .contains("BISCOE", "as the training read it")

@@ -139,11 +139,23 @@ class VerifyRunsTest {
                 .orElse("nothing differs");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void anEncoderWithItsBasesWeightsAndOtherSettingsIsFound(boolean text) throws IOException {
-        Path data = text ? reviews() : LocalModels.images(folder.resolve("photos"));
-        Path base = text ? LocalModels.tinyEncoder(folder.resolve("base")) : TinyBackbone.write(folder.resolve("base"));
+    @Test
+    void aBackbonesChangedSettingOrImageIsNamed() throws IOException {
+        Path data = LocalModels.images(folder.resolve("photos"));
+        Path base = TinyBackbone.write(folder.resolve("base"));
+        runs.train("model", data, "--model", base, SHORT);
+        var model = new ForgedFolder(folder.resolve("model"));
+
+        model.set("/start/settings/epsilon", Float.toHexString(0.01f));
+        assertThat(problem(model.path(), data, base)).contains("epsilon", "is not what its base");
+        Files.delete(data.resolve("blue/0.png"));
+        assertThat(problem(model.path(), data, base)).contains("examples are not the recorded ones");
+    }
+
+    @Test
+    void anEncoderWithItsBasesWeightsAndOtherSettingsIsFound() throws IOException {
+        Path data = reviews();
+        Path base = LocalModels.tinyEncoder(folder.resolve("base"));
         Path config = base.resolve("config.json");
         String honest = Files.readString(config);
         Files.writeString(
@@ -151,7 +163,7 @@ class VerifyRunsTest {
                 JSON.readValue(honest, ObjectNode.class)
                         .put("layer_norm_eps", 0.01)
                         .toString());
-        runs.train("model", data, "--model", base, SHORT, text ? List.of("--text=text", "--label=y") : List.of());
+        runs.train("model", data, "--model", base, SHORT, "--text=text", "--label=y");
         Files.writeString(config, honest);
 
         assertThat(problem(folder.resolve("model"), data, base))
