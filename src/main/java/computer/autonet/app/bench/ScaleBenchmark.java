@@ -48,12 +48,15 @@ final class ScaleBenchmark implements Benchmark {
         System.err.println("scale: the costs of LoRA");
         LoraCosts usual = LoraCosts.measure(LoraCosts.DEFAULT_WINDOW, LoraCosts.DEFAULT_BATCH);
         LoraCosts trained = LoraCosts.measure(LoraScaling.WINDOW, LoraScaling.BATCH);
+        double baselineSeconds = LoraCosts.measure(LoraScaling.WINDOW, LoraScaling.FASTEST_BATCH)
+                .localSeconds(STEPS.baselineSteps() / LoraScaling.FASTEST_BATCH, 0);
         figures.put("method", "recorded steps of real LoRA at this machine's costs, on simulated links");
         figures.put("loraStepSeconds", usual.localSeconds(1, 0));
         figures.put("loraValidationSeconds", usual.localSeconds(0, 1));
         figures.put("curveStepSeconds", trained.localSeconds(1, 0));
         figures.put("curveValidationSeconds", trained.localSeconds(0, 1));
-        figures.put("baselineSeconds", trained.localSeconds(STEPS.baselineSteps(), 0));
+        figures.put("baselineSeconds", baselineSeconds);
+        figures.put("unbatchedBaselineSeconds", trained.localSeconds(STEPS.baselineSteps(), 0));
         figures.put("blobScale", BLOB_SCALE);
         if (parts.contains("search")) {
             search(usual);
@@ -70,8 +73,9 @@ final class ScaleBenchmark implements Benchmark {
                                     : NOT_REACHED));
         }
         if (parts.contains("curve") || chart != null) {
-            figures.put("projectedCurve", points(usual, shortened(usual)));
-            curve(trained);
+            figures.put(
+                    "projectedCurve", points(usual.localSeconds(STEPS.baselineSteps(), 0), usual, shortened(usual)));
+            curve(baselineSeconds, trained);
         }
         return figures;
     }
@@ -117,21 +121,21 @@ final class ScaleBenchmark implements Benchmark {
         return seconds;
     }
 
-    private static List<ScalePoint> points(LoraCosts lora, ProtocolCosts costs) {
+    private static List<ScalePoint> points(double baselineSeconds, LoraCosts lora, ProtocolCosts costs) {
         System.err.println("scale: the curve with windows of " + lora.window() + " tokens");
         return STEPS.runs().stream()
-                .map(run -> ScalePoint.simulate(STEPS, run, lora, costs, SEED))
+                .map(run -> ScalePoint.simulate(STEPS, run, baselineSeconds, lora, costs, SEED))
                 .toList();
     }
 
-    private void curve(LoraCosts lora) throws IOException {
-        List<ScalePoint> curve = points(lora, ProtocolCosts.measured());
+    private void curve(double baselineSeconds, LoraCosts lora) throws IOException {
+        List<ScalePoint> curve = points(baselineSeconds, lora, ProtocolCosts.measured());
         for (ScalePoint point : curve) {
             String name = "speedup" + point.solvers();
             figures.put(name, point.reached() ? point.speedup() : NOT_REACHED);
             figures.put(name + "Machines", point.machines());
             figures.put(name + "CpuRatio", point.cpuRatio());
-            figures.put(name + "CpuSeconds", point.cpuRatio() * lora.localSeconds(STEPS.baselineSteps(), 0));
+            figures.put(name + "CpuSeconds", point.cpuRatio() * baselineSeconds);
         }
         figures.put("curve", curve);
         if (chart != null) {

@@ -21,7 +21,7 @@ final class ScaleChart {
     private final int maxSpeedup;
 
     private ScaleChart(List<ScalePoint> curve, int baselineSteps) {
-        var steps = new Series("serial steps", "#777", point -> (double) baselineSteps / point.serialSteps());
+        var steps = new Series("serial windows", "#777", point -> (double) baselineSteps / point.serialSteps());
         this.curve = curve;
         this.lines = List.of(
                 steps,
@@ -74,7 +74,7 @@ final class ScaleChart {
                     "<circle cx='" + x(point) + "' cy='" + y(speedup) + "' r='3' fill='" + series.colour() + "'/>\n");
             text(
                     x(point),
-                    y(speedup) + (speedup < 1 ? 16 : -7),
+                    y(speedup) + (series.equals(lines.get(lines.size() - 1)) ? 16 : -7),
                     "middle",
                     String.format(Locale.ROOT, "%s%.2f×", point.reached() ? "" : "under ", speedup));
         }

@@ -27,10 +27,14 @@ record ScalePoint(
         double cpuRatio,
         Map<String, Double> phaseSeconds) {
     static ScalePoint simulate(
-            LoraScaling measured, LoraScaling.Run run, LoraCosts lora, ProtocolCosts costs, long seed) {
+            LoraScaling measured,
+            LoraScaling.Run run,
+            double baselineSeconds,
+            LoraCosts lora,
+            ProtocolCosts costs,
+            long seed) {
         var network = SimulatedTraining.start(SimulatedJob.repeating(lora, run), costs, seed);
         network.finish();
-        double local = lora.localSeconds(measured.baselineSteps(), 0);
         return new ScalePoint(
                 run.solvers(),
                 network.machines(),
@@ -40,9 +44,9 @@ record ScalePoint(
                 measured.baselineLoss(),
                 measured.reachesBaseline(run),
                 network.seconds(),
-                local / network.seconds(),
-                local / (network.seconds() - network.timeline().setupSeconds()),
-                network.cpuSeconds() / local,
+                baselineSeconds / network.seconds(),
+                baselineSeconds / (network.seconds() - network.timeline().setupSeconds()),
+                network.cpuSeconds() / baselineSeconds,
                 network.timeline().phaseSeconds());
     }
 }

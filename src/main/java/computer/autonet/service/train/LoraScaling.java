@@ -15,13 +15,16 @@ public record LoraScaling(int baselineSteps, double baselineLoss, List<Run> runs
     public static final int BATCH = 1;
     public static final int ROUND_STEPS = 24;
 
+    /** In batches of this size, one machine reads the baseline's windows sooner, for a similar loss. Times are compared with that run. */
+    public static final int FASTEST_BATCH = 8;
+
     public static final LoraScaling MEASURED = new LoraScaling(
             1_024,
-            4.1807,
+            4.1986,
             List.of(
-                    new Run(4, 4.1722, List.of(4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 0, 0, 0, 4, 4, 0, 4, 4, 4, 4, 4, 4)),
-                    new Run(8, 4.1783, Collections.nCopies(10, 8)),
-                    new Run(16, 4.1729, Collections.nCopies(8, 16))));
+                    new Run(4, 4.1933, List.of(4, 4, 4, 4, 4, 4, 4, 4, 4, 4, 0, 0, 0, 4, 4, 0, 4, 4, 4, 4, 4, 4)),
+                    new Run(8, 4.1950, Collections.nCopies(10, 8)),
+                    new Run(16, 4.1888, Collections.nCopies(8, 16))));
 
     /**
      * A run whose recipe and length were fixed before its test loss was computed.

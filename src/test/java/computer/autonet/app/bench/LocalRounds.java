@@ -2,6 +2,7 @@ package computer.autonet.app.bench;
 
 import computer.autonet.base.Identity;
 import computer.autonet.engine.work.training.CommitteeSelection;
+import computer.autonet.ml.model.BatchSampler;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily.Hyperparameters;
 import computer.autonet.port.training.ModelManifest;
@@ -15,6 +16,7 @@ import computer.autonet.protocol.learning.OuterMomentum;
 import computer.autonet.protocol.learning.Parameters;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,8 +47,30 @@ record LocalRounds(ModelManifest manifest, TrainableModel model, EncodedExamples
 
     /** Deals the training examples out in turn. */
     private EncodedExamples shard(int slot, int solvers) {
-        return training.select(IntStream.iterate(slot, i -> i < training.count(), i -> i + solvers)
-                .toArray());
+        return training.select(shardIndices(slot, solvers));
+    }
+
+    private int[] shardIndices(int slot, int solvers) {
+        return IntStream.iterate(slot, i -> i < training.count(), i -> i + solvers)
+                .toArray();
+    }
+
+    /** The indices of the training examples that a run draws. One solver stands for an uninterrupted run. */
+    BitSet drawn(Hyperparameters recipe, int solvers, long seed) {
+        var drawn = new BitSet();
+        int perRound = recipe.steps() * recipe.batch();
+        if (solvers == 1) {
+            IntStream.of(new BatchSampler(seed, training.count()).batch(0, recipe.rounds() * perRound))
+                    .forEach(drawn::set);
+            return drawn;
+        }
+        var seeds = new SplittableRandom(seed);
+        for (int update = 0; update < recipe.rounds() * solvers; update++) {
+            int[] shard = shardIndices(update % solvers, solvers);
+            IntStream.of(new BatchSampler(seeds.nextLong(), shard.length).batch(0, perRound))
+                    .forEach(i -> drawn.set(shard[i]));
+        }
+        return drawn;
     }
 
     /** The last model of a project whose committee replays, and so validates harmful updates one by one. */

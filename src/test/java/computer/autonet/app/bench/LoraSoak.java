@@ -2,11 +2,12 @@ package computer.autonet.app.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily.Hyperparameters;
 import computer.autonet.service.train.LoraScaling;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Measures the steps that solvers save with LoRA on SmolLM2-135M; 90 CPU minutes, and resumable. It always uses one seed and runs
+ * Measures the steps that solvers save with LoRA on SmolLM2-135M; 100 CPU minutes, and resumable. It always uses one seed and runs
  * to its end. Delete {@code ~/.cache/autonet/lora} to train again.
  */
 @Tag("soak")
@@ -34,6 +35,15 @@ class LoraSoak {
             alone(BASELINE_STEPS, 2_200, 100_000),
             alone(BASELINE_STEPS, 5_000, 1_000_000));
 
+    private static final Hyperparameters LONGER_BASELINE = alone(2 * BASELINE_STEPS, 1_200, 0);
+
+    /** A window costs less in a larger batch. */
+    private static final List<Hyperparameters> BATCHED =
+            List.of(batched(512, 2, 3_100), batched(256, 4, 4_400), batched(256, 4, 3_100), batched(128, 8, 6_200));
+
+    /** About two standard errors on the test set. A tie goes to the single machine. */
+    private static final double SIMILAR_LOSS = 0.01;
+
     private static final int TUNED_SOLVERS = 8;
     private static final int TUNED_ROUNDS = 10;
     private static final List<Hyperparameters> RECIPES = List.of(
@@ -43,9 +53,13 @@ class LoraSoak {
             averaged(7_000, 700_000, 300_000),
             averaged(11_000, 700_000, 300_000));
 
-    /** The rounds to try, ascending, by number of solvers. The rate decays over a whole run, so each length needs its own. */
-    private static final Map<Integer, List<Integer>> LENGTHS =
-            Map.of(4, List.of(16, 22), 8, List.of(10), 16, List.of(8));
+    /** The rounds by number of solvers. They were fixed before the test set was scored; do not lengthen a run that misses. */
+    private static final Map<Integer, Integer> LENGTHS = new TreeMap<>(Map.of(4, 22, 8, 10, 16, 8));
+
+    private static Hyperparameters batched(int steps, int batch, int rateMicros) {
+        return new Hyperparameters(DECAYS, steps / DECAYS, batch, rateMicros, steps / DECAYS)
+                .withOuterOptimizer(0, 100_000);
+    }
 
     private static Hyperparameters alone(int steps, int rateMicros, int epsilonMicros) {
         return new Hyperparameters(DECAYS, steps / DECAYS, LoraScaling.BATCH, rateMicros, steps / DECAYS)
@@ -67,26 +81,35 @@ class LoraSoak {
     void theDefaultsAreTheBestRecipeAndTakeTheRecordedSteps() {
         var workload = new LoraWorkload(LoraScaling.WINDOW, SEED);
         Hyperparameters baseline = best(workload, 1, BASELINES);
-        assertThat(tuningLoss(workload, 1, alone(2 * BASELINE_STEPS, 1_200, 0)))
+        assertThat(tuningLoss(workload, 1, LONGER_BASELINE))
                 .as("the baseline is still improving")
                 .isLessThan(workload.tuningLoss(1, baseline) - 0.02);
         assertThat(LoraWorkload.name(TUNED_SOLVERS, defaults(workload, TUNED_SOLVERS, TUNED_ROUNDS)))
                 .isEqualTo(LoraWorkload.name(TUNED_SOLVERS, best(workload, TUNED_SOLVERS, RECIPES)));
 
-        double[] target = workload.testLosses(1, baseline);
-        List<LoraScaling.Run> runs = new ArrayList<>();
-        new TreeMap<>(LENGTHS).forEach((solvers, lengths) -> {
-            List<LoraScaling.Run> tried = lengths.stream()
-                    .map(rounds -> run(workload, solvers, rounds, target))
-                    .toList();
-            runs.add(tried.stream()
-                    .filter(run -> run.loss() <= roundedMean(target))
-                    .findFirst()
-                    .orElse(tried.get(tried.size() - 1)));
-        });
+        EncodedExamples test = testSet(workload);
+        double[] target = workload.testLosses(test, 1, baseline);
+        List<LoraScaling.Run> runs = LENGTHS.entrySet().stream()
+                .map(length -> run(workload, test, length.getKey(), length.getValue(), target))
+                .toList();
         var measured = new LoraScaling(BASELINE_STEPS, roundedMean(target), runs);
         System.out.println("autonet.soak " + measured);
         assertThat(measured).isEqualTo(LoraScaling.MEASURED);
+    }
+
+    @Test
+    void theTimedBaselineHasTheLargestBatchWithASimilarLoss() {
+        var workload = new LoraWorkload(LoraScaling.WINDOW, SEED);
+        Hyperparameters baseline = best(workload, 1, BASELINES);
+        Hyperparameters fastest = BATCHED.stream()
+                .filter(recipe -> tuningLoss(workload, 1, recipe) <= workload.tuningLoss(1, baseline) + SIMILAR_LOSS)
+                .max(Comparator.comparingInt(Hyperparameters::batch))
+                .orElseThrow();
+        EncodedExamples test = testSet(workload);
+        double[] target = workload.testLosses(test, 1, baseline);
+
+        assertThat(testLoss(workload, test, 1, fastest, target)).isLessThan(roundedMean(target) + SIMILAR_LOSS);
+        assertThat(fastest.batch()).isEqualTo(LoraScaling.FASTEST_BATCH);
     }
 
     @Test
@@ -119,18 +142,30 @@ class LoraSoak {
         return loss;
     }
 
-    private static LoraScaling.Run run(LoraWorkload workload, int solvers, int rounds, double[] target) {
-        Hyperparameters recipe = defaults(workload, solvers, rounds);
-        double[] losses = workload.testLosses(solvers, recipe);
+    private static EncodedExamples testSet(LoraWorkload workload) {
+        Map<Integer, Hyperparameters> longest = new TreeMap<>(Map.of(1, LONGER_BASELINE));
+        LENGTHS.forEach((solvers, rounds) -> longest.put(solvers, defaults(workload, solvers, rounds)));
+        return workload.testSet(longest);
+    }
+
+    private static double testLoss(
+            LoraWorkload workload, EncodedExamples test, int solvers, Hyperparameters recipe, double[] target) {
+        double[] losses = workload.testLosses(test, solvers, recipe);
         System.out.printf(
                 Locale.ROOT,
                 "autonet.soak %s: test loss %.4f, standard error against the baseline %.4f%n",
                 LoraWorkload.name(solvers, recipe),
                 roundedMean(losses),
                 pairedError(losses, target));
+        return roundedMean(losses);
+    }
+
+    private static LoraScaling.Run run(
+            LoraWorkload workload, EncodedExamples test, int solvers, int rounds, double[] target) {
+        Hyperparameters recipe = defaults(workload, solvers, rounds);
         return new LoraScaling.Run(
                 solvers,
-                roundedMean(losses),
+                testLoss(workload, test, solvers, recipe, target),
                 workload.rounds(solvers, recipe).stream()
                         .map(LocalRounds.Published::averaged)
                         .toList());

@@ -12,6 +12,7 @@ import computer.autonet.protocol.learning.Optimization;
 import computer.autonet.testkit.LanguageReference;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -26,14 +27,17 @@ final class LoraWorkload {
     private static final int ROUND_WINDOWS = 32;
 
     private static final int TUNING_TOKENS = 6_144;
-    private static final int TEST_TOKENS = 16_384;
+
+    /** The lengths of the runs were chosen on these, so they are neither trained on nor reported. */
+    private static final int PILOT_TOKENS = 16_384;
+
+    private static final int TEST_WINDOWS = 2_048;
 
     /** A committee with checkers splits harmful updates into this many groups (WORK-29). */
     private static final int GROUPS = 4;
 
     private final LocalRounds driver;
     private final EncodedExamples tuning;
-    private final EncodedExamples test;
     private final SavedResults saved;
     private final long seed;
 
@@ -43,16 +47,15 @@ final class LoraWorkload {
         PretrainedDecoder base = PretrainedDecoder.fetch(LanguageReference.SMOL_LM, note -> {});
         EncodedExamples all = windows(text, base, window);
         int tuningEnd = ROUND_WINDOWS + TUNING_TOKENS / (window - 1);
-        int testEnd = tuningEnd + TEST_TOKENS / (window - 1);
+        int pilotEnd = tuningEnd + PILOT_TOKENS / (window - 1);
         EncodedExamples validation = slice(all, 0, ROUND_WINDOWS);
-        EncodedExamples training = slice(all, testEnd, all.count());
+        EncodedExamples training = slice(all, pilotEnd, all.count());
         var family = new LlamaFamily();
         ModelFamily.Design design = family.design(
                 new ModelFamily.Request(Map.of(), validation, training.count(), Optional.of(base.folder()), 0));
         this.driver = new LocalRounds(
                 design.manifest(), family.open(design.manifest(), design.frozen(), 1), training, validation);
         this.tuning = slice(all, ROUND_WINDOWS, tuningEnd);
-        this.test = slice(all, tuningEnd, testEnd);
         this.seed = seed;
         this.saved = new SavedResults(
                         Optional.of(Path.of(System.getProperty("user.home"), ".cache", "autonet", "lora")))
@@ -71,9 +74,24 @@ final class LoraWorkload {
                 .orElseThrow();
     }
 
-    /** The loss of each test window. */
-    double[] testLosses(int solvers, Hyperparameters recipe) {
-        return losses("test", test, solvers, recipe);
+    /**
+     * Windows that no run has trained on and no choice has read.
+     *
+     * @param longest by number of solvers; a shorter run draws a subset of its windows
+     */
+    EncodedExamples testSet(Map<Integer, Hyperparameters> longest) {
+        var drawn = new BitSet();
+        longest.forEach((solvers, recipe) -> drawn.or(driver.drawn(recipe, solvers, seed)));
+        return driver.training()
+                .select(IntStream.range(0, driver.training().count())
+                        .filter(i -> !drawn.get(i))
+                        .limit(TEST_WINDOWS)
+                        .toArray());
+    }
+
+    /** The loss of each window. */
+    double[] testLosses(EncodedExamples test, int solvers, Hyperparameters recipe) {
+        return losses("test-" + test.id().hash().brief(), test, solvers, recipe);
     }
 
     List<LocalRounds.Published> rounds(int solvers, Hyperparameters recipe) {

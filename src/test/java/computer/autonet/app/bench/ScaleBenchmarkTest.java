@@ -73,6 +73,7 @@ class ScaleBenchmarkTest {
         return ScalePoint.simulate(
                 new LoraScaling(100, 1, List.of(run)),
                 run,
+                100,
                 RoundTimingTest.costs(460_800),
                 RoundTimingTest.fixed(250),
                 1);

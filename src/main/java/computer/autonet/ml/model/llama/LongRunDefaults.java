@@ -3,7 +3,7 @@ package computer.autonet.ml.model.llama;
 import computer.autonet.port.training.ModelFamily.Hyperparameters;
 import computer.autonet.protocol.learning.Optimization;
 
-/** The outer optimiser for LoRA with many solvers and rounds. docs/measurements.md has the comparisons behind the numbers. */
+/** The outer optimiser for LoRA with many solvers and rounds. {@code ./autonet soak lora} prints the comparisons behind the numbers. */
 final class LongRunDefaults {
     private static final int MIN_SOLVERS = 4;
 
