@@ -94,10 +94,7 @@ final class OpenModels {
         concurrentTrainings.shutdownNow();
         executor.shutdownNow();
         models.clear();
-        // A method reference would load the device's classes in every command.
-        if (device.isPresent()) {
-            device.get().close();
-        }
+        device.ifPresent(GuardedDevice::close);
     }
 
     Optional<GuardedDevice> device() {

@@ -28,7 +28,8 @@ class OpenClCommandsTest {
     private static final long SECONDS = 600;
     private static final int NARROW = 48;
     private static final int WIDE = 16_384;
-    private static final Pattern OPENCL_CODE = Pattern.compile("opencl[.]\\w+|libOpenCL|libjsig");
+    /** Leaves out the plain exception class, which the JVM loads to verify a catch clause. */
+    private static final Pattern OPENCL_CODE = Pattern.compile("opencl[.](?!DeviceException)\\w+|libOpenCL|libjsig");
 
     @TempDir
     Path folder;
