@@ -6,16 +6,13 @@ import computer.autonet.ml.data.table.TableRow;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.StringJoiner;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Accounts for every row of a table: used, without a label, or skipped by its reader. */
 final class RowCounts {
     private final LineTally unlabelled = new LineTally();
     private final CellTally markers = new CellTally();
-    private final Map<String, LineTally> others = new TreeMap<>();
     private long used;
 
     void use() {
@@ -34,9 +31,7 @@ final class RowCounts {
     }
 
     long total() {
-        return used
-                + unlabelled.count()
-                + others.values().stream().mapToLong(LineTally::count).sum();
+        return used + unlabelled.count();
     }
 
     /** One phrase for each cause. */
@@ -46,8 +41,6 @@ final class RowCounts {
             causes.add(unlabelled.count() + " more without a label left out (" + unlabelled.lines() + ")"
                     + (markers.count() == 0 ? "" : ", counting " + markers.describe() + " as missing"));
         }
-        others.forEach(
-                (reason, rows) -> causes.add(rows.count() + " more " + reason + " left out (" + rows.lines() + ")"));
         table.skipped().forEach(rows -> causes.add(rows.describe()));
         return causes;
     }
@@ -61,7 +54,6 @@ final class RowCounts {
         if (unlabelled.count() > 0) {
             parts.add(unlabelled.count() + " more without a label left out");
         }
-        others.forEach((reason, rows) -> parts.add(rows.count() + " more " + reason + " left out"));
         table.skipped().stream()
                 .filter(rows -> !rows.cause().isLayout())
                 .forEach(rows -> parts.add(rows.withoutLines()));
