@@ -21,6 +21,8 @@ public record OperatorComparison(long values, Map<String, Long> differences) {
             new Size(2, 1, 1),
             new Size(3, 5, 2),
             new Size(17, 16, 15),
+            // Several tiles, yet few enough attention weights that one launch covers all heads.
+            new Size(41, 33, 4),
             new Size(65, 63, 193),
             new Size(64, 131, 128),
             new Size(131, 3, 67),
@@ -28,7 +30,7 @@ public record OperatorComparison(long values, Map<String, Long> differences) {
             new Size(7, 32, 1_031));
 
     /** Small enough that the larger sizes take the paths of long sequences. */
-    private static final int MAX_CHUNK = 8_000;
+    static final int MAX_CHUNK = 8_000;
 
     public OperatorComparison {
         differences = Collections.unmodifiableMap(new LinkedHashMap<>(differences));

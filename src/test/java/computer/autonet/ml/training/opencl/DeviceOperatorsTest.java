@@ -55,8 +55,11 @@ class DeviceOperatorsTest {
 
     /** One operator's part of the comparison, which saves compiling the other kernels. */
     private static void assertRefused(OpenClDevice device, String operator) {
-        var result =
-                OperatorComparison.run(device, List.of(operator), OperatorComparison.SIZES, List.of(Values.values()));
+        var result = OperatorComparison.run(
+                device.backend(0, OperatorComparison.MAX_CHUNK),
+                List.of(operator),
+                OperatorComparison.SIZES,
+                List.of(Values.values()));
         System.out.println(result);
         assertThat(result.exact()).isFalse();
         assertThat(result.failedOperators()).containsExactly(operator);
@@ -123,6 +126,16 @@ class DeviceOperatorsTest {
         DriverJvm.run(OpenClDriver.POCL, info -> {
             try (var device = changed(info, fault.right, fault.wrong)) {
                 assertRefused(device, fault.operator);
+            }
+        });
+    }
+
+    /** The changed index is wrong only if one launch covers several heads of a group and several tiles, as in a real model. */
+    @Test
+    void aFaultAcrossGroupedHeadsAndTilesIsRefused() throws Exception {
+        DriverJvm.run(OpenClDriver.POCL, info -> {
+            try (var device = changed(info, "chained + i / stages", "chained + i % chained")) {
+                assertRefused(device, "causalAttention");
             }
         });
     }
