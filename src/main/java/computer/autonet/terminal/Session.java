@@ -13,6 +13,7 @@ import computer.autonet.client.RefusedException;
 import computer.autonet.client.Subscription;
 import computer.autonet.client.Timer;
 import computer.autonet.client.UnreachableException;
+import computer.autonet.client.Witness;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.KindCodec;
@@ -72,9 +73,24 @@ public final class Session implements AutoCloseable {
     /** @param pausesMillis between questions for a process that is not there */
     public Session(
             GatewayApi gateway, HostPort address, Duration timeout, List<Integer> pausesMillis, Runnable onClose) {
+        this(gateway, address, timeout, pausesMillis, Timer.MACHINE, onClose);
+    }
+
+    /** @param timer of the session's client; {@code timeout} is always real time */
+    public Session(GatewayApi gateway, HostPort address, Duration timeout, Timer timer, Runnable onClose) {
+        this(gateway, address, timeout, PAUSES_MILLIS, timer, onClose);
+    }
+
+    private Session(
+            GatewayApi gateway,
+            HostPort address,
+            Duration timeout,
+            List<Integer> pausesMillis,
+            Timer timer,
+            Runnable onClose) {
         this.pausesMillis = List.copyOf(pausesMillis);
         this.gateway = gateway;
-        this.client = new NetworkClient(gateway);
+        this.client = new NetworkClient(gateway, Witness.NONE, timer);
         this.address = address;
         this.timeout = timeout;
         this.onClose = onClose;

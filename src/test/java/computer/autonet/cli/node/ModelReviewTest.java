@@ -21,6 +21,7 @@ import computer.autonet.client.GatewayApi;
 import computer.autonet.client.ModelReview;
 import computer.autonet.client.ModelReviews;
 import computer.autonet.client.ProjectReviews;
+import computer.autonet.client.Timer;
 import computer.autonet.codec.Ids;
 import computer.autonet.engine.governance.jury.MachineJudge;
 import computer.autonet.engine.governance.jury.ReviewGenerator;
@@ -70,6 +71,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -135,7 +137,31 @@ class ModelReviewTest {
                 InitialModel::design,
                 (endpoint, name, key, patience) -> (instruction, material) -> "",
                 new Zstandard(),
-                (place, timeout) -> new Session(gateway(), Shell.NOWHERE, timeout, () -> {}));
+                (place, timeout) -> new Session(gateway(), Shell.NOWHERE, timeout, timer(), () -> {}));
+    }
+
+    /** A search of all courts has a time limit, which only a silent court may use up, and never a busy machine. */
+    private static Timer timer() {
+        boolean allAnswer = UNREADABLE.values().stream()
+                .allMatch(answer -> answer.toCompletableFuture().isDone());
+        return allAnswer ? new StoppedTimer(Timer.MACHINE.millis()) : Timer.MACHINE;
+    }
+
+    private record StoppedTimer(long millis) implements Timer {
+        @Override
+        public Executor after(long pauseMillis) {
+            return MACHINE.after(pauseMillis);
+        }
+
+        @Override
+        public <T> CompletableFuture<T> within(long limitMillis, CompletableFuture<T> answer) {
+            return answer;
+        }
+
+        @Override
+        public <T> T await(CompletableFuture<T> answer) {
+            return MACHINE.await(answer);
+        }
     }
 
     private static GatewayApi gateway() {
