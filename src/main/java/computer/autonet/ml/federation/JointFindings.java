@@ -66,10 +66,15 @@ record JointFindings(
     }
 
     Optional<String> warning(boolean noisy) {
-        return loss <= baselineLoss
+        return loss <= baselineLoss || printAlike(metric, loss, baselineLoss)
                 ? Optional.empty()
                 : Optional.of("the model is worse than a constant: " + compare(metric, loss, baselineLoss)
                         + (noisy ? "; both figures include noise" : ""));
+    }
+
+    /** Whether two losses differ too little for a warning to show it. */
+    static boolean printAlike(Metric metric, double loss, double other) {
+        return format(metric, loss).equals(format(metric, other));
     }
 
     /** For example {@code log loss 0.264 against 0.196}. */

@@ -51,7 +51,7 @@ final class LocalBaseline {
     Optional<String> warning(ExampleSchema joint) {
         double together = mean(joint, jointScores, RowScore::loss);
         double own = aloneMean(RowScore::loss);
-        return together > own
+        return together > own && !JointFindings.printAlike(joint.metric(), together, own)
                 ? Optional.of("the joint model is worse than this member's own on its " + jointScores.size()
                         + " held-out rows: " + JointFindings.compare(joint.metric(), together, own))
                 : Optional.empty();

@@ -38,6 +38,22 @@ class DiagnosticsTest {
                 .orElseThrow();
     }
 
+    @ParameterizedTest
+    @ValueSource(floats = {0.505f, 0.6f})
+    void aWarningNeedsLossesThatPrintDifferently(float probability) throws InterruptedException {
+        float[] outputs = {1 - probability, probability};
+        JointFindings found = find(
+                BINARY,
+                false,
+                Stream.iterate(0, label -> 1 - label)
+                        .limit(200)
+                        .map(label -> RowScore.ofClass(outputs, label))
+                        .toList());
+
+        assertThat(found.loss()).isGreaterThan(found.baselineLoss());
+        assertThat(found.warning(false).isPresent()).isEqualTo(probability == 0.6f);
+    }
+
     /** Calibrated, uniform probabilities have an AUC of 5/6, a log loss of 1/2 and recalls of 3/4. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
