@@ -202,9 +202,11 @@ final class OperatorSample<T> {
         return Float.intBitsToFloat(Float.floatToIntBits(value) & 0xFFFF0000);
     }
 
-    /** Any value becomes one that F16 holds, half of them as a subnormal number. */
+    /** Any value becomes one that F16 holds, of a magnitude from subnormal to 1. */
     private static float toF16(float value) {
-        return (Float.floatToIntBits(value) % 2_048) * 0x1p-24f;
+        int bits = Float.floatToIntBits(value);
+        int exponent = Math.max(0, ((bits >>> 11) & 31) - 18);
+        return Math.scalb((float) (bits % 2_048), exponent - 24);
     }
 
     private FloatMatrix matrix(int rows, int columns) {
