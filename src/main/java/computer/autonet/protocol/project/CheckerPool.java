@@ -58,11 +58,24 @@ final class CheckerPool {
                 : Role.COORDINATOR;
         List<MemberKey> best = inRole(preferred, fresh);
         if (!best.isEmpty() || check.isRecheck()) {
+            Set<MemberKey> skipped = skipped(check);
             List<MemberKey> reliable =
-                    best.stream().filter(member -> !suspended.contains(member)).toList();
+                    best.stream().filter(member -> !skipped.contains(member)).toList();
             return reliable.isEmpty() ? best : reliable;
         }
         return fresh.isEmpty() ? all : fresh;
+    }
+
+    /** AHEAD-08: late training must not shrink the pool that {@link #isSmall} and {@link #hasSpareSolver} rely on. */
+    private Set<MemberKey> skipped(UpdateCheck check) {
+        List<MemberKey> remaining =
+                available.stream().filter(member -> !suspended.contains(member)).toList();
+        if (!check.isRecheck() && !hasFewSolvers(remaining)) {
+            return suspended;
+        }
+        return suspended.stream()
+                .filter(member -> state.scalingOrInitial().recordOf(member).misses() > 0)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** CHECK-05: the possible seats of a panel; empty if they are too few. */
@@ -86,8 +99,11 @@ final class CheckerPool {
 
     /** CHECK-03: whether there are so few solvers that their workloads would tell a forger its checker. */
     boolean isSmall() {
-        return owners(inRole(Role.SOLVER, available))
-                <= Math.max(3, state.terms().solvers() + 1);
+        return hasFewSolvers(available);
+    }
+
+    private boolean hasFewSolvers(Collection<MemberKey> members) {
+        return owners(inRole(Role.SOLVER, members)) <= Math.max(3, state.terms().solvers() + 1);
     }
 
     /** CHECK-06: whether a solver is left when every slot has a trainer and a checker. */

@@ -7,6 +7,7 @@ import computer.autonet.base.Tables;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.project.CheckJob;
+import computer.autonet.protocol.project.CheckStep;
 import computer.autonet.protocol.project.CheckerRecord;
 import computer.autonet.protocol.project.HeadStart;
 import computer.autonet.protocol.project.Lineup;
@@ -18,10 +19,13 @@ import computer.autonet.protocol.sim.ScriptedMember.Conduct;
 import computer.autonet.protocol.task.ScalingTerms;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Lineups under the real rules, with scripted members. */
 class HeadStartRulesTest {
@@ -236,5 +240,56 @@ class HeadStartRulesTest {
         assertThat(project.finish().events(ProjectEvent.CheckerRated.class))
                 .containsExactly(new ProjectEvent.CheckerRated(new CheckerRecord(slow.key, 0, true, 0)));
         assertThat(project.charged()).isEmpty();
+    }
+
+    @Test
+    void ahead08ALateSolverIsNotDrawnUntilItDeliversAgain() {
+        List<Turn> turns = turnsAfterLateTraining(6);
+
+        assertThat(turns).noneMatch(Turn::suspended);
+        assertThat(turns).as("checks after its reinstatement").isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void ahead08ALateSolverStillChecksIfThePoolWouldBeSmallWithoutIt(int solvers) {
+        assertThat(turnsAfterLateTraining(solvers)).contains(new Turn(true, false));
+    }
+
+    @Test
+    void ahead08ALateSolverStillRechecks() {
+        assertThat(turnsAfterLateTraining(7))
+                .filteredOn(Turn::suspended)
+                .isNotEmpty()
+                .allMatch(Turn::recheck);
+    }
+
+    private record Turn(boolean suspended, boolean recheck) {}
+
+    /** The checks for which a solver is drawn after it was late once, over several seeds. */
+    private static List<Turn> turnsAfterLateTraining(int solvers) {
+        List<Turn> turns = new ArrayList<>();
+        for (int seed = 1; seed <= 6; seed++) {
+            ScriptedProject project = project(seed, 6, solvers);
+            ScriptedMember slow = project.member(awaitLineup(project).solvers().get(0));
+            slow.conduct = Conduct.SLOW;
+            var late = new ProjectEvent.CheckerRated(new CheckerRecord(slow.key, 0, true, 0));
+            project.until(() -> project.state().models().size() >= 2);
+            slow.conduct = Conduct.HONEST;
+            boolean suspended = false;
+            for (ProjectEvent event : project.finish().events(ProjectEvent.class).stream()
+                    .dropWhile(each -> !each.equals(late))
+                    .toList()) {
+                if (event instanceof ProjectEvent.CheckerRated rated
+                        && rated.checker().member().equals(slow.key)) {
+                    suspended = rated.checker().suspended();
+                } else if (event instanceof ProjectEvent.CheckChanged changed
+                        && changed.check().step() instanceof CheckStep.Replaying step
+                        && step.checker().equals(slow.key)) {
+                    turns.add(new Turn(suspended, !changed.check().approvers().isEmpty()));
+                }
+            }
+        }
+        return turns;
     }
 }
