@@ -15,7 +15,7 @@ public record LoraScaling(int baselineSteps, double baselineLoss, List<Run> runs
     public static final int BATCH = 1;
     public static final int ROUND_STEPS = 24;
 
-    /** In batches of this size, one machine reads the baseline's windows sooner, for a similar loss. Times are compared with that run. */
+    /** In batches of this size, one machine reads the baseline's windows sooner, for a similar loss. The benchmark compares with that run. */
     public static final int FASTEST_BATCH = 8;
 
     public static final LoraScaling MEASURED = new LoraScaling(

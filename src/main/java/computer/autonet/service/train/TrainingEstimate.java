@@ -65,7 +65,10 @@ final class TrainingEstimate {
                                 + LOCAL_ROUND_MILLIS);
     }
 
-    /** One machine reaches a language model's loss in fewer steps than its solvers take together. Empty where that is not measured. */
+    /**
+     * One machine reaches a language model's loss in fewer steps than its solvers take together. Empty where that is not measured.
+     * It keeps the job's batch size, since the gain of {@link LoraScaling#FASTEST_BATCH} is only known for single short windows.
+     */
     Optional<Long> oneSolverMillis() {
         if (schedule.trials() > 1 || !LoraScaling.MEASURED.covers(job)) {
             return Optional.empty();
@@ -134,7 +137,9 @@ final class TrainingEstimate {
                     Locale.ROOT,
                     "the network should be about %.1f times as fast as %s on this machine",
                     speedup(),
-                    oneSolverMillis().isPresent() ? "one solver that reaches the same loss" : "the same command");
+                    oneSolverMillis().isPresent()
+                            ? "one solver that reaches the same loss with the same --batch"
+                            : "the same command");
         }
         long computing = round.trainingMillis() * schedule.rounds();
         if (computing < setupMillis() + schedule.rounds() * round.expectedMillis(0)) {
@@ -152,7 +157,7 @@ final class TrainingEstimate {
         listener.line("local      about %s on this machine, free of charge", duration(localMillis()));
         oneSolverMillis()
                 .ifPresent(millis -> listener.line(
-                        "one solver about %s here for a similar loss, with %.1f times the steps; a ratio from SmolLM2-135M on short windows",
+                        "one solver about %s here for a similar loss, with %.1f times the steps at the same --batch (a ratio from SmolLM2-135M on short windows); a larger batch can be faster",
                         duration(millis), LoraScaling.MEASURED.stepGain(job.solvers())));
         listener.line(
                 "network    about %s, with --gateway and %s like this one on 20/100 Mbit links%s",

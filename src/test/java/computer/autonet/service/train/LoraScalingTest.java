@@ -163,6 +163,8 @@ class LoraScalingTest {
         assertThat(alone).isCloseTo(240_000 * LoraScaling.MEASURED.stepGain(8), within(10_000.0));
         assertThat(estimate.advice())
                 .contains(String.format(
-                        Locale.ROOT, "%.1f times as fast as one solver", alone / estimate.networkMillis()));
+                        Locale.ROOT,
+                        "%.1f times as fast as one solver that reaches the same loss with the same --batch",
+                        alone / estimate.networkMillis()));
     }
 }
