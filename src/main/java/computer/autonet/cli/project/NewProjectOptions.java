@@ -230,6 +230,9 @@ final class NewProjectOptions {
                                 Optional.ofNullable(maxTokens)),
                         training.choice(),
                         progress);
+        if (training.batch != null) {
+            ModelFamily.named(designed.model().manifest().family()).checkBatch(training.batch);
+        }
         ModelFamily.Hyperparameters defaults = designed.defaults();
         var plan = new TrainingPlan(
                 designed.model().manifest(),

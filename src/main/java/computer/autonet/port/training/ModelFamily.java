@@ -108,6 +108,9 @@ public interface ModelFamily {
         return planned;
     }
 
+    /** Throws RECIPE_INVALID if a new project could learn nothing with this many examples per step. */
+    default void checkBatch(int batch) {}
+
     /**
      * Builds the model of an untrusted manifest.
      *

@@ -104,6 +104,8 @@ record JobPlanner(TrainSettings settings) {
     TrainingJob job(SavedModel initial, ImportedData data, Scaling scaling, ModelFamily.Hyperparameters defaults) {
         ModelManifest manifest = initial.manifest();
         int batchSize = settings.find(TrainOption.BATCH).orElse(defaults.batch());
+        settings.find(TrainOption.BATCH)
+                .ifPresent(batch -> ModelFamily.named(manifest.family()).checkBatch(batch));
         int stepCount = settings.find(TrainOption.STEPS)
                 .orElse(Math.min(Recipe.MAX_STEPS, (defaults.steps() * defaults.batch() + batchSize - 1) / batchSize));
         int roundCount = settings.find(TrainOption.ROUNDS).orElse(Math.max(roundsPerPass(data), defaults.rounds()));

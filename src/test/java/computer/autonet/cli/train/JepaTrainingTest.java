@@ -84,6 +84,7 @@ class JepaTrainingTest {
         "digits --probe=digits, --probe tests the embeddings",
         "digits --task=embedding, --model conv-jepa",
         "digits --model=conv-jepa --search=2, --search",
+        "digits --model=conv-jepa --batch=1, learns nothing with --batch 1",
         "digits --model=jepa --lora=4, --lora"
     })
     void unsuitableDataOrFlagsAreRefusedBeforeANetworkStarts(String arguments, String message) {

@@ -8,6 +8,7 @@ import computer.autonet.ml.tensor.Backend;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.TrainingException;
 import java.util.Map;
 
 /** The family {@code conv-jepa}: a small convolutional encoder that learns by matching masked views of unlabelled images. */
@@ -38,6 +39,16 @@ public final class ConvJepaFamily extends EncoderFamily {
     @Override
     public Hyperparameters defaults(ModelManifest manifest, long exampleCount, int solvers) {
         return CpuFamily.schedule(8, exampleCount / solvers, 16, 120, 960, 4_000);
+    }
+
+    @Override
+    public void checkBatch(int batch) {
+        if (batch == 1) {
+            throw new TrainingException(
+                    TrainingException.Reason.RECIPE_INVALID,
+                    "conv-jepa tells the images of a batch apart, so it learns nothing with --batch 1",
+                    "leave out --batch, or give at least 2");
+        }
     }
 
     @Override
