@@ -89,6 +89,7 @@ final class ModeRules {
             Set.of("ModelDelivery.fetchValidation"),
             "describes terms to a user",
             Set.of(
+                    "Oversight",
                     "ProjectReport",
                     "ProjectStatus",
                     "SafeguardReport",

@@ -61,6 +61,12 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
             return test.isEmpty() ? "validation" : "test";
         }
 
+        /** Whether the training runs on a network inside this process. */
+        boolean isEmbedded() {
+            return source.filter(each -> each.origin() == Provenance.Origin.LOCAL)
+                    .isPresent();
+        }
+
         LocalInputs startingFrom(SavedModel model) {
             return new LocalInputs(model, data, test, validation, encoder, cipher, source);
         }
@@ -140,10 +146,7 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
         var scores = FinalScores.measure(trainer, model, inputs, run.result().report(), listener);
         String verifyFlags =
                 inputs.source().map(source -> source.data().verifyFlags()).orElse("");
-        boolean local = inputs.source()
-                .filter(source -> source.origin() == Provenance.Origin.LOCAL)
-                .isPresent();
-        var result = new TrainingResult(run, model, scores, out, export, verifyFlags, local);
+        var result = new TrainingResult(run, model, scores, out, export, verifyFlags, inputs.isEmbedded());
         listener.status("writing the model");
         var text = CardText.of(
                 run, inputs.data(), scores, model.manifest().schema().metric());

@@ -273,7 +273,8 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
         SearchResult search = new ModelSearch(launcher, prepared.order(), projects, progress).run();
         search.report(listener);
         SearchTrial winner = search.winner();
-        var unused = announce(launcher.session(), winner.project());
+        var unused =
+                announce(launcher.session(), winner.project(), prepared.inputs().isEmbedded());
         TrainingResult result = new ModelDelivery(launcher.session(), trainer, listener, locations.out(), folder)
                 .deliver(
                         winner.history().finished(winner.rounds(), Optional.empty()),
@@ -284,7 +285,7 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
     }
 
     Report detach(Session session, ProcessId project) {
-        ProjectTerms terms = announce(session, project);
+        ProjectTerms terms = announce(session, project, false);
         listener.endStatus();
         return new Report()
                 .with("project", project)
@@ -368,19 +369,19 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
                 .filter(tasks -> tasks.schema().hasRewards())
                 .findFirst()
                 .map(tasks -> new AnswerMonitor(trainer, inputs.initial(), tasks));
-        return follower.follow(announce(session, project), inputs.encoder(), round -> {
+        return follower.follow(announce(session, project, inputs.isEmbedded()), inputs.encoder(), round -> {
             inputs.encoder().ifPresent(monitor -> monitor.reportRound(session, round, inputs.cipher(), listener));
             answers.ifPresent(monitor -> monitor.reportRound(session, round, inputs.cipher(), listener));
         });
     }
 
-    private ProjectTerms announce(Session session, ProcessId project) {
+    private ProjectTerms announce(Session session, ProcessId project, boolean local) {
         listener.line("project    %s", project);
         ProjectTerms terms = terms(session, project);
         if (ProjectName.parse(terms.name()).title().isPresent()) {
             listener.line("name       %s", ProjectName.display(terms.name()));
         }
-        TrainingResult.describe(terms).forEach((name, text) -> listener.line("%-10s %s", name, text));
+        TrainingResult.describe(terms, local).forEach((name, text) -> listener.line("%-10s %s", name, text));
         return terms;
     }
 

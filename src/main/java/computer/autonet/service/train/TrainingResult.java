@@ -30,8 +30,13 @@ record TrainingResult(
     private static final int PRINTED_CLASSES = 10;
 
     /** A project's settings for people, by name. */
-    static Map<String, String> describe(ProjectTerms terms) {
-        return RecordedRecipe.of(terms).describe(ModelDefinition.of(terms.recipe()), Oversight.of(terms));
+    static Map<String, String> describe(ProjectTerms terms, boolean local) {
+        Oversight oversight = Oversight.of(terms);
+        Map<String, String> lines = RecordedRecipe.of(terms).describe(ModelDefinition.of(terms.recipe()), oversight);
+        if (local && oversight.replay() == Oversight.Replayer.CHECKER) {
+            lines.put("replay", "local checkers reuse the solvers' results; on a network they repeat every step");
+        }
+        return lines;
     }
 
     private Metric metric() {

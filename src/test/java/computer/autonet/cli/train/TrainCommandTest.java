@@ -66,7 +66,8 @@ class TrainCommandTest {
         String text =
                 Printed.by(new TrainRuns(folder).command("model", TrainRuns.PENGUINS, "--label=species", "--rounds=2"));
 
-        assertThat(text).containsSubsequence("\n\nresult ", "\naccuracy ", "\nsaved ", "\npaid ");
+        assertThat(text)
+                .containsSubsequence("local checkers reuse", "\n\nresult ", "\naccuracy ", "\nsaved ", "\npaid ");
         assertThat(text.lines().filter(line -> line.startsWith("paid ")))
                 .containsExactly("paid       180.00 ATN in test tokens to 7 participants");
     }
