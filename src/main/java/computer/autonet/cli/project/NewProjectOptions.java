@@ -231,7 +231,7 @@ final class NewProjectOptions {
                         training.choice(),
                         progress);
         if (training.batch != null) {
-            ModelFamily.named(designed.model().manifest().family()).checkBatch(training.batch);
+            designed.checkBatch(training.batch);
         }
         ModelFamily.Hyperparameters defaults = designed.defaults();
         var plan = new TrainingPlan(

@@ -50,7 +50,12 @@ public interface ModelDesigner {
     }
 
     /** The model before training, and the settings for a solver with as much data as the sample. */
-    record Designed(SavedModel model, ModelFamily.Hyperparameters defaults) {}
+    record Designed(SavedModel model, ModelFamily.Hyperparameters defaults) {
+        /** See {@link ModelFamily#checkBatch}. */
+        public void checkBatch(int batch) {
+            ModelFamily.named(model.manifest().family()).checkBatch(batch);
+        }
+    }
 
     Designed design(SampleData sample, Choice choice, Consumer<String> progress);
 }
