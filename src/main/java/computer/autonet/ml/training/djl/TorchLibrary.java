@@ -10,6 +10,8 @@ import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
@@ -18,6 +20,11 @@ import java.util.function.Supplier;
 public final class TorchLibrary {
     /** DJL allows one gradient collector in a JVM. */
     private static final Lock LOCK = new ReentrantLock(true);
+
+    /** Loading takes about a second; a stalled disk must not keep the process alive. */
+    private static final int EXIT_WAIT_SECONDS = 20;
+
+    private static boolean exitGuarded;
 
     private TorchLibrary() {}
 
@@ -68,7 +75,7 @@ public final class TorchLibrary {
                     FileLock lock = channel.lock()) {
                 assert lock.isValid();
                 PackedTorch.unpack(TorchLibrary.class.getClassLoader(), cache);
-                return Engine.getEngine("PyTorch");
+                return initialize();
             }
         } catch (TrainingException e) {
             throw e;
@@ -83,6 +90,25 @@ public final class TorchLibrary {
                     "PyTorch did not load: " + failure.cause(),
                     failure.remedy(),
                     e);
+        }
+    }
+
+    /**
+     * An exit runs the libraries' destructors, which crashes a thread that is still in their initialisers. So an exit waits for
+     * the first load, and that load fails if the exit has already begun.
+     */
+    private static synchronized Engine initialize() {
+        var ended = new CompletableFuture<Boolean>();
+        if (!exitGuarded) {
+            Runnable await = () -> ended.completeOnTimeout(false, EXIT_WAIT_SECONDS, TimeUnit.SECONDS)
+                    .join();
+            Runtime.getRuntime().addShutdownHook(new Thread(await, "autonet-torch-exit"));
+            exitGuarded = true;
+        }
+        try {
+            return Engine.getEngine("PyTorch");
+        } finally {
+            ended.complete(true);
         }
     }
 }
