@@ -86,7 +86,10 @@ class GuidesTest {
 
         String balance = terminal.type(page.commands()).replaceFirst("(?s).*?balance +([\\d.]+).*", "$1");
         assertThat(Double.parseDouble(balance)).isGreaterThan(600);
-        assertThat(terminal.stopService()).doesNotContainPattern("(?m)^(locked|charged) ");
+        // A project that ends before the shortest lock time reports its stake as locked until the withdrawal.
+        String log = terminal.stopService();
+        assertThat(log).doesNotContainPattern("(?m)^charged ");
+        assertThat(log.substring(log.lastIndexOf("withdrew"))).doesNotContainPattern("(?m)^locked ");
         terminal.stopService();
         page.assertFinished();
     }
