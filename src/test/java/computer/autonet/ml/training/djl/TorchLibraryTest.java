@@ -6,37 +6,35 @@ import computer.autonet.support.DaemonThreads;
 import computer.autonet.testkit.Patience;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("faults")
 class TorchLibraryTest {
     private static final int STATUS = 3;
 
-    /** Exits the given number of milliseconds after the library is mapped, while its initialisers run. */
-    static final class ExitDuringLoad {
+    /** Exits as soon as the first library begins to load. */
+    public static final class ExitDuringLoad {
         private ExitDuringLoad() {}
 
-        public static void main(String[] arguments) throws Exception {
-            var loading = CompletableFuture.supplyAsync(
-                    () -> TorchLibrary.load(TorchLibrary.defaultCache(), 1), task -> DaemonThreads.start("load", task));
-            while (!Files.readString(Path.of("/proc/self/maps")).contains("libtorch_cpu")) {
-                if (loading.isCompletedExceptionally()) {
-                    return;
-                }
-            }
-            Thread.sleep(Long.parseLong(arguments[0]));
-            System.exit(STATUS);
+        /** DJL calls this for each library. The pause stands for a slow disk. */
+        public static void load(String library) throws InterruptedException {
+            DaemonThreads.start("exit", () -> System.exit(STATUS));
+            Thread.sleep(300);
+            System.load(library);
+        }
+
+        public static void main(String[] arguments) throws InterruptedException {
+            System.setProperty("ai.djl.pytorch.native_helper", ExitDuringLoad.class.getName());
+            TorchLibrary.load(TorchLibrary.defaultCache(), 1);
+            Thread.currentThread().join();
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"0", "100"})
-    void anExitWaitsUntilPyTorchHasLoaded(String millis, @TempDir Path folder) throws Exception {
+    @Test
+    void anExitWaitsUntilPyTorchHasLoaded(@TempDir Path folder) throws Exception {
         Path output = folder.resolve("output");
         Process child = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
@@ -45,8 +43,7 @@ class TorchLibraryTest {
                         "-Xlog:library",
                         "-cp",
                         System.getProperty("java.class.path"),
-                        ExitDuringLoad.class.getName(),
-                        millis)
+                        ExitDuringLoad.class.getName())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();
