@@ -108,6 +108,7 @@ class JoiningTest {
     private InMemoryNetwork network;
     private NetworkClient client;
     private Console console;
+    private WorkEngine engine;
     private ProjectWork work;
 
     private static final class Host {
@@ -144,7 +145,8 @@ class JoiningTest {
         var host = new Host();
         new CommandLine(host).setOut(new PrintWriter(printed));
         console = new Console(host.output);
-        work = new ProjectWork(client, engine(), KEYS, List.of(), ForkJoinPool.commonPool(), console);
+        engine = engine();
+        work = new ProjectWork(client, engine, KEYS, List.of(), ForkJoinPool.commonPool(), console);
     }
 
     private WorkEngine engine() {
@@ -378,6 +380,8 @@ class JoiningTest {
         joiner.scan(MINUTE);
         assertThat(state(finished).roster()).isEmpty();
         assertThat(state(idle).roster()).hasSize(1);
+        // A declaration keeps a project until its participant, on another thread, has seen that it is complete.
+        Patience.await("one participant", 10, () -> engine.owed().size() == 1);
 
         for (int minutes = 0; minutes < 4; minutes++) {
             network.pass(1_000);
