@@ -15,6 +15,7 @@ import computer.autonet.protocol.task.TaskState;
 import computer.autonet.v1.GatewayService;
 import computer.autonet.v1.WatchRequest;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -104,7 +105,7 @@ class LeavingTest {
             Participant aggregator = town.aggregator(ofSeat, 5);
             town.await(state -> state.stage() instanceof Stage.Running running
                     && phase.isInstance(town.network.state(running.task())));
-            town.await(state -> town.network.allCaughtUp() && solver.idle() && seat.idle());
+            town.await(state -> town.areIdle(List.of(solver, seat)));
 
             ofSolver.leave().thenRun(ofSolver::close);
             CompletionStage<Void> left = ofSeat.leave().thenRun(ofSeat::close);
@@ -112,10 +113,7 @@ class LeavingTest {
             town.await(state -> town.member(Role.SOLVER, 4).away()
                     && town.member(Role.COORDINATOR, 15).away()
                     && town.member(Role.AGGREGATOR, 5).away()
-                    && town.network.allCaughtUp()
-                    && solver.idle()
-                    && seat.idle()
-                    && aggregator.idle());
+                    && town.areIdle(List.of(solver, seat, aggregator)));
             assertThat(solver.hasLeft()).isFalse();
             assertThat(seat.hasLeft()).as("only before its draw").isEqualTo(phase == TaskState.AwaitingSolutions.class);
             assertThat(aggregator.hasLeft()).isEqualTo(seat.hasLeft());

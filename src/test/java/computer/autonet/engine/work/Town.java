@@ -340,7 +340,12 @@ public final class Town implements AutoCloseable {
 
     /** Whether nothing happens until time passes. A broken watch is not waited for, so tests of those use {@link #await}. */
     boolean isIdle() {
-        return watches.isQuietAnd(() -> participants.stream()
+        return areIdle(participants);
+    }
+
+    /** Like {@link #isIdle}, for some participants. A closed one counts as idle, because a step that closing interrupts never completes. */
+    boolean areIdle(List<Participant> some) {
+        return watches.isQuietAnd(() -> some.stream()
                 .allMatch(one ->
                         one.idle() || one.finished().toCompletableFuture().isDone()));
     }
