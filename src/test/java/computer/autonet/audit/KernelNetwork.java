@@ -1,5 +1,6 @@
 package computer.autonet.audit;
 
+import computer.autonet.testkit.LedgerCapture;
 import computer.autonet.app.bench.sim.SimulatedProcess;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
@@ -42,6 +43,7 @@ public final class KernelNetwork extends ManualLedger implements LogSource {
     public KernelNetwork(List<? extends SigningKey> rich, Law law) {
         super(genesis(rich, law));
         nowMillis = START_MILLIS;
+        LedgerCapture.register(this);
     }
 
     private static Genesis genesis(List<? extends SigningKey> rich, Law law) {

@@ -1,5 +1,6 @@
 package computer.autonet.audit;
 
+import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.EntryCodec;
@@ -61,6 +62,8 @@ final class RecordedCases {
         cases.add(event.getClass().getName());
         if (event instanceof ProjectEvent.ChallengeEnded ended) {
             cases.add("challenge: " + ended.verdict().outcome());
+        } else if (event instanceof AccountEvent.Locked locked) {
+            cases.add("lock: " + locked.purpose());
         } else if (event instanceof ProjectEvent.AttemptEnded ended) {
             RoundSummary summary = ended.summary();
             summary.voided().ifPresent(reason -> cases.add("void: " + reason));
@@ -90,6 +93,10 @@ final class RecordedCases {
             owned.scaling().ifPresent(scaling -> {
                 scaling.quorum().ifPresent(quorum -> modes.add("quorum"));
                 scaling.bestRound().ifPresent(best -> modes.add("best round"));
+                scaling.quorum().filter(quorum -> quorum.votingMillis() > 0).ifPresent(quorum -> modes.add("voting time"));
+                if (scaling.headStart()) {
+                    modes.add("head start");
+                }
                 if (scaling.checkers()) {
                     modes.add("checkers");
                 }

@@ -21,10 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Lists public signatures as text. To record a release, run it with that release's jars on the class path. The arguments are
- * the release's {@code src/main/java} and the previous release's {@code java-api.txt}.
- */
+/** Lists public signatures as text. */
 public final class ApiSignatures {
     private static final String ROOT = "computer.autonet.";
 
@@ -46,13 +43,6 @@ public final class ApiSignatures {
                     .map(file -> file.replace(".java", "").replace('/', '.'))
                     .toList();
         }
-    }
-
-    public static void main(String[] arguments) throws IOException, ClassNotFoundException {
-        List<String> roots = new ArrayList<>(roots(Path.of(arguments[0])));
-        roots.addAll(types(Path.of(arguments[1])));
-        reachedFrom(roots)
-                .forEach((name, signatures) -> System.out.println(name + "\n  " + String.join("\n  ", signatures)));
     }
 
     /** The types in a recorded list. */

@@ -1,5 +1,6 @@
 package computer.autonet.compat;
 
+import java.util.TreeSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -22,7 +23,17 @@ class ContractAbiCompatTest {
     @ParameterizedTest
     @EnumSource
     void everyReleasedAbiEntryIsStillThere(Released release) throws IOException {
-        Set<String> current = new HashSet<>();
+        Set<String> current = currentEntries();
+        List<String> released = Files.readAllLines(release.file("contract-abis.txt"));
+
+        assertThat(released).isNotEmpty();
+        assertThat(released.stream().filter(entry -> !current.contains(entry)))
+                .as("ABI entries that are gone or changed: keep them, and add new ones beside them")
+                .isEmpty();
+    }
+
+    static Set<String> currentEntries() throws IOException {
+        Set<String> current = new TreeSet<>();
         try (Stream<Path> artifacts = Files.list(Path.of("contracts/artifacts"))) {
             for (Path file : artifacts.toList()) {
                 JsonNode artifact = new ObjectMapper().readTree(file.toFile());
@@ -31,12 +42,7 @@ class ContractAbiCompatTest {
                                 current.add(artifact.path("contractName").asText() + " " + signature(entry)));
             }
         }
-        List<String> released = Files.readAllLines(release.file("contract-abis.txt"));
-
-        assertThat(released).isNotEmpty();
-        assertThat(released.stream().filter(entry -> !current.contains(entry)))
-                .as("ABI entries that are gone or changed: keep them, and add new ones beside them")
-                .isEmpty();
+        return current;
     }
 
     private static String signature(JsonNode entry) {

@@ -1,5 +1,6 @@
 package computer.autonet.compat;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -46,23 +47,50 @@ class ModelFoldersCompatTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(from = "V0_4")
+    void prov04EveryReleasedModelWithARecordStillVerifies(Released release) throws Exception {
+        release.unpack("models", folder);
+        List<JsonNode> checks = release.expected()
+                .at("/models/reads")
+                .valueStream()
+                .filter(command -> command.at("/expect/holds").asBoolean())
+                .toList();
+
+        assertThat(checks).isNotEmpty();
+        for (JsonNode command : checks) {
+            assertContains(command.path("name").asText(), run(command), command.required("expect"));
+        }
+    }
+
     @Test
-    void aKilledTrainingKeepsRulesVersion3AndEndsWithTheRecordedModels() throws Exception {
-        JsonNode command = Released.D98CDFE3.expected().path("training");
+    void aReleasedExportOfOneProjectStillVerifies() throws Exception {
+        Released.V0_4.unpack("export-project", folder);
+
+        String report = Printed.by("verify", folder.resolve("export").toString(), "--json");
+
+        assertContains("verify", new ObjectMapper().readTree(report), Released.V0_4.expected().requiredAt("/exports/export-project"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"D98CDFE3, 3", "V0_4, 4"})
+    void aKilledTrainingKeepsItsRulesVersionAndEndsWithTheRecordedModels(Released release, int rulesVersion) throws Exception {
+        JsonNode command = release.expected().path("training");
         assumeTrue(
                 Instant.now().getEpochSecond()
                         < command.required("resumesUntil").asLong(),
                 "the stakes of the recorded training have expired");
-        Released.D98CDFE3.unpack("train-killed", folder);
+        release.unpack("train-killed", folder);
 
         JsonNode result = run(command);
 
         assertContains("train", result, command.required("expect"));
         String genesis = Files.readString(Path.of(result.path("export").asText(), "genesis.json"));
-        assertThat(GenesisCodec.fromJson(genesis).law().rulesVersion()).isEqualTo(3);
+        assertThat(GenesisCodec.fromJson(genesis).law().rulesVersion()).isEqualTo(rulesVersion);
+        VerifyOptions data = VerifyOptions.defaults().data(folder.resolve(command.at("/args/1").asText()));
         assertThat(Autonet.verify(
                                 Path.of(result.path("out").asText()),
-                                folder.resolve(command.at("/args/1").asText()))
+                                release == Released.V0_4 ? data.test(folder.resolve("test-sales.csv")) : data, event -> {})
                         .problem())
                 .isEmpty();
     }

@@ -1,5 +1,6 @@
 package computer.autonet.compat;
 
+import computer.autonet.port.file.Folders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -70,9 +71,7 @@ class NodeFoldersCompatTest {
     @ParameterizedTest
     @EnumSource
     void proc15AReleasedNodeKeepsItsEntriesAndBalancesAndAcceptsATransfer(Released release) throws Exception {
-        release.unpack("node", folder);
-
-        assertContinues(release, settings("net"));
+        assertContinues(release, release.expected(), unpackNode(release));
     }
 
     @Test
@@ -82,7 +81,19 @@ class NodeFoldersCompatTest {
 
         Printed.by("restore", folder.resolve("backup").toString(), "--config", settings.toString());
 
-        assertContinues(Released.A7C07034, settings);
+        assertContinues(Released.A7C07034, Released.A7C07034.expected(), settings);
+    }
+
+    @Test
+    void aReleasedIncrementalBackupRestoresTheSameEntriesAndBalances() throws Exception {
+        unpackNode(Released.V0_4);
+        Folders.delete(folder.resolve("data"));
+        Released.V0_4.unpack("backup", folder);
+        Path settings = settings("backup");
+
+        Printed.by("restore", folder.resolve("backup").toString(), "--config", settings.toString());
+
+        assertContinues(Released.V0_4, Released.V0_4.expected().required("backup"), settings);
     }
 
     @Test
@@ -190,8 +201,7 @@ class NodeFoldersCompatTest {
         }
     }
 
-    private void assertContinues(Released release, Path settings) throws IOException {
-        JsonNode expected = release.expected();
+    private void assertContinues(Released release, JsonNode expected, Path settings) throws IOException {
         try (Node node = start(settings)) {
             LogSource logs = GatewayLogSource.of(node.api());
             assertThat(expected.path("logs").properties()).isNotEmpty().allSatisfy(log -> {
@@ -212,12 +222,14 @@ class NodeFoldersCompatTest {
                             .hasToString(account.getValue().asText()));
             assertThat(transfer(port(node), release).path("sent").asText()).isEqualTo("1.5");
 
-            // This node has the only recorded federation, so its decisions are replayed too.
-            if (release == Released.D98CDFE3) {
+            // Federations are recorded only in nodes, so those are replayed too.
+            if (expected.path("logs").propertyStream().anyMatch(log -> log.getKey().startsWith("federation:"))) {
                 Path export = folder.resolve("export");
                 new Exporter(logs, progress -> {}).write(export);
                 assertThat(new Verifier(new ExportFolder(export)).verify().problem())
                         .isEmpty();
+            }
+            if (release == Released.D98CDFE3) {
                 assertImportsItsSnapshot(node);
             }
         }
@@ -243,6 +255,20 @@ class NodeFoldersCompatTest {
             certifier.turn();
         }
         assertThat(saved).startsWith(LogsSnapshot.ofLegacyFile(file).number()).doesNotContain(1L);
+    }
+
+    /** Returns the node's settings. The files of {@code network create --host} move to where the other recordings have them. */
+    private Path unpackNode(Released release) throws IOException, InterruptedException {
+        release.unpack("node", folder);
+        if (Files.exists(folder.resolve("network"))) {
+            Path network = Files.move(folder.resolve("network"), folder.resolve("net"));
+            Files.move(network.resolve("a.data"), folder.resolve("data"));
+            Path owner = folder.resolve("op/.autonet/profiles/owner");
+            JsonNode profile = new ObjectMapper().readTree(owner.resolve("profile.json").toFile());
+            Files.move(owner.resolve(profile.required("keystore").asText()), network.resolve("owner.p12"));
+            Files.move(owner.resolve(profile.required("passwordFile").asText()), network.resolve("owner.password"));
+        }
+        return settings("net");
     }
 
     /** The recorded settings have relative paths and default ports. */

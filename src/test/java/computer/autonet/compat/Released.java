@@ -19,12 +19,19 @@ import javax.tools.ToolProvider;
 
 /** The files recorded from each released commit. They never change: if a test of them fails, change the program. */
 public enum Released {
-    A7C07034,
-    AEA9C0EA,
-    D98CDFE3;
+    A7C07034("a7c07034"),
+    AEA9C0EA("aea9c0ea"),
+    D98CDFE3("d98cdfe3"),
+    V0_4("89c2d6fd");
+
+    private final String commit;
+
+    Released(String commit) {
+        this.commit = commit;
+    }
 
     public Path file(String name) {
-        return Path.of("src/test/resources/compat", name().toLowerCase(Locale.ROOT), name);
+        return Path.of("src/test/resources/compat", commit, name);
     }
 
     /** The values that the release reported for its archives. */

@@ -43,6 +43,7 @@ class TrainingScenarioTest {
         assertThat(network("digits", 1).brief()).isEqualTo("c7ad69de");
         assertThat(network("digits", 2).brief()).isEqualTo("30988fa3");
         assertThat(network("digits", 3).brief()).isEqualTo("0d66ed27");
+        assertThat(network("digits", 4).brief()).isEqualTo("7eb753b3");
     }
 
     @Test

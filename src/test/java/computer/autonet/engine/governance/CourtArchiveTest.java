@@ -1,5 +1,6 @@
 package computer.autonet.engine.governance;
 
+import computer.autonet.testkit.LedgerCapture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
@@ -22,6 +23,7 @@ class CourtArchiveTest extends Courtroom {
 
     @Test
     void court10OldTrialsLeaveTheStateAndAreStillListedButNeverReopened() {
+        LedgerCapture.register(genesis, network);
         found(0);
         for (int juror = 2; juror < 5; juror++) {
             enlist(juror, "");

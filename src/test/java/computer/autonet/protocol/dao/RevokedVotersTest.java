@@ -420,6 +420,21 @@ class RevokedVotersTest {
     }
 
     @Test
+    void dao13ARevokedAgentThatHasStakedStaysAMember() {
+        var club = new Club(4, Assembly.STAKERS, Assembly.VOTE, 8);
+        club.assembly.join(4, 10);
+        club.appoint(4, 2);
+        club.send(4, club.dao, club.link(2));
+        club.assembly.join(2, 10);
+
+        club.revoke("/ann");
+
+        assertThat(club.members()).containsExactly(2, 4);
+        assertThat(club.assembly.state().members().values())
+                .allMatch(voter -> voter.delegations().isEmpty());
+    }
+
+    @Test
     void dao13OnlyItsDelegatorLinksAnAgentOnceAndFromVersion4() {
         Club old = withAgent(3);
         old.assembly.refused(4, old.dao, old.link(2), Code.NOT_A_MEMBER);

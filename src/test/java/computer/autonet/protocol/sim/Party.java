@@ -1,5 +1,7 @@
 package computer.autonet.protocol.sim;
 
+import computer.autonet.testkit.LedgerCapture;
+import computer.autonet.codec.MessageCodec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
@@ -102,7 +104,11 @@ final class Party {
                 .with(messages++)
                 .hash();
         long expires = world.nowMillis() + 1_000 + world.random.nextLong(Kernel.MAX_LIFE_MILLIS - 1_000);
-        return new Input.Signed(id, identity, Optional.of(new Turn(nonce, expires)), command, Bytes.EMPTY);
+        Hash network = world.genesis.networkId();
+        return LedgerCapture.keyOf(identity)
+                .map(key -> MessageCodec.sign(key, network, target, command, nonce, expires))
+                .map(message -> ((MessageCodec.Accepted) MessageCodec.parse(message.raw(), network)).input())
+                .orElseGet(() -> new Input.Signed(id, identity, Optional.of(new Turn(nonce, expires)), command, Bytes.EMPTY));
     }
 
     private void remember(Input.Signed message, Receipt receipt) {
@@ -240,7 +246,8 @@ final class Party {
             act(committee, new CommitteeCommand.Attend(true));
         } else if (!always && world.chance(vices.moves())) {
             act(committee, world.chance(50) ? new CommitteeCommand.Leave() : new CommitteeCommand.Attend(false));
-        } else if (member.countsIn(state.epoch())) {
+        } else if (member.countsIn(state.epoch()) && !LedgerCapture.isActive()) {
+            // Its checkpoints have invented roots, with which a recording would not verify.
             certify(committee, state);
         }
     }

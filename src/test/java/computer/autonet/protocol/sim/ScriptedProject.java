@@ -1,5 +1,6 @@
 package computer.autonet.protocol.sim;
 
+import computer.autonet.testkit.LedgerCapture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
@@ -117,7 +118,7 @@ final class ScriptedProject {
         this.seed = seed;
         this.terms = terms;
         List<Identity> all = IntStream.range(0, 3 + solverCount + coordinatorCount)
-                .mapToObj(i -> new Identity(Hash.digest(seed + " member " + i)))
+                .mapToObj(i -> LedgerCapture.identity(seed + " member " + i))
                 .toList();
         world = network.apply(all);
         owner = party(all.get(0));

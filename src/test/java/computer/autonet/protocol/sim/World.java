@@ -1,5 +1,6 @@
 package computer.autonet.protocol.sim;
 
+import computer.autonet.testkit.LedgerCapture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.app.bench.sim.SimulatedLedger;
@@ -99,9 +100,10 @@ final class World extends SimulatedLedger<Host<?, ?, ?>> {
         super(seed, genesis);
         this.faults = faults;
         this.invariants = new Invariants(genesis.issued());
-        this.kernels = new Kernels(genesis, this::laws, real);
+        this.kernels = new Kernels(genesis, this::laws, real || LedgerCapture.isActive());
         this.skewMillis = real ? MOST_SKEW_MILLIS : 0;
         funded.forEach(identity -> host(account(identity)));
+        LedgerCapture.register(this);
     }
 
     private static Genesis genesis(
