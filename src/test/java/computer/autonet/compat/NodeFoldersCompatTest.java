@@ -1,5 +1,6 @@
 package computer.autonet.compat;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import computer.autonet.port.file.Folders;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -126,14 +127,14 @@ class NodeFoldersCompatTest {
         }
     }
 
-    @Test
-    void law03ANodeOfVersion3EnactsVersion4AndThenReusesAStake() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"D98CDFE3, 4", "V0_4, 5"})
+    void law03AReleasedNodeEnactsTheNextVersionAndThenReusesAStake(Released release, int next) throws Exception {
         List<String> later = FakeTime.afterTheEnactmentNotice();
-        Released.D98CDFE3.unpack("node", folder);
-        Path settings = settings("net");
+        Path settings = unpackNode(release);
         try (Node node = start(settings)) {
-            // The recorded time divisor would end the usual lock time after two minutes.
-            String amendment = asOwner(port(node), "law propose --title Upgrade rules-version=4 aggregator-lock=365d")
+            // The time divisor of d98cdfe3's node would end the usual lock time after two minutes.
+            String amendment = asOwner(port(node), "law propose --title Upgrade aggregator-lock=365d rules-version=" + next)
                     .path("amendment")
                     .asText();
             asOwner(port(node), "law judge " + amendment + " --support yes");
@@ -144,12 +145,12 @@ class NodeFoldersCompatTest {
                 RemoteGateway gateway = RemoteGateway.at(new HostPort("127.0.0.1", port), Duration.ofMinutes(2))) {
             node.awaitWords("joined", 120);
             ProcessId account = ProcessId.parse(
-                    transfer(port, Released.D98CDFE3).path("process").asText());
+                    transfer(port, release).path("process").asText());
 
             assertThat(GatewayLogSource.of(gateway).entries(account, 0).stream()
                             .flatMap(entry -> EntryCodec.read(account, entry).draft().law().stream())
                             .map(Law::rulesVersion))
-                    .containsExactly(3, 4);
+                    .containsExactly(next - 1, next);
             assertReusesAStake(new NetworkClient(gateway), account);
         }
     }

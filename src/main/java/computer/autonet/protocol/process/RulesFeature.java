@@ -43,7 +43,7 @@ public enum RulesFeature {
     VOTING_TIME(4, "an expected time for votes");
 
     /** The version of new networks. It is unreleased, so new features belong to it. */
-    public static final int LATEST_VERSION = 4;
+    public static final int LATEST_VERSION = 5;
 
     private static final String UPGRADE =
             "upgrade every node, then have the guardians adopt: autonet law propose --title Upgrade rules-version=%s";
