@@ -1,6 +1,5 @@
 package computer.autonet.audit;
 
-import computer.autonet.testkit.LedgerCapture;
 import computer.autonet.app.bench.sim.SimulatedProcess;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
@@ -22,6 +21,7 @@ import computer.autonet.protocol.process.Outcome;
 import computer.autonet.protocol.process.Payload;
 import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.testkit.FirstGenesis;
+import computer.autonet.testkit.LedgerCapture;
 import computer.autonet.testkit.ManualLedger;
 import java.math.BigInteger;
 import java.util.List;

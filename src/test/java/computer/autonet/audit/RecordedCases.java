@@ -1,9 +1,9 @@
 package computer.autonet.audit;
 
-import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.EntryCodec;
+import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Event;
@@ -93,7 +93,9 @@ final class RecordedCases {
             owned.scaling().ifPresent(scaling -> {
                 scaling.quorum().ifPresent(quorum -> modes.add("quorum"));
                 scaling.bestRound().ifPresent(best -> modes.add("best round"));
-                scaling.quorum().filter(quorum -> quorum.votingMillis() > 0).ifPresent(quorum -> modes.add("voting time"));
+                scaling.quorum()
+                        .filter(quorum -> quorum.votingMillis() > 0)
+                        .ifPresent(quorum -> modes.add("voting time"));
                 if (scaling.headStart()) {
                     modes.add("head start");
                 }

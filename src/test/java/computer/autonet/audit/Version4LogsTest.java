@@ -1,28 +1,29 @@
 package computer.autonet.audit;
 
-import org.junit.jupiter.api.Tag;
-import java.nio.file.Path;
-import java.util.TreeSet;
-import computer.autonet.base.Hash;
-import java.util.stream.Stream;
-import computer.autonet.protocol.project.ProjectEvent;
-import computer.autonet.protocol.court.CourtEvent;
-import java.util.List;
-import org.junit.jupiter.params.provider.MethodSource;
-import java.io.IOException;
-import org.junit.jupiter.params.ParameterizedTest;
-import computer.autonet.protocol.coordinator.CoordinatorEvent;
-import org.junit.jupiter.api.Test;
-import java.security.MessageDigest;
-import computer.autonet.protocol.program.ProgramEvent;
-import java.util.Set;
-import computer.autonet.protocol.dao.DaoEvent;
-import computer.autonet.protocol.bridge.BridgeEvent;
-import computer.autonet.protocol.account.AccountEvent;
-import java.nio.file.Files;
-import static org.assertj.core.api.Assertions.assertThat;
 import static computer.autonet.audit.Version2LogsTest.each;
 import static computer.autonet.audit.Version2LogsTest.read;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.base.Hash;
+import computer.autonet.protocol.account.AccountEvent;
+import computer.autonet.protocol.bridge.BridgeEvent;
+import computer.autonet.protocol.coordinator.CoordinatorEvent;
+import computer.autonet.protocol.court.CourtEvent;
+import computer.autonet.protocol.dao.DaoEvent;
+import computer.autonet.protocol.program.ProgramEvent;
+import computer.autonet.protocol.project.ProjectEvent;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Replays logs that release 89c2d6fd wrote under rules version 4, in the simulations of {@code logs/v4.txt}. The confirmation of a

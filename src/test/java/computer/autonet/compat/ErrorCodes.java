@@ -1,26 +1,28 @@
 package computer.autonet.compat;
 
-import java.util.EnumSet;
-import java.nio.file.Path;
-import java.util.TreeSet;
-import java.util.stream.Stream;
-import java.util.List;
-import java.io.IOException;
 import computer.autonet.adapter.journal.JournalException;
-import java.io.File;
 import computer.autonet.protocol.autoid.IdStatus;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Set;
 import computer.autonet.protocol.process.Code;
-import java.util.regex.Pattern;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 /** Finds the error codes in the sources. A place that only compares a code does not count. */
 final class ErrorCodes {
     private static final String CODE = "([A-Z][A-Z_]{2,}[A-Z])";
     private static final Pattern MESSAGE = Pattern.compile("[\"'`]" + CODE + ": ");
     private static final Pattern LITERAL = Pattern.compile("\"" + CODE + "\"");
-    private static final Pattern SDK_ERROR = Pattern.compile("(?:Error\\(|refused\\(|parse_error\\(\\w+,)\\s*" + LITERAL);
+    private static final Pattern SDK_ERROR =
+            Pattern.compile("(?:Error\\(|refused\\(|parse_error\\(\\w+,)\\s*" + LITERAL);
     private static final Pattern OPENAI_ERROR = Pattern.compile("new ApiError\\(\\s*\\w+,\\s*\"([a-z_]+)\"");
 
     /** Java code creates errors in many ways, so every upper-case literal counts unless it follows this or is {@link #NO_CODE}. */
@@ -51,8 +53,9 @@ final class ErrorCodes {
             inJava(source).forEach(code -> lines.add("program " + code));
             matches(OPENAI_ERROR, source).forEach(code -> lines.add("openai " + code));
             if (source.contains("enum Reason") && source.contains("super(reason")) {
-                String name = java.relativize(file).toString().replace(".java", "").replace(File.separatorChar, '.');
-                    constants.addAll(List.of(ApiSignatures.load(name + "$Reason").getEnumConstants()));
+                String name =
+                        java.relativize(file).toString().replace(".java", "").replace(File.separatorChar, '.');
+                constants.addAll(List.of(ApiSignatures.load(name + "$Reason").getEnumConstants()));
             }
         }
         constants.forEach(code -> lines.add("program " + code));
@@ -65,9 +68,13 @@ final class ErrorCodes {
     static Stream<String> inJava(String source) {
         Stream<String> literals = LITERAL.matcher(source)
                 .results()
-                .filter(found -> !OTHER_USE.matcher(source).region(Math.max(0, found.start() - CONTEXT_CHARACTERS), found.start()).find())
+                .filter(found -> !OTHER_USE
+                        .matcher(source)
+                        .region(Math.max(0, found.start() - CONTEXT_CHARACTERS), found.start())
+                        .find())
                 .map(found -> found.group(1));
-        return Stream.concat(literals, matches(MESSAGE, source)).filter(NO_CODE.asMatchPredicate().negate());
+        return Stream.concat(literals, matches(MESSAGE, source))
+                .filter(NO_CODE.asMatchPredicate().negate());
     }
 
     private static void addScripts(Set<String> lines, String part, String... roots) throws IOException {

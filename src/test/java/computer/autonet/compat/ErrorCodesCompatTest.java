@@ -1,13 +1,15 @@
 package computer.autonet.compat;
 
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.util.Set;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
 /** Scripts match error codes, so none is renamed or removed. */
 @Tag("compat")
 class ErrorCodesCompatTest {

@@ -1,14 +1,15 @@
 package computer.autonet.compat;
 
-import java.util.Set;
-import java.util.List;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import java.util.ArrayList;
-import java.io.IOException;
 import java.util.stream.Stream;
-import java.nio.file.Files;
+
 /** Writes the lists of this checkout's interfaces into a folder, for {@code src/test/record-release}. */
 public final class InterfaceRecorder {
     private static final Pattern CLASS_NAME = Pattern.compile("computer\\.autonet\\.[a-z0-9.]+[A-Z][\\w$]*");
@@ -46,6 +47,9 @@ public final class InterfaceRecorder {
     }
 
     private static List<Path> earlier(String name) {
-        return Stream.of(Released.values()).map(release -> release.file(name)).filter(Files::exists).toList();
+        return Stream.of(Released.values())
+                .map(release -> release.file(name))
+                .filter(Files::exists)
+                .toList();
     }
 }

@@ -1,26 +1,28 @@
 package computer.autonet.compat;
 
-import computer.autonet.testkit.LedgerCapture;
-import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
-import java.nio.file.Path;
-import org.junit.platform.launcher.core.LauncherFactory;
-import computer.autonet.audit.Verifier;
-import org.junit.platform.launcher.EngineFilter;
-import java.util.stream.Stream;
-import java.util.List;
-import java.util.zip.ZipEntry;
-import java.nio.file.StandardOpenOption;
-import computer.autonet.port.file.Folders;
-import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
-import java.io.IOException;
-import computer.autonet.audit.LogSource;
-import computer.autonet.audit.Exporter;
-import computer.autonet.audit.ExportFolder;
-import org.junit.platform.engine.discovery.DiscoverySelectors;
-import java.time.LocalDateTime;
-import java.util.zip.ZipOutputStream;
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.audit.ExportFolder;
+import computer.autonet.audit.Exporter;
+import computer.autonet.audit.LogSource;
+import computer.autonet.audit.Verifier;
+import computer.autonet.port.file.Folders;
+import computer.autonet.testkit.LedgerCapture;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.EngineFilter;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
+
 /**
  * Runs simulations, and saves each of their networks as a verified export. {@code src/test/record-release} passes a
  * list with lines of {@code NAME CLASS#METHOD}, and the output folder.
@@ -60,14 +62,19 @@ public final class LogRecorder {
                                 .filters(EngineFilter.includeEngines("junit-jupiter"))
                                 .build(),
                         listener);
-        assertThat(listener.getSummary().getFailures().stream().map(failure -> failure.getException().toString())).isEmpty();
-        assertThat(listener.getSummary().getTestsSucceededCount()).as("passed tests").isPositive();
+        assertThat(listener.getSummary().getFailures().stream()
+                        .map(failure -> failure.getException().toString()))
+                .isEmpty();
+        assertThat(listener.getSummary().getTestsSucceededCount())
+                .as("passed tests")
+                .isPositive();
     }
 
     private static void save(LogSource ledger, Path export) throws IOException {
         new Exporter(ledger, progress -> {}).write(export);
         assertThat(new Verifier(new ExportFolder(export)).verify().problem()).isEmpty();
-        try (var zip = new ZipOutputStream(Files.newOutputStream(Path.of(export + ".zip"), StandardOpenOption.CREATE_NEW));
+        try (var zip = new ZipOutputStream(
+                        Files.newOutputStream(Path.of(export + ".zip"), StandardOpenOption.CREATE_NEW));
                 Stream<Path> files = Files.walk(export)) {
             for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
                 var entry = new ZipEntry(export.relativize(file).toString());

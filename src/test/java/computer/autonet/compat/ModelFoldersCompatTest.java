@@ -1,6 +1,5 @@
 package computer.autonet.compat;
 
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -22,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Saved models and an interrupted training give the results that their release recorded. */
@@ -69,12 +69,16 @@ class ModelFoldersCompatTest {
 
         String report = Printed.by("verify", folder.resolve("export").toString(), "--json");
 
-        assertContains("verify", new ObjectMapper().readTree(report), Released.V0_4.expected().requiredAt("/exports/export-project"));
+        assertContains(
+                "verify",
+                new ObjectMapper().readTree(report),
+                Released.V0_4.expected().requiredAt("/exports/export-project"));
     }
 
     @ParameterizedTest
     @CsvSource({"D98CDFE3, 3", "V0_4, 4"})
-    void aKilledTrainingKeepsItsRulesVersionAndEndsWithTheRecordedModels(Released release, int rulesVersion) throws Exception {
+    void aKilledTrainingKeepsItsRulesVersionAndEndsWithTheRecordedModels(Released release, int rulesVersion)
+            throws Exception {
         JsonNode command = release.expected().path("training");
         assumeTrue(
                 Instant.now().getEpochSecond()
@@ -87,10 +91,12 @@ class ModelFoldersCompatTest {
         assertContains("train", result, command.required("expect"));
         String genesis = Files.readString(Path.of(result.path("export").asText(), "genesis.json"));
         assertThat(GenesisCodec.fromJson(genesis).law().rulesVersion()).isEqualTo(rulesVersion);
-        VerifyOptions data = VerifyOptions.defaults().data(folder.resolve(command.at("/args/1").asText()));
+        VerifyOptions data = VerifyOptions.defaults()
+                .data(folder.resolve(command.at("/args/1").asText()));
         assertThat(Autonet.verify(
                                 Path.of(result.path("out").asText()),
-                                release == Released.V0_4 ? data.test(folder.resolve("test-sales.csv")) : data, event -> {})
+                                release == Released.V0_4 ? data.test(folder.resolve("test-sales.csv")) : data,
+                                event -> {})
                         .problem())
                 .isEmpty();
     }

@@ -1,7 +1,5 @@
 package computer.autonet.compat;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import computer.autonet.port.file.Folders;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -24,6 +22,7 @@ import computer.autonet.codec.LogsSnapshot;
 import computer.autonet.engine.governance.Certifier;
 import computer.autonet.engine.sync.SnapshotKeys;
 import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.port.file.Folders;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -60,6 +59,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A node continues from the data folder of each release. {@code MigrateCommandTest} covers the format before them. */
@@ -134,7 +134,8 @@ class NodeFoldersCompatTest {
         Path settings = unpackNode(release);
         try (Node node = start(settings)) {
             // The time divisor of d98cdfe3's node would end the usual lock time after two minutes.
-            String amendment = asOwner(port(node), "law propose --title Upgrade aggregator-lock=365d rules-version=" + next)
+            String amendment = asOwner(
+                            port(node), "law propose --title Upgrade aggregator-lock=365d rules-version=" + next)
                     .path("amendment")
                     .asText();
             asOwner(port(node), "law judge " + amendment + " --support yes");
@@ -144,8 +145,8 @@ class NodeFoldersCompatTest {
                         folder.resolve("node.out"), later, "node", "--config=" + settings, "--gateway-port=" + port);
                 RemoteGateway gateway = RemoteGateway.at(new HostPort("127.0.0.1", port), Duration.ofMinutes(2))) {
             node.awaitWords("joined", 120);
-            ProcessId account = ProcessId.parse(
-                    transfer(port, release).path("process").asText());
+            ProcessId account =
+                    ProcessId.parse(transfer(port, release).path("process").asText());
 
             assertThat(GatewayLogSource.of(gateway).entries(account, 0).stream()
                             .flatMap(entry -> EntryCodec.read(account, entry).draft().law().stream())
@@ -224,7 +225,9 @@ class NodeFoldersCompatTest {
             assertThat(transfer(port(node), release).path("sent").asText()).isEqualTo("1.5");
 
             // Federations are recorded only in nodes, so those are replayed too.
-            if (expected.path("logs").propertyStream().anyMatch(log -> log.getKey().startsWith("federation:"))) {
+            if (expected.path("logs")
+                    .propertyStream()
+                    .anyMatch(log -> log.getKey().startsWith("federation:"))) {
                 Path export = folder.resolve("export");
                 new Exporter(logs, progress -> {}).write(export);
                 assertThat(new Verifier(new ExportFolder(export)).verify().problem())
@@ -265,7 +268,8 @@ class NodeFoldersCompatTest {
             Path network = Files.move(folder.resolve("network"), folder.resolve("net"));
             Files.move(network.resolve("a.data"), folder.resolve("data"));
             Path owner = folder.resolve("op/.autonet/profiles/owner");
-            JsonNode profile = new ObjectMapper().readTree(owner.resolve("profile.json").toFile());
+            JsonNode profile =
+                    new ObjectMapper().readTree(owner.resolve("profile.json").toFile());
             Files.move(owner.resolve(profile.required("keystore").asText()), network.resolve("owner.p12"));
             Files.move(owner.resolve(profile.required("passwordFile").asText()), network.resolve("owner.password"));
         }

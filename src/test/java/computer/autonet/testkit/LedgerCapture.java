@@ -1,25 +1,25 @@
 package computer.autonet.testkit;
 
-import computer.autonet.base.Bytes;
-import java.util.stream.Stream;
-import computer.autonet.base.BlobId;
-import computer.autonet.codec.SealedEntry;
+import computer.autonet.app.bench.sim.SimulatedLedger;
 import computer.autonet.app.bench.sim.SimulatedProcess;
 import computer.autonet.audit.LogSource;
-import computer.autonet.protocol.genesis.Genesis;
-import computer.autonet.codec.GenesisCodec;
-import computer.autonet.base.ProcessId;
-import computer.autonet.base.Identity;
-import java.util.function.Supplier;
-import java.util.function.Function;
-import computer.autonet.app.bench.sim.SimulatedLedger;
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
+import computer.autonet.codec.GenesisCodec;
+import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.genesis.Genesis;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Collects the simulated ledgers of a test while a release is recorded. Scripted members then have keys and sign their messages, so
@@ -51,13 +51,18 @@ public final class LedgerCapture {
 
     public static void register(SimulatedLedger<?> ledger) {
         if (active) {
-            LEDGERS.add(new Logs(ledger.genesis, () -> List.copyOf(ledger.hosts.keySet()), id -> ledger.host(id).journal.stream().map(SimulatedProcess.Stored::bytes), ledger instanceof ManualLedger manual ? manual.blobs : Map.of()));
+            LEDGERS.add(new Logs(
+                    ledger.genesis,
+                    () -> List.copyOf(ledger.hosts.keySet()),
+                    id -> ledger.host(id).journal.stream().map(SimulatedProcess.Stored::bytes),
+                    ledger instanceof ManualLedger manual ? manual.blobs : Map.of()));
         }
     }
 
     public static void register(Genesis genesis, InMemoryNetwork network) {
         if (active) {
-            LEDGERS.add(new Logs(genesis, network::processes, id -> network.log(id).stream().map(SealedEntry::stored), Map.of()));
+            LEDGERS.add(new Logs(
+                    genesis, network::processes, id -> network.log(id).stream().map(SealedEntry::stored), Map.of()));
         }
     }
 
@@ -76,7 +81,12 @@ public final class LedgerCapture {
     }
 
     /** Only a manual ledger keeps its blobs, because its programs need them for a replay. */
-    private record Logs(Genesis genesis, Supplier<List<ProcessId>> ids, Function<ProcessId, Stream<Bytes>> log, Map<BlobId, byte[]> blobs) implements LogSource {
+    private record Logs(
+            Genesis genesis,
+            Supplier<List<ProcessId>> ids,
+            Function<ProcessId, Stream<Bytes>> log,
+            Map<BlobId, byte[]> blobs)
+            implements LogSource {
         @Override
         public String genesisJson() {
             return GenesisCodec.toJson(genesis);

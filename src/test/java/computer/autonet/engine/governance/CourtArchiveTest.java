@@ -1,6 +1,5 @@
 package computer.autonet.engine.governance;
 
-import computer.autonet.testkit.LedgerCapture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
@@ -11,6 +10,7 @@ import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.Docket;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.trial.TrialState.Stage;
+import computer.autonet.testkit.LedgerCapture;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,5 @@
 package computer.autonet.protocol.sim;
 
-import computer.autonet.testkit.LedgerCapture;
-import computer.autonet.codec.MessageCodec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
@@ -12,6 +10,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.codec.MessageCodec;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.KeyHistory;
@@ -49,6 +48,7 @@ import computer.autonet.protocol.task.TaskCommand;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
 import computer.autonet.protocol.task.Vote;
+import computer.autonet.testkit.LedgerCapture;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -108,7 +108,8 @@ final class Party {
         return LedgerCapture.keyOf(identity)
                 .map(key -> MessageCodec.sign(key, network, target, command, nonce, expires))
                 .map(message -> ((MessageCodec.Accepted) MessageCodec.parse(message.raw(), network)).input())
-                .orElseGet(() -> new Input.Signed(id, identity, Optional.of(new Turn(nonce, expires)), command, Bytes.EMPTY));
+                .orElseGet(() ->
+                        new Input.Signed(id, identity, Optional.of(new Turn(nonce, expires)), command, Bytes.EMPTY));
     }
 
     private void remember(Input.Signed message, Receipt receipt) {

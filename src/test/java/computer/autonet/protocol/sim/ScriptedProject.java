@@ -1,6 +1,5 @@
 package computer.autonet.protocol.sim;
 
-import computer.autonet.testkit.LedgerCapture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
@@ -38,6 +37,7 @@ import computer.autonet.protocol.task.Quorum;
 import computer.autonet.protocol.task.ScalingTerms;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
+import computer.autonet.testkit.LedgerCapture;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

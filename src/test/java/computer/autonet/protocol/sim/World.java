@@ -1,6 +1,5 @@
 package computer.autonet.protocol.sim;
 
-import computer.autonet.testkit.LedgerCapture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.app.bench.sim.SimulatedLedger;
@@ -32,6 +31,7 @@ import computer.autonet.protocol.process.Kernel;
 import computer.autonet.protocol.process.Owed;
 import computer.autonet.protocol.process.Parcel;
 import computer.autonet.protocol.process.ProcessState;
+import computer.autonet.testkit.LedgerCapture;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
