@@ -134,8 +134,8 @@ class NodeFoldersCompatTest {
         Path settings = unpackNode(release);
         try (Node node = start(settings)) {
             // The time divisor of d98cdfe3's node would end the usual lock time after two minutes.
-            String amendment = asOwner(
-                            port(node), "law propose --title Upgrade aggregator-lock=365d rules-version=" + next)
+            String lock = release == Released.D98CDFE3 ? " aggregator-lock=365d" : "";
+            String amendment = asOwner(port(node), "law propose --title Upgrade rules-version=" + next + lock)
                     .path("amendment")
                     .asText();
             asOwner(port(node), "law judge " + amendment + " --support yes");
