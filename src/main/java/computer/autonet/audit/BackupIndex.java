@@ -8,6 +8,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.CorruptEntryException;
 import computer.autonet.codec.GenesisCodec;
+import computer.autonet.codec.ProtoParser;
 import computer.autonet.codec.StateCodec;
 import computer.autonet.port.file.Folders;
 import computer.autonet.port.file.IoFailure;
@@ -130,7 +131,9 @@ public final class BackupIndex implements Baseline {
         Path claims = root.resolve("claims/" + file);
         Optional<byte[]> bytes = read(claims);
         try {
-            return bytes.isEmpty() ? Optional.empty() : Optional.of(ListBlobsResponse.parseFrom(bytes.get()));
+            return bytes.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(ProtoParser.parse(ListBlobsResponse.parser(), bytes.get()));
         } catch (InvalidProtocolBufferException e) {
             throw damaged(claims);
         }

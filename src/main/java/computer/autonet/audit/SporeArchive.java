@@ -7,6 +7,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.EntryCodec;
+import computer.autonet.codec.ProtoParser;
 import computer.autonet.protocol.program.Image;
 import computer.autonet.v1.ExportManifest;
 import computer.autonet.v1.ListBlobsResponse;
@@ -111,7 +112,8 @@ public final class SporeArchive implements AutoCloseable {
         entry("claims/" + id, bytes, ExportFolder.MAX_TEXT);
         return bytes.toString(StandardCharsets.ISO_8859_1).equals(StoredBlobs.RELEASED)
                 ? List.of()
-                : ListBlobsResponse.parseFrom(bytes.toByteArray()).getBlobsList();
+                : ProtoParser.parse(ListBlobsResponse.parser(), bytes.toByteArray())
+                        .getBlobsList();
     }
 
     /**

@@ -9,6 +9,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.GenesisCodec;
 import computer.autonet.codec.Ids;
+import computer.autonet.codec.ProtoParser;
 import computer.autonet.codec.StorageCodec;
 import computer.autonet.codec.StorageCodec.Read;
 import computer.autonet.port.file.IoFailure;
@@ -238,7 +239,8 @@ public final class StoredBlobs {
         List<Claimed> all = new ArrayList<>();
         for (BlobId id : ids) {
             try {
-                List<SpreadBlob> forms = ListBlobsResponse.parseFrom(Files.readAllBytes(claimsFile(id)))
+                List<SpreadBlob> forms = ProtoParser.parse(
+                                ListBlobsResponse.parser(), Files.readAllBytes(claimsFile(id)))
                         .getBlobsList();
                 if (forms.isEmpty() || !has(id)) {
                     throw new ExportException(damagedClaims(id));

@@ -28,7 +28,7 @@ public final class BatchCodec {
     /** @throws CodecException if the bytes are no batch */
     public static Batch decode(byte[] bytes) {
         try {
-            return MAPPER.read(CertifiedBatch.parseFrom(bytes));
+            return MAPPER.read(ProtoParser.parse(CertifiedBatch.parser(), bytes));
         } catch (InvalidProtocolBufferException e) {
             throw new CodecException("the bytes are not a checkpoint batch", e);
         }

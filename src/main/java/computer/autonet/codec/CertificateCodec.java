@@ -19,7 +19,7 @@ public final class CertificateCodec {
     /** @throws CodecException if the bytes are no checkpoint */
     public static Certificate decode(byte[] bytes) {
         try {
-            return MAPPER.read(computer.autonet.v1.Certificate.parseFrom(bytes));
+            return MAPPER.read(ProtoParser.parse(computer.autonet.v1.Certificate.parser(), bytes));
         } catch (InvalidProtocolBufferException e) {
             throw new CodecException("the bytes are not a checkpoint", e);
         }

@@ -107,11 +107,11 @@ public final class EntryCodec {
 
     private static Opened open(Bytes stored) {
         try {
-            Entry entry = Entry.parseFrom(stored.toArray());
+            Entry entry = ProtoParser.parse(Entry.parser(), stored.toArray());
             ProcessId process = Ids.fromProto(entry.getProcess());
-            EntryInput input = EntryInput.parseFrom(entry.getInput());
-            EntryEvents events = EntryEvents.parseFrom(entry.getEvents());
-            EntryOutbox outbox = EntryOutbox.parseFrom(entry.getOutbox());
+            EntryInput input = ProtoParser.parse(EntryInput.parser(), entry.getInput());
+            EntryEvents events = ProtoParser.parse(EntryEvents.parser(), entry.getEvents());
+            EntryOutbox outbox = ProtoParser.parse(EntryOutbox.parser(), entry.getOutbox());
             Optional<MessageCodec.Accepted> message = message(input);
             Draft draft = new Draft(
                     entry.getSlot(),
@@ -153,7 +153,7 @@ public final class EntryCodec {
     /** Where a stored entry stands in its log; all else of it stays unread, and its hash unchecked. */
     public static long slot(Bytes stored) {
         try {
-            return Entry.parseFrom(stored.toArray()).getSlot();
+            return ProtoParser.parse(Entry.parser(), stored.toArray()).getSlot();
         } catch (InvalidProtocolBufferException e) {
             throw new CorruptEntryException("the bytes are not a journal entry: " + e.getMessage(), e);
         }

@@ -231,7 +231,7 @@ public final class KindCodec<S, C extends Command, E extends Event> {
 
     Message parseState(byte[] bytes) {
         try {
-            return states.prototype().getParserForType().parseFrom(bytes);
+            return ProtoParser.parse(states.prototype().getParserForType(), bytes);
         } catch (InvalidProtocolBufferException e) {
             throw new CodecException("no protobuf of a " + kind.label() + " state", e);
         }

@@ -79,7 +79,7 @@ public record LogsSnapshot(long number, List<ProcessState<?>> states, List<Under
             throw new CodecException("its checksum is wrong");
         }
         try {
-            return CertifiedSnapshot.parseFrom(content);
+            return ProtoParser.parse(CertifiedSnapshot.parser(), content);
         } catch (InvalidProtocolBufferException e) {
             throw new CodecException("the bytes are not a snapshot", e);
         }

@@ -31,7 +31,7 @@ public final class OutboxCodec {
     /** @throws CodecException if the bytes are no snapshot of this process */
     public static Snapshot decode(ProcessId process, Bytes bytes) {
         try {
-            return fromProto(process, HostSnapshot.parseFrom(bytes.toArray()));
+            return fromProto(process, ProtoParser.parse(HostSnapshot.parser(), bytes.toArray()));
         } catch (InvalidProtocolBufferException e) {
             throw new CodecException("the bytes are no snapshot of " + process, e);
         }

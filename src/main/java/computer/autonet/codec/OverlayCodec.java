@@ -101,7 +101,7 @@ public final class OverlayCodec {
     /** @throws CodecException if the letter asks nothing */
     public static Question question(Bytes content) {
         try {
-            return Question.parseFrom(content.toArray());
+            return ProtoParser.parse(Question.parser(), content.toArray());
         } catch (InvalidProtocolBufferException e) {
             throw new CodecException("no question: " + e.getMessage(), e);
         }
@@ -110,7 +110,7 @@ public final class OverlayCodec {
     /** @throws CodecException if the letter answers nothing */
     public static Answer answer(Bytes content) {
         try {
-            return Answer.parseFrom(content.toArray());
+            return ProtoParser.parse(Answer.parser(), content.toArray());
         } catch (InvalidProtocolBufferException e) {
             throw new CodecException("no answer: " + e.getMessage(), e);
         }

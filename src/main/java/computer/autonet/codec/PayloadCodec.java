@@ -27,7 +27,7 @@ public final class PayloadCodec {
     /** @throws CodecException if the bytes are no message between processes */
     public static Input.FromProcess decode(Bytes bytes) {
         try {
-            return fromProto(ProcessMessage.parseFrom(bytes.toArray()));
+            return fromProto(ProtoParser.parse(ProcessMessage.parser(), bytes.toArray()));
         } catch (InvalidProtocolBufferException e) {
             throw new CodecException("the bytes are no message between processes", e);
         }

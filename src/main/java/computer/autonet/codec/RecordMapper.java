@@ -69,7 +69,7 @@ final class RecordMapper<T> {
          */
         Object read(Bytes bytes, Message whole) {
             try {
-                return mapper.read(prototype(whole).getParserForType().parseFrom(bytes.toArray()));
+                return mapper.read(ProtoParser.parse(prototype(whole).getParserForType(), bytes.toArray()));
             } catch (InvalidProtocolBufferException e) {
                 throw new CodecException(
                         "the body is no protobuf " + field.getMessageType().getFullName(), e);

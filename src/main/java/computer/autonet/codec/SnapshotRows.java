@@ -113,7 +113,7 @@ public final class SnapshotRows {
     public static OutboxCodec.Snapshot join(ProcessId process, Bytes rest, List<StateTable.Row> rows) {
         HostSnapshot snapshot;
         try {
-            snapshot = HostSnapshot.parseFrom(rest.toArray());
+            snapshot = ProtoParser.parse(HostSnapshot.parser(), rest.toArray());
         } catch (InvalidProtocolBufferException e) {
             throw new CodecException("the bytes are no snapshot of " + process, e);
         }
@@ -142,7 +142,7 @@ public final class SnapshotRows {
 
     private static OwedMessage owed(Bytes row) {
         try {
-            return OwedMessage.parseFrom(row.toArray());
+            return ProtoParser.parse(OwedMessage.parser(), row.toArray());
         } catch (InvalidProtocolBufferException e) {
             throw new CodecException("the bytes are no message that is owed", e);
         }

@@ -145,7 +145,7 @@ public final class StateCodec {
             }
             return snapshot.toBuilder()
                     .setDomain(domain.toByteString())
-                    .mergeFrom(whole.toByteString())
+                    .mergeFrom(ProtoParser.parse(StateSnapshot.parser(), whole.toByteString()))
                     .build();
         } catch (IOException e) {
             throw new CodecException("the rows are not those of " + tables.keySet(), e);
@@ -172,7 +172,7 @@ public final class StateCodec {
 
     private static StateSnapshot parse(Bytes bytes) {
         try {
-            return StateSnapshot.parseFrom(bytes.toArray());
+            return ProtoParser.parse(StateSnapshot.parser(), bytes.toArray());
         } catch (InvalidProtocolBufferException e) {
             throw new CodecException("the bytes are no state", e);
         }

@@ -140,7 +140,7 @@ public record StateProof(Bytes rest, List<Hash> tables, Optional<Asked> asked) {
     /** @throws CodecException if the bytes are no proof */
     public static StateProof decode(Bytes bytes) {
         try {
-            var proof = computer.autonet.v1.StateProof.parseFrom(bytes.toArray());
+            var proof = ProtoParser.parse(computer.autonet.v1.StateProof.parser(), bytes.toArray());
             return new StateProof(
                     Ids.bytes(proof.getRest()),
                     proof.getTablesList().stream().map(Ids::hash).toList(),

@@ -157,7 +157,7 @@ public final class StorageCodec {
     }
 
     private static Claim claim(Statement.Signed statement, boolean confined) throws InvalidProtocolBufferException {
-        var body = KeepBlob.parseFrom(statement.body().toArray());
+        var body = ProtoParser.parse(KeepBlob.parser(), statement.body().toArray());
         Optional<Policy> policy = body.getData() == 0 && body.getParity() == 0
                 ? Optional.empty()
                 : Optional.of(policy(body.getData(), body.getParity()));
@@ -215,7 +215,8 @@ public final class StorageCodec {
         return new Release(
                 statement.signer(),
                 new BlobId(Ids.hash(
-                        ReleaseBlob.parseFrom(statement.body().toArray()).getBlob())),
+                        ProtoParser.parse(ReleaseBlob.parser(), statement.body().toArray())
+                                .getBlob())),
                 statement.expiresMillis(),
                 statement.raw());
     }

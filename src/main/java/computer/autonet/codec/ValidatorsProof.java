@@ -88,7 +88,7 @@ public record ValidatorsProof(long number, ProcessState<?> state, Hash stateRoot
             throw new CodecException("the proof has more than " + MAX_BYTES + " bytes");
         }
         try {
-            return CertifiedValidators.parseFrom(bytes.toArray());
+            return ProtoParser.parse(CertifiedValidators.parser(), bytes.toArray());
         } catch (InvalidProtocolBufferException e) {
             throw new CodecException("the bytes are not a proof of the validator set", e);
         }

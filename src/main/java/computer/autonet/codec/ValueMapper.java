@@ -76,7 +76,8 @@ interface ValueMapper {
             return type(prototype).cast(proto);
         }
         try {
-            return type(prototype).cast(prototype.getParserForType().parseFrom(((Message) proto).toByteString()));
+            return type(prototype)
+                    .cast(ProtoParser.parse(prototype.getParserForType(), ((Message) proto).toByteString()));
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

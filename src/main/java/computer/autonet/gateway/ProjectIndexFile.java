@@ -5,6 +5,7 @@ import com.google.protobuf.CodedOutputStream;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.codec.Ids;
+import computer.autonet.codec.ProtoParser;
 import computer.autonet.port.file.Renames;
 import computer.autonet.v1.ProjectSummary;
 import java.io.ByteArrayOutputStream;
@@ -122,7 +123,7 @@ final class ProjectIndexFile {
         Bytes law = Bytes.of(in.readByteArray());
         List<ProjectRow> rows = new ArrayList<>();
         while (!in.isAtEnd()) {
-            ProjectSummary summary = ProjectSummary.parseFrom(in.readByteArray());
+            ProjectSummary summary = ProtoParser.parse(ProjectSummary.parser(), in.readByteArray());
             Set<Hash> members = new HashSet<>();
             for (int left = in.readInt32(); left > 0; left--) {
                 members.add(Hash.of(in.readRawBytes(Hash.SIZE)));

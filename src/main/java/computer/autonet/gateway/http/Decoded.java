@@ -15,6 +15,7 @@ import computer.autonet.codec.CodecException;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.KindCodec;
 import computer.autonet.codec.MessageCodec;
+import computer.autonet.codec.ProtoParser;
 import computer.autonet.codec.StateCodec;
 import computer.autonet.codec.Vocabulary;
 import computer.autonet.protocol.process.Input;
@@ -73,7 +74,8 @@ final class Decoded {
             Kind kind = Ids.fromProto(process.getHead().getProcess()).kind();
             return tree(StateCodec.domain(kind, Ids.bytes(process.getState())), kind);
         }
-        Entry entry = Entry.parseFrom(
+        Entry entry = ProtoParser.parse(
+                Entry.parser(),
                 answer instanceof WatchResponse watched
                         ? watched.getEntry()
                         : ((ReadEntriesResponse) answer).getEntry());
@@ -93,9 +95,9 @@ final class Decoded {
     private static void replace(ObjectNode node, Message message, Kind kind)
             throws JsonProcessingException, InvalidProtocolBufferException {
         if (message instanceof Entry entry) {
-            node.set("input", tree(EntryInput.parseFrom(entry.getInput()), kind));
-            node.set("events", tree(EntryEvents.parseFrom(entry.getEvents()), kind));
-            node.set("outbox", tree(EntryOutbox.parseFrom(entry.getOutbox()), kind));
+            node.set("input", tree(ProtoParser.parse(EntryInput.parser(), entry.getInput()), kind));
+            node.set("events", tree(ProtoParser.parse(EntryEvents.parser(), entry.getEvents()), kind));
+            node.set("outbox", tree(ProtoParser.parse(EntryOutbox.parser(), entry.getOutbox()), kind));
         } else if (message instanceof AnyCommand command) {
             Optional<Kind> own = Kind.ofNumber(command.getKind());
             if (own.isPresent()) {
@@ -133,7 +135,7 @@ final class Decoded {
             throws JsonProcessingException, InvalidProtocolBufferException {
         Optional<Message> prototype = vocabulary.prototype(name);
         if (prototype.isPresent()) {
-            node.set("body", tree(prototype.get().getParserForType().parseFrom(body), kind));
+            node.set("body", tree(ProtoParser.parse(prototype.get().getParserForType(), body), kind));
         }
     }
 

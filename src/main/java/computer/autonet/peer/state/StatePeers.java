@@ -2,6 +2,7 @@ package computer.autonet.peer.state;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import computer.autonet.base.Bytes;
+import computer.autonet.codec.ProtoParser;
 import computer.autonet.v1.GetCertifiedStateRequest;
 import computer.autonet.v1.GetCertifiedStateResponse;
 import computer.autonet.wire.KryoSerializer;
@@ -53,7 +54,8 @@ public final class StatePeers {
         this.system = system;
         Behavior<Ask> serving = Behaviors.receiveMessage(ask -> {
             ask.replyTo()
-                    .tell(new Reply(Bytes.of(local.apply(GetCertifiedStateRequest.parseFrom(
+                    .tell(new Reply(Bytes.of(local.apply(ProtoParser.parse(
+                                    GetCertifiedStateRequest.parser(),
                                     ask.request().toArray()))
                             .toByteArray())));
             return Behaviors.same();
@@ -105,7 +107,9 @@ public final class StatePeers {
 
     private static GetCertifiedStateResponse.Builder parse(Reply reply) {
         try {
-            return GetCertifiedStateResponse.parseFrom(reply.response().toArray()).toBuilder();
+            return ProtoParser.parse(
+                    GetCertifiedStateResponse.parser(), reply.response().toArray())
+                    .toBuilder();
         } catch (InvalidProtocolBufferException e) {
             throw new UncheckedIOException(e);
         }

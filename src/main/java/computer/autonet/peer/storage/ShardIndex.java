@@ -6,6 +6,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.codec.CodecException;
 import computer.autonet.codec.Ids;
+import computer.autonet.codec.ProtoParser;
 import computer.autonet.codec.StorageCodec;
 import computer.autonet.port.storage.Records;
 import computer.autonet.protocol.storage.Claim;
@@ -157,7 +158,7 @@ final class ShardIndex {
     }
 
     private static Item read(byte[] content, Hash network) throws InvalidProtocolBufferException {
-        var stored = StoredBlob.parseFrom(content);
+        var stored = ProtoParser.parse(StoredBlob.parser(), content);
         var item = new Item(StorageCodec.fromProto(stored.getManifest()), Map.of(), Map.of(), Map.of());
         for (var signed : stored.getKeepsList()) {
             item = item.with(value(StorageCodec.claim(Ids.bytes(signed), network)));

@@ -3,6 +3,7 @@ package computer.autonet.process.host;
 import com.google.protobuf.InvalidProtocolBufferException;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
+import computer.autonet.codec.ProtoParser;
 import computer.autonet.v1.DeliveredMarks;
 import java.io.NotSerializableException;
 import java.util.TreeMap;
@@ -62,7 +63,7 @@ public final class JournalSerializer extends SerializerWithStringManifest {
         try {
             return switch (manifest) {
                 case ENTRY -> new JournalRecord.Entry(Bytes.of(bytes), null);
-                case DELIVERED -> delivered(DeliveredMarks.parseFrom(bytes));
+                case DELIVERED -> delivered(ProtoParser.parse(DeliveredMarks.parser(), bytes));
                 case CHECKPOINT -> new JournalRecord.Checkpoint(Bytes.of(bytes));
                 default ->
                     throw new NotSerializableException(

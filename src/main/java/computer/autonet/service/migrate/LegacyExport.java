@@ -2,6 +2,7 @@ package computer.autonet.service.migrate;
 
 import com.google.protobuf.util.JsonFormat;
 import computer.autonet.codec.GenesisCodec;
+import computer.autonet.codec.ProtoParser;
 import computer.autonet.terminal.TextFile;
 import computer.autonet.v1.ExportManifest;
 import java.io.BufferedInputStream;
@@ -65,7 +66,8 @@ record LegacyExport(Path folder, LegacyGenesis genesis, Optional<Path> networkFo
     @Override
     public Optional<ExportManifest> manifest() throws IOException {
         LegacyMessage read = LegacyMessage.parseJson("ExportManifest", TextFile.read(folder.resolve(MANIFEST)));
-        return Optional.of(ExportManifest.parseFrom(read.message().toByteString()));
+        return Optional.of(
+                ProtoParser.parse(ExportManifest.parser(), read.message().toByteString()));
     }
 
     @Override
