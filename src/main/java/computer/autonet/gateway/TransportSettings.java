@@ -1,5 +1,7 @@
 package computer.autonet.gateway;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import io.grpc.Status;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -15,9 +17,18 @@ import org.apache.pekko.http.javadsl.ServerBuilder;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
+import org.apache.pekko.http.javadsl.settings.ServerSettings;
 
 /** The TLS settings and per-caller limits of a public endpoint. */
 public final class TransportSettings {
+    private static final String THROTTLE = "pekko.http.server.http2.frame-type-throttle";
+    private static final int MIN_RESETS_PER_SECOND = 1_000;
+
+    /** Keeps the burst within an int. */
+    private static final int MAX_RESETS_PER_SECOND = 1_000_000;
+
+    private static final int RESET_BURST_SECONDS = 10;
+
     private final Optional<? extends Supplier<SSLContext>> tls;
     private final boolean asksCallers;
     /** Over several edges they are counted together. */
@@ -51,6 +62,21 @@ public final class TransportSettings {
     /** Without TLS or limits. */
     public static TransportSettings open() {
         return new TransportSettings(Optional.empty(), 0);
+    }
+
+    /**
+     * A server's settings, with a limit on the HTTP/2 resets of each connection (GATE-25, CVE-2023-44487) unless the operator has
+     * configured one. Pekko closes a connection that exceeds the limit, and its default of 100 is less than the 256 calls that can be
+     * open. This limit lets a caller cancel as many requests as its address may send.
+     */
+    public ServerSettings serverSettings(Config config) {
+        if (!config.getStringList(THROTTLE + ".frame-types").isEmpty()) {
+            return ServerSettings.create(config);
+        }
+        int perSecond = Math.max(MIN_RESETS_PER_SECOND, Math.min(addresses.perSecond(), MAX_RESETS_PER_SECOND));
+        Config throttle = ConfigFactory.parseString("frame-types = [reset], interval = 1s, cost = " + perSecond
+                + ", burst = " + perSecond * RESET_BURST_SECONDS);
+        return ServerSettings.create(throttle.atPath(THROTTLE).withFallback(config));
     }
 
     public ServerBuilder secured(ServerBuilder server) {

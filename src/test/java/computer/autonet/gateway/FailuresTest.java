@@ -291,6 +291,39 @@ class FailuresTest {
     }
 
     @Test
+    void gate08AReflectionRequestIsLimitedToAKibibyte() {
+        var reflection = ServerReflectionClient.apply(LiveNode.settings(system, binding), system);
+        var request = ServerReflectionRequest.defaultInstance().withListServices("x".repeat(1_024));
+        var no = refusal(reflection
+                .serverReflectionInfo(org.apache.pekko.stream.scaladsl.Source.single(request))
+                .asJava()
+                .runWith(Sink.head(), system));
+        assertThat(no.reason()).isEqualTo("TOO_LARGE");
+        await(scala.jdk.javaapi.FutureConverters.asJava(reflection.close()));
+    }
+
+    @Test
+    void gate25AWatchSurvivesWhenItsClientCancelsHundredsOfOthersAtOnce() {
+        var health = HealthClient.create(LiveNode.settings(system, binding), system);
+        var request = HealthCheckRequest.getDefaultInstance();
+        var watches = LongStream.range(0, 250)
+                .mapToObj(i -> health.watch(request).runWith(Sink.queue(), system))
+                .toList();
+        watches.forEach(watch -> await(watch.pull()));
+        try {
+            watches.stream().skip(1).forEach(watch -> watch.cancel());
+            await(health.check(request));
+            SERVING.set(false);
+
+            assertThat(await(watches.get(0).pull()).orElseThrow().getStatus()).isEqualTo(ServingStatus.NOT_SERVING);
+        } finally {
+            SERVING.set(true);
+            watches.get(0).cancel();
+            await(health.close());
+        }
+    }
+
+    @Test
     void gate12AMethodThatIsNoneIsUnimplemented() {
         var no = Problems.of(new UnsupportedOperationException("Not implemented: Mint"));
         assertThat(no.status()).isEqualTo(Status.Code.UNIMPLEMENTED);

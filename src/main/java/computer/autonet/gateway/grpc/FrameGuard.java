@@ -46,6 +46,9 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
     /** A full batch of the largest inputs would be 16 MiB; this admits 512 of them. */
     static final int MAX_BATCH_MESSAGE = 8 << 20;
 
+    /** A reflection request has only a host and a name, and Pekko's parser of it takes quadratic time if a field recurs. */
+    private static final int MAX_REFLECTION_MESSAGE = 1 << 10;
+
     /** Thrown away at most; a caller that sends more without looking at its answer is cut off. */
     private static final long MAX_DRAINED = 64L << 20;
 
@@ -74,12 +77,20 @@ final class FrameGuard extends GraphStage<FlowShape<ByteString, ByteString>> {
         boolean one = !path.endsWith("/PutBlob")
                 && !path.endsWith(SubmitAllHandler.PATH)
                 && !path.endsWith("/ServerReflectionInfo");
-        int most = path.endsWith("/PutBlob")
-                ? BlobTransfer.MAX_CHUNK + SLACK
-                : path.endsWith("/Infer")
-                        ? MAX_BATCH_MESSAGE
-                        : path.endsWith(SubmitAllHandler.PATH) ? MAX_SUBMITTED : MAX_MESSAGE;
-        return request.transformEntityDataBytes(Flow.fromGraph(new FrameGuard(most, one, room)));
+        return request.transformEntityDataBytes(Flow.fromGraph(new FrameGuard(maxMessage(path), one, room)));
+    }
+
+    private static int maxMessage(String path) {
+        if (path.endsWith("/PutBlob")) {
+            return BlobTransfer.MAX_CHUNK + SLACK;
+        }
+        if (path.endsWith("/Infer")) {
+            return MAX_BATCH_MESSAGE;
+        }
+        if (path.endsWith("/ServerReflectionInfo")) {
+            return MAX_REFLECTION_MESSAGE;
+        }
+        return path.endsWith(SubmitAllHandler.PATH) ? MAX_SUBMITTED : MAX_MESSAGE;
     }
 
     @Override

@@ -34,7 +34,6 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
-import org.apache.pekko.http.javadsl.settings.ServerSettings;
 import org.apache.pekko.japi.function.Function;
 
 /** A gRPC server that is listening: HTTP/2 with or without TLS, with health and server reflection (GATE-12). */
@@ -153,7 +152,7 @@ public final class GrpcBinding {
             return answer.thenApply(response -> response.addHeader(instance));
         };
         return wires.secured(Http.get(system).newServerAt(host, port))
-                .withSettings(ServerSettings.create(config.resolve()))
+                .withSettings(wires.serverSettings(config.resolve()))
                 .bind(limited)
                 .thenApply(GrpcBinding::new);
     }

@@ -1,6 +1,7 @@
 package computer.autonet.service.node;
 
 import computer.autonet.adapter.metrics.Metrics;
+import computer.autonet.gateway.TransportSettings;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -35,7 +36,12 @@ record MetricsServer(ServerBinding binding) {
             Supplier<List<String>> remarks) {
         Function<HttpRequest, CompletionStage<HttpResponse>> handler =
                 request -> answer(system, request, metrics, serving, remarks.get());
-        return Http.get(system).newServerAt(host, port).bind(handler).thenApply(MetricsServer::new);
+        return Http.get(system)
+                .newServerAt(host, port)
+                .withSettings(TransportSettings.open()
+                        .serverSettings(system.settings().config()))
+                .bind(handler)
+                .thenApply(MetricsServer::new);
     }
 
     private static CompletionStage<HttpResponse> answer(
