@@ -25,8 +25,8 @@
     <pekko.http.version>1.3.0</pekko.http.version>
     <pekko.http.cors.version>1.1.0</pekko.http.cors.version>
     <pekko.grpc.version>1.1.1</pekko.grpc.version>
-    <!-- What pekko-grpc's runtime is built on. -->
-    <grpc.version>1.67.1</grpc.version>
+    <!-- Newer than the one that pekko-grpc brings, which has CVE-2025-55163. -->
+    <grpc.version>1.75.0</grpc.version>
     <pekko.cassandra.version>1.1.0</pekko.cassandra.version>
     <cassandra.driver.version>4.19.3</cassandra.driver.version>
     <protobuf.version>3.25.5</protobuf.version>
@@ -56,9 +56,11 @@
     <parquet.version>1.18.2</parquet.version>
     <twelvemonkeys.version>3.15.0</twelvemonkeys.version>
     <netty.version>4.1.140.Final</netty.version>
-    <micrometer.version>1.15.5</micrometer.version>
+    <micrometer.version>1.16.9</micrometer.version>
     <!-- 2.2 needs Jackson 2.22 and a release candidate of Reactor. -->
     <mcp.version>2.0.1</mcp.version>
+    <!-- Newer than the one that the MCP SDK brings, which has CVE-2026-47863. -->
+    <reactor.version>3.8.9</reactor.version>
     <picocli.version>4.7.7</picocli.version>
     <!-- The last for Java 17. -->
     <web3j.version>4.13.0</web3j.version>
@@ -194,6 +196,13 @@
         <scope>import</scope>
       </dependency>
       <dependency>
+        <groupId>io.grpc</groupId>
+        <artifactId>grpc-bom</artifactId>
+        <version>${grpc.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
         <version>${netty.version}</version>
@@ -244,8 +253,10 @@
       <artifactId>pekko-persistence-query_${scala.binary}</artifactId>
     </dependency>
     <dependency>
+      <!-- Its older version would fail the mixed-version check of an application's own actor system. -->
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-discovery_${scala.binary}</artifactId>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
@@ -255,17 +266,23 @@
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-grpc-runtime_${scala.binary}</artifactId>
       <version>${pekko.grpc.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>org.apache.pekko</groupId>
+          <artifactId>pekko-discovery_${scala.binary}</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <!-- The command line's transport: a tenth of netty's classes, so that a command starts sooner. -->
       <groupId>io.grpc</groupId>
       <artifactId>grpc-okhttp</artifactId>
-      <version>${grpc.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-persistence-cassandra_${scala.binary}</artifactId>
       <version>${pekko.cassandra.version}</version>
+      <optional>true</optional>
       <exclusions>
         <exclusion>
           <!-- The driver asks the system for microseconds with it. Milliseconds and a counter do. -->
@@ -335,6 +352,7 @@
       <artifactId>rocksdbjni</artifactId>
       <version>${rocksdb.version}</version>
       <classifier>${rocksdb.platform}</classifier>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>ai.djl</groupId>
@@ -361,6 +379,7 @@
       <artifactId>pytorch-jni</artifactId>
       <version>${pytorch.jni.version}</version>
       <scope>runtime</scope>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>ai.djl.pytorch</groupId>
@@ -368,16 +387,19 @@
       <version>${pytorch.version}</version>
       <classifier>${pytorch.platform}</classifier>
       <scope>runtime</scope>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
       <version>${micrometer.version}</version>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>io.modelcontextprotocol.sdk</groupId>
       <artifactId>mcp-json-jackson2</artifactId>
       <version>${mcp.version}</version>
+      <optional>true</optional>
       <exclusions>
         <exclusion>
           <!-- The tools' schemas are JSON. -->
@@ -385,6 +407,12 @@
           <artifactId>jackson-dataformat-yaml</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.projectreactor</groupId>
+      <artifactId>reactor-core</artifactId>
+      <version>${reactor.version}</version>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -395,6 +423,7 @@
       <groupId>org.web3j</groupId>
       <artifactId>core</artifactId>
       <version>${web3j.version}</version>
+      <optional>true</optional>
       <exclusions>
         <exclusion>
           <!-- Keys in Amazon's cloud, with a hundred modules of theirs. -->
@@ -496,15 +525,87 @@
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <version>${logback.version}</version>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
+
+    <!-- Other libraries bring these too. Maven ignores our dependencyManagement in a project that depends on Autonet, so only a
+         direct dependency gives it the tested version. MavenConsumerTest compares the versions. -->
+    <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.j2objc</groupId>
+      <artifactId>j2objc-annotations</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.squareup.okio</groupId>
+      <artifactId>okio</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.jetbrains.kotlin</groupId>
+      <artifactId>kotlin-stdlib-jdk8</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.scala-lang</groupId>
+      <artifactId>scala-library</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-protobuf</artifactId>
+      <exclusions>
+        <!-- Both stay at the versions above: a later protobuf-java objects to plugins' classes from protoc 3.21.6. -->
+        <exclusion>
+          <groupId>com.google.protobuf</groupId>
+          <artifactId>protobuf-java</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.google.api.grpc</groupId>
+          <artifactId>proto-google-common-protos</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.grpc</groupId>
+      <artifactId>grpc-netty-shaded</artifactId>
+    </dependency>
   </dependencies>
 
   <build>
     <finalName>autonet</finalName>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <!-- The library's private copies: see ProgramDefaults. -->
+        <directory>src/main/resources</directory>
+        <targetPath>computer/autonet/defaults</targetPath>
+        <includes>
+          <include>*.conf</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -686,12 +787,19 @@
         <artifactId>maven-jar-plugin</artifactId>
         <version>3.4.2</version>
         <configuration>
+          <!-- These would configure any application that depends on the jar. They go to lib/program-defaults.jar. -->
+          <excludes>
+            <exclude>*.conf</exclude>
+            <exclude>logback.xml</exclude>
+            <exclude>autonet-defaults.txt</exclude>
+          </excludes>
           <archive>
             <manifest>
               <mainClass>computer.autonet.app.Main</mainClass>
               <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
             </manifest>
             <manifestEntries>
+              <Automatic-Module-Name>computer.autonet</Automatic-Module-Name>
               <!-- For the class Autoid: see src/main/codegen/build.xml. -->
               <Multi-Release>true</Multi-Release>
             </manifestEntries>
@@ -1028,6 +1136,29 @@
                 <phase>package</phase>
                 <goals>
                   <goal>makeBom</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- mvn install -Psources also installs target/autonet-sources.jar. -->
+      <id>sources</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.3.1</version>
+            <configuration>
+              <excludeResources>true</excludeResources>
+            </configuration>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>jar-no-fork</goal>
                 </goals>
               </execution>
             </executions>

@@ -1,6 +1,7 @@
 package computer.autonet.api;
 
 import computer.autonet.base.CodedException;
+import computer.autonet.port.file.OptionalLibrary;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.ExpectedFailures;
 import java.util.concurrent.Callable;
@@ -23,6 +24,8 @@ public final class AutonetException extends CodedException {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw interrupted();
+        } catch (NoClassDefFoundError e) {
+            throw translate(OptionalLibrary.explain(e).orElseThrow(() -> e));
         } catch (Exception e) {
             // An interrupt closes channels, which then fail in many ways.
             throw Thread.currentThread().isInterrupted() ? interrupted() : translate(e);

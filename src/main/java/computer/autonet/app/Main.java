@@ -6,6 +6,7 @@ import computer.autonet.adapter.llm.ChatEndpoint;
 import computer.autonet.adapter.llm.ChatWriter;
 import computer.autonet.app.bench.BenchCommand;
 import computer.autonet.app.demo.DemoCommand;
+import computer.autonet.base.CodedException;
 import computer.autonet.cli.ClientCommands;
 import computer.autonet.cli.audit.VerifyCommand;
 import computer.autonet.cli.bridge.BridgeCommands;
@@ -46,6 +47,7 @@ import computer.autonet.ml.data.NamedImages;
 import computer.autonet.ml.selection.InitialModel;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.file.NativeLoadFailure;
+import computer.autonet.port.file.OptionalLibrary;
 import computer.autonet.terminal.CliContext;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
@@ -110,6 +112,11 @@ public final class Main implements Runnable {
                             + " with JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=DIR");
             err.println("LIBRARY_UNUSABLE: a native library cannot be loaded (" + failure.cause() + "); "
                     + failure.remedy());
+            return THEIR_FAULT;
+        }
+        Optional<CodedException> missing = OptionalLibrary.explain(error);
+        if (missing.isPresent()) {
+            err.println(missing.get().getMessage());
             return THEIR_FAULT;
         }
         Optional<UnfitKindException> unfit = UnfitKindException.behind(error);

@@ -3,6 +3,7 @@ package computer.autonet.service.local;
 import computer.autonet.base.Kind;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.codec.KindCodec;
+import computer.autonet.port.file.OptionalLibrary;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.support.DaemonThreads;
@@ -16,9 +17,15 @@ import java.util.function.Supplier;
 public interface EmbeddedHost extends AutoCloseable {
     /** A folder in which a full node has started a journal stays with a full node. */
     static EmbeddedHost open(Path folder, Genesis genesis) {
-        return Files.isDirectory(folder.resolve("journal"))
-                ? new NodeHost(folder, genesis)
-                : LightHost.open(folder, genesis, InstantSource.system());
+        if (!Files.isDirectory(folder.resolve("journal"))) {
+            return LightHost.open(folder, genesis, InstantSource.system());
+        }
+        OptionalLibrary.require(
+                "resuming the full node's journal in " + folder,
+                OptionalLibrary.ROCKSDB,
+                OptionalLibrary.CASSANDRA_DRIVER,
+                OptionalLibrary.MICROMETER);
+        return new NodeHost(folder, genesis);
     }
 
     /** Builds the codecs of a training's processes on another thread, while the caller reads its data. */

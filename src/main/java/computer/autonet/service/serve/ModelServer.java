@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.base.HostPort;
 import computer.autonet.gateway.http.PromptRequests;
+import computer.autonet.support.ProgramDefaults;
 import computer.autonet.support.UserError;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -98,7 +99,7 @@ public final class ModelServer implements AutoCloseable {
     /** The first connection loads the HTTP classes, and Pekko resets it if that outlasts a startup timeout (NODE-18). */
     static Config config() {
         return ConfigFactory.parseString(CONFIG)
-                .withFallback(ConfigFactory.parseResources("startup-timeouts.conf"))
+                .withFallback(ConfigFactory.parseResources(ProgramDefaults.resource("startup-timeouts.conf")))
                 .withFallback(ConfigFactory.defaultReference());
     }
 

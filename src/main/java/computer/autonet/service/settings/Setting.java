@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
+import computer.autonet.support.ProgramDefaults;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -43,7 +44,7 @@ public record Setting(String key, ConfigValue standard) {
     /** A block of a file, without what the file includes. */
     private static Config explained(String file, String block) {
         return ConfigFactory.parseResources(
-                        file,
+                        ProgramDefaults.resource(file),
                         ConfigParseOptions.defaults().setAllowMissing(false).setIncluder(new Nothing()))
                 .withOnlyPath(block);
     }

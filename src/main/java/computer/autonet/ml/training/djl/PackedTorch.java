@@ -1,5 +1,6 @@
 package computer.autonet.ml.training.djl;
 
+import computer.autonet.port.file.OptionalLibrary;
 import computer.autonet.port.file.Renames;
 import computer.autonet.port.training.TrainingException;
 import java.io.BufferedInputStream;
@@ -52,7 +53,9 @@ final class PackedTorch {
                 throw new TrainingException(
                         TrainingException.Reason.ENGINE_UNAVAILABLE,
                         "this model needs PyTorch, which is not installed",
-                        "add its wheel with pip install DIR/pytorch/*.whl, or use the release archive or the full image");
+                        "add its wheel with pip install DIR/pytorch/*.whl, use the release archive or the full image,"
+                                + " or add " + OptionalLibrary.PYTORCH.coordinates()
+                                + " to your project's dependencies");
             }
             var properties = new Properties();
             properties.load(in);
