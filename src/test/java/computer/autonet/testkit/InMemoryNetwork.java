@@ -9,14 +9,11 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.KindCodec;
-import computer.autonet.codec.MessageCodec;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.codec.StateProof;
 import computer.autonet.port.Evaluators;
 import computer.autonet.protocol.genesis.Genesis;
-import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Input;
-import computer.autonet.protocol.process.Outcome;
 import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.protocol.program.Answer;
 import computer.autonet.protocol.program.ProgramEvent;
@@ -111,7 +108,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.grpc.GrpcServiceException;
@@ -133,8 +129,13 @@ public final class InMemoryNetwork implements GatewayService {
     private long entries;
 
     public InMemoryNetwork(Genesis genesis, Materializer materializer) {
-        ledger = new ManualLedger(genesis);
-        gateway = new SettlingGateway().api();
+        this(new ManualLedger(genesis), materializer);
+    }
+
+    InMemoryNetwork(ManualLedger ledger, Materializer materializer) {
+        this.ledger = ledger;
+        // MemoryBlobs serves the blobs.
+        gateway = new SettlingGateway(ledger, Map.of()).api();
         blobs = new MemoryBlobs(ledger.blobs, materializer);
         watches = new MemoryWatches(ledger);
         ledger.onEntry(entry -> {
@@ -142,23 +143,6 @@ public final class InMemoryNetwork implements GatewayService {
             var unused = CompletableFuture.runAsync(onEntry);
             watches.logged(entry);
         });
-    }
-
-    /** Serves no blobs: {@link MemoryBlobs} does, with the faults that tests need. */
-    private final class SettlingGateway extends ManualGateway {
-        SettlingGateway() {
-            super(ledger, Map.of());
-        }
-
-        @Override
-        protected Optional<Outcome> offer(ProcessId target, Input input) {
-            if (!MessageCodec.verify(((Input.Signed) input).raw())) {
-                throw new IllegalStateException("a client of ours sent a bad signature");
-            }
-            Optional<Outcome> outcome = super.offer(target, input);
-            ledger.settle();
-            return outcome;
-        }
     }
 
     private <T> T locked(Supplier<T> action) {
@@ -211,22 +195,12 @@ public final class InMemoryNetwork implements GatewayService {
         return watches.allCaughtUp();
     }
 
-    /** From now on nobody can watch such processes, and is told this. */
-    public void refuseWatches(Kind kind, Code why) {
-        watches.refuse(kind, why);
-    }
-
     public byte[] blob(Hash id) {
         return blobs.at(id);
     }
 
     public void forget(Hash blob) {
         blobs.forget(blob);
-    }
-
-    /** From now on the blob is on a node only that answers nobody. */
-    public void keepBack(Hash blob) {
-        blobs.keepBack(blob);
     }
 
     /** How many bytes of blobs readers took. */
@@ -237,11 +211,6 @@ public final class InMemoryNetwork implements GatewayService {
     /** Called with each blob that a client uploads, before it is there. */
     public void onUpload(Consumer<Hash> told) {
         blobs.onUpload(told);
-    }
-
-    /** From now on there is no room to send these. */
-    public void fullFor(Predicate<Hash> these) {
-        blobs.fullFor(these);
     }
 
     /** What the models' questions are answered with. */

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Flow;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -19,16 +20,24 @@ import java.util.function.Supplier;
 /** The gateway of a {@link ManualLedger}. It answers on the caller's thread, and a watch receives nothing until {@link #deliver}. */
 public class ManualGateway extends SimulatedGateway {
     private final ManualLedger ledger;
-    private final List<IndexedFeed<?>> watches = new ArrayList<>();
+    private final List<IndexedFeed<?>> watches = new CopyOnWriteArrayList<>();
     private final List<Runnable> pending = new ArrayList<>();
 
     public ManualGateway(ManualLedger ledger, Map<Hash, byte[]> blobs) {
-        super(ledger, blobs, Integer.MAX_VALUE);
+        this(ledger, blobs, Integer.MAX_VALUE);
+    }
+
+    ManualGateway(ManualLedger ledger, Map<Hash, byte[]> blobs, int chunkBytes) {
+        super(ledger, blobs, chunkBytes);
         this.ledger = ledger;
     }
 
     /** Called with each answer, and each item of a stream. */
     protected void answered(Message answer) {}
+
+    int openWatches() {
+        return watches.size();
+    }
 
     /** Sends new entries to the open watches, which must all belong to the caller's thread. */
     public void deliver() {
@@ -57,7 +66,18 @@ public class ManualGateway extends SimulatedGateway {
             if (live) {
                 watches.add(feed);
             }
-            subscriber.onSubscribe(feed);
+            subscriber.onSubscribe(new Flow.Subscription() {
+                @Override
+                public void request(long count) {
+                    feed.request(count);
+                }
+
+                @Override
+                public void cancel() {
+                    feed.cancel();
+                    watches.remove(feed);
+                }
+            });
         };
     }
 

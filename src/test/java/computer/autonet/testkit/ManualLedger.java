@@ -126,6 +126,31 @@ public class ManualLedger extends SimulatedLedger<ManualLedger.ComputingProcess<
         nowMillis += millis;
     }
 
+    /** Queues an action for {@link #step}. The queue has its own clock, which is kept equal to {@link #nowMillis}. */
+    @Override
+    public void after(long millis, Runnable action) {
+        super.skip(nowMillis - super.nowMillis());
+        super.after(millis, () -> {
+            nowMillis = Math.max(nowMillis, super.nowMillis());
+            action.run();
+        });
+    }
+
+    /** Runs the next queued action or passes the next deadline, whichever is earlier. */
+    @Override
+    public boolean step(long untilMillis) {
+        return stepBeforeDeadline(untilMillis) || (nextDeadlineMillis() <= untilMillis && tickNext());
+    }
+
+    /** Runs the next queued action, unless that moves the clock to a deadline or beyond {@code untilMillis}. */
+    boolean stepBeforeDeadline(long untilMillis) {
+        return super.step(nowMillis) || super.step(Math.min(untilMillis, nextDeadlineMillis() - 1));
+    }
+
+    private long nextDeadlineMillis() {
+        return nextDue().map(ManualLedger::due).orElse(Long.MAX_VALUE);
+    }
+
     /** Sets the listener, which hears of each entry before anything follows from it. */
     public void onEntry(Consumer<SealedEntry> action) {
         listener = action;

@@ -6,8 +6,6 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Tables;
 import computer.autonet.codec.Ids;
 import computer.autonet.gateway.Problem;
-import computer.autonet.protocol.process.Code;
-import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.storage.Layout;
 import computer.autonet.protocol.storage.ShardTree;
 import computer.autonet.v1.GetBlobRequest;
@@ -19,26 +17,21 @@ import computer.autonet.v1.PutBlobResponse;
 import io.grpc.Status;
 import java.util.Arrays;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.javadsl.Source;
 
-/** The blobs of a network in memory, which a test can lose or be too busy to send. */
+/** The blobs of a network in memory, which a test can lose. */
 final class MemoryBlobs {
     private static final int CHUNK = 64 * 1024;
 
     private final Map<BlobId, byte[]> blobs;
     private final Materializer materializer;
     private final AtomicLong sent = new AtomicLong();
-    private final Set<Hash> keptBack = ConcurrentHashMap.newKeySet();
-    private volatile Predicate<Hash> full = blob -> false;
     private volatile Consumer<Hash> uploads = blob -> {};
 
     MemoryBlobs(Map<BlobId, byte[]> blobs, Materializer materializer) {
@@ -61,16 +54,6 @@ final class MemoryBlobs {
     /** How many bytes readers took. */
     long sent() {
         return sent.get();
-    }
-
-    /** From now on there is no room to send these. */
-    void fullFor(Predicate<Hash> these) {
-        full = these;
-    }
-
-    /** From now on it is on a node only that answers nobody. */
-    void keepBack(Hash id) {
-        keptBack.add(id);
     }
 
     void onUpload(Consumer<Hash> told) {
@@ -102,12 +85,6 @@ final class MemoryBlobs {
     }
 
     Source<GetBlobResponse, NotUsed> get(GetBlobRequest in) {
-        if (full.test(Ids.hash(in.getId()))) {
-            return Source.failed(Problem.of(new Refusal(Code.FULL, "too much is being sent", "repeat later")));
-        }
-        if (keptBack.contains(Ids.hash(in.getId()))) {
-            return Source.failed(Problem.unavailable("not all other nodes answer", "ask again in some seconds"));
-        }
         byte[] content = blobs.get(new BlobId(Ids.hash(in.getId())));
         if (content == null) {
             return Source.failed(Problem.of(Status.Code.NOT_FOUND, "NO_SUCH_BLOB", "no such blob", "check the id"));

@@ -1,12 +1,8 @@
 package computer.autonet.testkit;
 
-import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.SealedEntry;
-import computer.autonet.gateway.Problem;
-import computer.autonet.protocol.process.Code;
-import computer.autonet.protocol.process.Refusal;
 import computer.autonet.v1.WatchRequest;
 import computer.autonet.v1.WatchResponse;
 import java.util.ArrayList;
@@ -17,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.japi.Pair;
 import org.apache.pekko.stream.javadsl.Source;
@@ -34,7 +29,6 @@ final class MemoryWatches {
     private final Set<Watcher> behind = new HashSet<>();
     private final Set<Watcher> open = new HashSet<>();
     private final Set<Watcher> ended = new HashSet<>();
-    private final Map<Kind, Code> refused = new ConcurrentHashMap<>();
 
     MemoryWatches(ManualLedger ledger) {
         this.ledger = ledger;
@@ -63,17 +57,8 @@ final class MemoryWatches {
         }
     }
 
-    /** From now on nobody can watch such processes, and is told this. */
-    void refuse(Kind kind, Code why) {
-        refused.put(kind, why);
-    }
-
     Source<WatchResponse, NotUsed> watch(WatchRequest in) {
         ProcessId id = Ids.fromProto(in.getProcess());
-        Code why = refused.get(id.kind());
-        if (why != null) {
-            return Source.failed(Problem.of(new Refusal(why, "it cannot be watched", "ask instead")));
-        }
         var watcher = new Watcher();
         begin(watcher);
         return Source.unfoldAsync(

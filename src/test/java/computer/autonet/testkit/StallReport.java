@@ -3,6 +3,7 @@ package computer.autonet.testkit;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Observed;
+import computer.autonet.client.Replica;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
 import java.lang.management.ManagementFactory;
@@ -44,11 +45,20 @@ public final class StallReport {
             return project + " does not exist";
         }
         String task = state.stage() instanceof Stage.Running running
-                ? "\ntask: "
-                        + orReason(() -> answer(client.task(running.task())).toString())
+                ? "\ntask: " + orReason(() -> replay(client, running.task()))
                 : "";
         return "stage: " + state.stage() + " in round " + state.round() + task + "\nmembers: " + state.roster()
                 + "\nattempts: " + state.summaries();
+    }
+
+    /** Simulated gateways serve a task's log, but not its state. */
+    private static String replay(NetworkClient client, ProcessId task) throws Exception {
+        return client.genesis()
+                .thenApply(genesis -> Replica.of(task, genesis))
+                .thenCompose(replica -> client.entries(task, replica::nextSlot, replica::take)
+                        .thenApply(done -> replica.state().toString()))
+                .toCompletableFuture()
+                .get(ANSWER_SECONDS, TimeUnit.SECONDS);
     }
 
     private static <S> S answer(CompletionStage<Observed<S>> question) throws Exception {

@@ -50,10 +50,6 @@ final class CheckRunner {
         }
     }
 
-    boolean idle() {
-        return routines.stream().allMatch(Routine::idle);
-    }
-
     /** WORK-15: describes the oldest unfinished job. */
     Optional<String> owed(ProjectState.Founded state) {
         return jobs(state).stream()

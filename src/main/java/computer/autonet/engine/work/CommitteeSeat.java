@@ -89,10 +89,6 @@ final class CommitteeSeat implements AutoCloseable {
         routine.wake();
     }
 
-    boolean idle() {
-        return routine.idle();
-    }
-
     /** Completes when the identity is a member, or when it is known that it cannot become one now. */
     CompletionStage<Void> settled() {
         return settled.copy();

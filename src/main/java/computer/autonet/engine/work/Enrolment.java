@@ -107,11 +107,6 @@ final class Enrolment {
         return backoff;
     }
 
-    /** Nothing is being done beside the participant's own work. */
-    boolean idle() {
-        return seat.map(CommitteeSeat::idle).orElse(true);
-    }
-
     /**
      * @param certified false while it takes no new part, because the network certifies nothing (CERT-13)
      * @param wake asks for another call

@@ -106,11 +106,6 @@ public final class Participant implements AutoCloseable {
         return finish.copy();
     }
 
-    /** Nothing is being done, and nothing will be before a log grows. */
-    boolean idle() {
-        return routine.idle() && enrolment.idle() && checks.idle();
-    }
-
     /** Takes no further step; one that is under way may still reach the network. */
     @Override
     public void close() {

@@ -45,9 +45,6 @@ final class Routine {
     /** Wakes since the last look; a look takes all of them, so any number of them waits as one. */
     private final AtomicInteger wakes = new AtomicInteger();
 
-    /** Wakes and pauses that are outstanding. One counter, so that a hand-over between them never looks idle. */
-    private final AtomicInteger pending = new AtomicInteger();
-
     /** Looks that have ended without their step. Only the pause after the last of them starts another: else each wake would add a chain. */
     private final AtomicInteger unfinished = new AtomicInteger();
 
@@ -78,16 +75,10 @@ final class Routine {
         this.listener = listener;
     }
 
-    /** Nothing is being done, and nothing will be before a log grows. */
-    boolean idle() {
-        return pending.get() == 0;
-    }
-
     void wake() {
         if (!open.getAsBoolean()) {
             return;
         }
-        pending.incrementAndGet();
         if (wakes.getAndIncrement() == 0) {
             executor.execute(this::look);
         }
@@ -105,12 +96,10 @@ final class Routine {
     }
 
     private void wakeAfter(long millis, BooleanSupplier due) {
-        pending.incrementAndGet();
         timer.after(millis).execute(() -> {
             if (due.getAsBoolean()) {
                 wake();
             }
-            pending.decrementAndGet();
         });
     }
 
@@ -131,7 +120,6 @@ final class Routine {
                     if (wakes.addAndGet(-taken) > 0) {
                         executor.execute(this::look);
                     }
-                    pending.addAndGet(-taken);
                 });
     }
 

@@ -36,7 +36,7 @@ final class AgingLedger extends SimulatedLedger<MappedProcess<?, ?, ?>> {
 
     private final ConstitutionGuard guard = new ConstitutionGuard();
     private final Map<ProcessId, Set<Runnable>> watchers = new HashMap<>();
-    private final Set<MachineClock> sleepers = new LinkedHashSet<>();
+    private final Set<AgingClock> sleepers = new LinkedHashSet<>();
     private long lastEntryMillis;
 
     AgingLedger(long seed, Genesis genesis, Path file) {
@@ -61,7 +61,7 @@ final class AgingLedger extends SimulatedLedger<MappedProcess<?, ?, ?>> {
         }
         lastEntryMillis = nowMillis();
         watchers.getOrDefault(host.id, Set.of()).forEach(Runnable::run);
-        sleepers.forEach(MachineClock::wake);
+        sleepers.forEach(AgingClock::wake);
         sleepers.clear();
         return true;
     }
@@ -79,7 +79,7 @@ final class AgingLedger extends SimulatedLedger<MappedProcess<?, ?, ?>> {
         return watchers.values().stream().mapToInt(Set::size).sum();
     }
 
-    void wakeAtNextEntry(MachineClock machine) {
+    void wakeAtNextEntry(AgingClock machine) {
         sleepers.add(machine);
     }
 

@@ -81,7 +81,7 @@ final class AgingNetwork implements AutoCloseable {
                 new Identity(Hash.digest("aging/treasury")),
                 List.of(OWNER.identity()));
         ledger = new AgingLedger(seed, genesis, folder.resolve("journal"));
-        var clock = new MachineClock(ledger);
+        var clock = new AgingClock(ledger);
         terminal = new NetworkClient(new InstantGateway(ledger, clock).api(), Witness.NONE, clock);
         for (Role role : ROLES) {
             for (int i = 0; i < Tables.at(STAFF, role); i++) {

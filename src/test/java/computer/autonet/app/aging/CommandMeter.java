@@ -18,7 +18,7 @@ final class CommandMeter {
     /** Projects that the command creates run to their end before its next request, and are not measured. */
     CommandMeter(AgingNetwork network, boolean measuresHeap) {
         this.measuresHeap = measuresHeap;
-        gateway = new InstantGateway(network.ledger, new MachineClock(network.ledger));
+        gateway = new InstantGateway(network.ledger, new AgingClock(network.ledger));
         gateway.beforeRequest(() -> {
             if (!network.ledger.openProjects.isEmpty()) {
                 long paused = JvmCosts.cpuNanos();

@@ -222,12 +222,12 @@ class CheatingTest {
             town.await(state -> state.roster()
                     .containsKey(new MemberKey(Role.SOLVER, Town.key(3).identity())));
             var copied = Town.stripes(3, 400).select(IntStream.range(0, 300).toArray());
-            town.participants.add(engine.solver(
+            engine.solver(
                     Town.key(8),
                     town.project,
                     Town.STAKE,
                     GreyImages.union(List.of(copied, Town.stripes(8, 100))),
-                    Behaviour.HONEST));
+                    Behaviour.HONEST);
             town.finishes();
             assertThat(town.state().summaries().get(0).rejected())
                     .containsExactly(Town.key(8).identity());
@@ -247,12 +247,12 @@ class CheatingTest {
             Identity later = Town.key(8).identity();
             town.await(state -> state.roster().containsKey(new MemberKey(Role.SOLVER, first)));
             var copied = Town.stripes(3, 400).select(IntStream.range(0, 196).toArray());
-            town.participants.add(engine.solver(
+            engine.solver(
                     Town.key(8),
                     town.project,
                     Town.STAKE,
                     GreyImages.union(List.of(copied, Town.stripes(8, 204))),
-                    Behaviour.HONEST));
+                    Behaviour.HONEST);
             town.finishes();
             var task = (TaskState.Decided)
                     town.network.state(town.state().summaries().get(0).task().orElseThrow());

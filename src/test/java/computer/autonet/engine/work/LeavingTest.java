@@ -2,7 +2,7 @@ package computer.autonet.engine.work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.client.Timer;
+import computer.autonet.client.GatewayApi;
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Duty;
@@ -12,14 +12,13 @@ import computer.autonet.port.training.Examples;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.TaskState;
-import computer.autonet.v1.GatewayService;
 import computer.autonet.v1.WatchRequest;
+import computer.autonet.v1.WatchResponse;
 import java.lang.reflect.Proxy;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.apache.pekko.stream.javadsl.Source;
+import java.util.concurrent.Flow;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,24 +59,30 @@ class LeavingTest {
         }
     }
 
+    private static Flow.Publisher<WatchResponse> delayed(
+            Flow.Publisher<WatchResponse> watch, CompletionStage<Void> start) {
+        return subscriber -> start.thenRun(() -> watch.subscribe(subscriber));
+    }
+
     /** Its stake is recorded, and it has not heard yet that the project has it. */
     @Test
     void work15WhoIsStoppedWhileItJoinsSaysThatItIsAway() {
         try (var town = new Town(1, 2, 3)) {
             var heard = new CompletableFuture<Void>();
-            var slow = (GatewayService) Proxy.newProxyInstance(
+            GatewayApi gateway = town.network.gateway();
+            var slow = (GatewayApi) Proxy.newProxyInstance(
                     getClass().getClassLoader(),
-                    new Class<?>[] {GatewayService.class},
+                    new Class<?>[] {GatewayApi.class},
                     (proxy, method, arguments) -> arguments[0] instanceof WatchRequest watch
-                            ? Source.completionStageSource(heard.thenApply(now -> town.network.watch(watch)))
-                            : method.invoke(town.network, arguments));
-            WorkEngine engine = town.engine(slow, Timer.MACHINE);
+                            ? delayed(gateway.watch(watch), heard)
+                            : method.invoke(gateway, arguments));
+            WorkEngine engine = town.engine(slow);
             Participant solver = town.solver(engine, 3, Behaviour.HONEST);
             town.awaitEvent("Staked");
             CompletionStage<Void> left = engine.leave().thenRun(engine::close);
             town.await(state -> solver.hasLeft() || solver.owed().contains("as soon as it has joined"));
             heard.complete(null);
-            Town.get(left);
+            town.network.result(left);
             assertThat(town.member(Role.SOLVER, 3).away()).isTrue();
         }
     }
@@ -96,7 +101,7 @@ class LeavingTest {
             WorkEngine staying = town.engine();
             town.proposer(staying, 1, Behaviour.HONEST);
             town.solver(staying, 3, holding);
-            town.participants.add(staying.coordinator(Town.key(13), town.project, Town.STAKE, holding));
+            staying.coordinator(Town.key(13), town.project, Town.STAKE, holding);
             town.coordinator(staying, 14, Behaviour.HONEST);
             WorkEngine ofSolver = town.engine();
             Participant solver = town.solver(ofSolver, 4, Behaviour.HONEST);
@@ -105,23 +110,23 @@ class LeavingTest {
             Participant aggregator = town.aggregator(ofSeat, 5);
             town.await(state -> state.stage() instanceof Stage.Running running
                     && phase.isInstance(town.network.state(running.task())));
-            town.await(state -> town.areIdle(List.of(solver, seat)));
+            town.network.runDue();
 
             ofSolver.leave().thenRun(ofSolver::close);
             CompletionStage<Void> left = ofSeat.leave().thenRun(ofSeat::close);
             CompletionStage<Void> toldAgain = ofSeat.leave();
             town.await(state -> town.member(Role.SOLVER, 4).away()
                     && town.member(Role.COORDINATOR, 15).away()
-                    && town.member(Role.AGGREGATOR, 5).away()
-                    && town.areIdle(List.of(solver, seat, aggregator)));
+                    && town.member(Role.AGGREGATOR, 5).away());
+            town.network.runDue();
             assertThat(solver.hasLeft()).isFalse();
             assertThat(seat.hasLeft()).as("only before its draw").isEqualTo(phase == TaskState.AwaitingSolutions.class);
             assertThat(aggregator.hasLeft()).isEqualTo(seat.hasLeft());
 
             holding.let().complete(null);
             town.finishes();
-            Town.get(left);
-            Town.get(toldAgain);
+            town.network.result(left);
+            town.network.result(toldAgain);
             town.chargedNobody(Role.SOLVER);
             town.chargedNobody(Role.COORDINATOR);
             town.chargedNobody(Role.AGGREGATOR);

@@ -6,6 +6,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.GatewayApi;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.MessageCodec;
 import computer.autonet.engine.adversary.Behaviour;
@@ -20,7 +21,6 @@ import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.role.Role;
-import computer.autonet.v1.GatewayService;
 import computer.autonet.v1.SubmitRequest;
 import java.lang.reflect.Proxy;
 import java.util.List;
@@ -69,24 +69,24 @@ class RefusedStakeTest {
     }
 
     private static WorkEngine beforeEachLock(Town town, Runnable action) {
-        var gateway = (GatewayService) Proxy.newProxyInstance(
-                Town.class.getClassLoader(), new Class<?>[] {GatewayService.class}, (proxy, method, arguments) -> {
+        var gateway = (GatewayApi) Proxy.newProxyInstance(
+                Town.class.getClassLoader(), new Class<?>[] {GatewayApi.class}, (proxy, method, arguments) -> {
                     if (arguments[0] instanceof SubmitRequest request
                             && MessageCodec.parse(Ids.bytes(request.getMessage()), town.genesis.networkId())
                                     instanceof MessageCodec.Accepted message
                             && message.input().command() instanceof AccountCommand.Lock) {
                         action.run();
                     }
-                    return method.invoke(town.network, arguments);
+                    return method.invoke(town.network.gateway(), arguments);
                 });
-        return town.engine(gateway, new FastTimer(10));
+        return town.engine(gateway);
     }
 
     @Test
     void work32AStakeThatTheProjectRefusedIsReportedAndSentAgain() {
         try (var town = new Town(1, 2, 3)) {
             town.solver(overtaken(town, 2), 3, Behaviour.HONEST);
-            town.await(state -> town.isIdle());
+            town.awaitIdle();
             assertThat(town.state().roster())
                     .containsOnlyKeys(new MemberKey(Role.SOLVER, Town.key(3).identity()));
             assertThat(account(town, 3).locks()).hasSize(1);
@@ -100,7 +100,7 @@ class RefusedStakeTest {
     void work32TheThirdRefusalIsAFailureAndLeavesNothingLocked() {
         try (var town = new Town(1, 2, 3)) {
             town.solver(overtaken(town, 3), 3, Behaviour.HONEST);
-            town.await(state -> town.isIdle());
+            town.awaitIdle();
             assertThat(town.event("Failed", "DATA_TAKEN")).isPresent();
             assertThat(town.state().roster()).isEmpty();
             assertThat(account(town, 3).balance()).isEqualTo(Amount.ofTokens(10_000));
@@ -121,7 +121,7 @@ class RefusedStakeTest {
                 }
             };
             town.solver(town.engine(), 3, Behaviour.HONEST);
-            town.await(state -> town.isIdle());
+            town.awaitIdle();
             assertThat(town.events)
                     .filteredOn(event -> event.contains("Staked"))
                     .hasSize(1);
@@ -149,7 +149,7 @@ class RefusedStakeTest {
                 }
                 submit(town, person, CommitteeCommand.Enrol.stake(committee, stake, now));
             }
-            town.engine(town.network, new FastTimer(10)).validator(Town.key(13), committee);
+            town.engine().validator(Town.key(13), committee);
             town.awaitEvent("committee: FULL");
             Town.get(town.client.submit(Town.key(first), committee, new CommitteeCommand.Leave()));
             town.await(state -> ((CommitteeState) town.network.state(committee))

@@ -9,8 +9,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
-import computer.autonet.client.NodeGateway;
-import computer.autonet.client.Timer;
+import computer.autonet.client.GatewayApi;
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.engine.work.training.CoordinatorDuty;
 import computer.autonet.engine.work.training.Duties;
@@ -25,8 +24,7 @@ import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.VoidReason;
 import computer.autonet.protocol.task.Vote;
 import computer.autonet.terminal.GatewayLogSource;
-import computer.autonet.testkit.InMemoryNetwork;
-import computer.autonet.v1.GatewayService;
+import computer.autonet.testkit.VirtualNetwork;
 import computer.autonet.v1.SubmitRequest;
 import computer.autonet.v1.SubmitResponse;
 import java.lang.reflect.InvocationHandler;
@@ -38,7 +36,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -64,7 +61,6 @@ class ResumeTest {
     };
 
     private static void all(Town town, WorkEngine engine) {
-        town.participants.clear();
         town.proposer(engine, 1, Behaviour.HONEST);
         town.aggregator(engine, 2);
         town.solver(engine, 3, Behaviour.HONEST);
@@ -107,14 +103,14 @@ class ResumeTest {
     @ValueSource(ints = {0, 2})
     void audit11ARoundGoesOnFromABackupOfAnyMomentAndNobodyIsCharged(int samples, @TempDir Path backups) {
         try (var town = new Town(1, 2, 3, false, 1, samples)) {
-            Set<Hash> uploaded = ConcurrentHashMap.newKeySet();
+            Set<Hash> uploaded = new HashSet<>();
             town.network.onUpload(uploaded::add);
-            LogSource logs = GatewayLogSource.of(new NodeGateway(town.network, town.materializer));
+            LogSource logs = GatewayLogSource.of(town.network.gateway());
             for (int life = 0; !(town.state().stage() instanceof Stage.Complete); life++) {
                 assertThat(life).as(String.join("\n", town.events)).isLessThan(200);
                 // Before all seven have joined, nobody stores anything.
                 var wire = new OneAct(town.network, () -> town.state().roster().size() == 7);
-                try (WorkEngine engine = town.engine(wire.gateway(), Timer.MACHINE)) {
+                try (WorkEngine engine = town.engine(wire.gateway())) {
                     all(town, engine);
                     town.run(state -> wire.isCut() || state.stage() instanceof Stage.Complete);
                 }
@@ -133,35 +129,37 @@ class ResumeTest {
 
     /** A way to the network that takes no act any more after the first one that counts. */
     private static final class OneAct implements InvocationHandler {
-        private final InMemoryNetwork network;
+        private final VirtualNetwork network;
         private final BooleanSupplier counts;
         private boolean cut;
 
-        OneAct(InMemoryNetwork network, BooleanSupplier counts) {
+        OneAct(VirtualNetwork network, BooleanSupplier counts) {
             this.network = network;
             this.counts = counts;
         }
 
-        GatewayService gateway() {
-            return (GatewayService)
-                    Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {GatewayService.class}, this);
+        GatewayApi gateway() {
+            return (GatewayApi)
+                    Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {GatewayApi.class}, this);
         }
 
-        synchronized boolean isCut() {
+        boolean isCut() {
             return cut;
         }
 
         @Override
         public Object invoke(Object proxy, Method method, Object[] arguments) throws ReflectiveOperationException {
-            return arguments[0] instanceof SubmitRequest act ? submit(act) : method.invoke(network, arguments);
+            return arguments[0] instanceof SubmitRequest act
+                    ? submit(act)
+                    : method.invoke(network.gateway(), arguments);
         }
 
-        private synchronized CompletionStage<SubmitResponse> submit(SubmitRequest act) {
+        private CompletionStage<SubmitResponse> submit(SubmitRequest act) {
             if (cut) {
                 return new CompletableFuture<>();
             }
             long before = network.entries();
-            CompletionStage<SubmitResponse> answer = network.submit(act);
+            CompletionStage<SubmitResponse> answer = network.gateway().submit(act);
             cut = network.entries() > before && counts.getAsBoolean();
             return answer;
         }
@@ -222,7 +220,7 @@ class ResumeTest {
             town.coordinator(others, 14, Behaviour.HONEST);
             var folder = new Town.Folder();
             var first = town.engine(folder);
-            town.participants.add(first.coordinator(Town.key(15), town.project, Town.STAKE, NEVER_OPENS));
+            first.coordinator(Town.key(15), town.project, Town.STAKE, NEVER_OPENS);
             town.run(taskIs(town, TaskState.Opening.class));
             first.close();
 
@@ -246,7 +244,7 @@ class ResumeTest {
             town.coordinator(others, 13, Behaviour.HONEST);
             town.coordinator(others, 14, Behaviour.HONEST);
             var first = town.engine();
-            town.participants.add(first.coordinator(Town.key(15), town.project, Town.STAKE, NEVER_OPENS));
+            first.coordinator(Town.key(15), town.project, Town.STAKE, NEVER_OPENS);
             town.run(taskIs(town, TaskState.Opening.class));
             first.close();
 
@@ -270,7 +268,7 @@ class ResumeTest {
                     };
                 }
             };
-            town.participants.add(town.engine().coordinator(Town.key(15), town.project, Town.STAKE, missesOnce));
+            town.engine().coordinator(Town.key(15), town.project, Town.STAKE, missesOnce);
             town.await(state -> state.stage() instanceof Stage.Complete);
             assertThat(town.event("differ from the committed vote")).isPresent();
             assertThat(town.member(Role.COORDINATOR, 15).earned()).isGreaterThan(Amount.ZERO);
@@ -294,12 +292,12 @@ class ResumeTest {
             town.run(state -> state.stage() instanceof Stage.Running);
             first.close();
             var second = town.engine(folder);
-            town.participants.add(second.proposer(
+            second.proposer(
                     Town.key(1),
                     town.project,
                     Town.STAKE,
                     (round, attempt, revealed) -> Town.stripes(4_242, 64),
-                    Behaviour.HONEST));
+                    Behaviour.HONEST);
             town.run();
             assertThat(town.state().models()).hasSize(1);
             assertThat(town.member(Role.PROPOSER, 1).charged()).isEqualTo(Amount.ZERO);
@@ -322,12 +320,10 @@ class ResumeTest {
             first.close();
             // Without its folder and with other data, it can only make another update.
             var second = town.engine();
-            town.participants.add(
-                    second.solver(Town.key(3), town.project, Town.STAKE, Town.stripes(777, 50), Behaviour.HONEST));
+            second.solver(Town.key(3), town.project, Town.STAKE, Town.stripes(777, 50), Behaviour.HONEST);
             town.run(state -> town.event("is not the one that was committed to").isPresent());
             assertThat(town.event(" Revealed[")).isEmpty();
             second.close();
-            town.participants.removeIf(p -> p.role() == Role.SOLVER);
             town.run(state -> !state.summaries().isEmpty());
             assertThat(town.state().summaries().get(0).voided()).hasValue(VoidReason.NO_SOLUTION);
         }

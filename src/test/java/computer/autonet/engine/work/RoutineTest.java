@@ -74,7 +74,9 @@ class RoutineTest {
         pauses.end();
         assertThat(errors).hasValue(-1);
         assertThat(events).containsExactly(new WorkEvent.Troubled("java.lang.StackOverflowError"));
-        assertThat(routine.idle()).isTrue();
+        assertThat(pauses.waiting).isEmpty();
+        routine.wake();
+        assertThat(errors).as("no step is still running").hasValue(-2);
     }
 
     @Test
@@ -113,6 +115,6 @@ class RoutineTest {
         pauses.end();
         pauses.end();
         assertThat(steps).hasValue(12);
-        assertThat(routine.idle()).isFalse();
+        assertThat(pauses.waiting).hasSize(1);
     }
 }

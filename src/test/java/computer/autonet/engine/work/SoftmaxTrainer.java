@@ -27,7 +27,7 @@ public class SoftmaxTrainer implements Trainer {
     /** What this machine gets wrong at each point; zero on one of the class that everybody else has. */
     private final float error;
 
-    private final Executor executor;
+    private Executor executor;
 
     public SoftmaxTrainer() {
         this(0);
@@ -45,6 +45,11 @@ public class SoftmaxTrainer implements Trainer {
     private SoftmaxTrainer(float error, Executor executor) {
         this.error = error;
         this.executor = executor;
+    }
+
+    /** Replaces the executor. Call it before the first training. */
+    void runOn(Executor replacement) {
+        executor = replacement;
     }
 
     /** What its points have as each second moment. */

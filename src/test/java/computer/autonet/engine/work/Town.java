@@ -10,9 +10,8 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.client.GatewayApi;
 import computer.autonet.client.NetworkClient;
-import computer.autonet.client.NodeGateway;
-import computer.autonet.client.Timer;
 import computer.autonet.client.Witness;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.engine.adversary.Behaviour;
@@ -37,11 +36,8 @@ import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
-import computer.autonet.testkit.InMemoryNetwork;
-import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.StallReport;
-import computer.autonet.testkit.TestSystems;
-import computer.autonet.v1.GatewayService;
+import computer.autonet.testkit.VirtualNetwork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,41 +47,33 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.apache.pekko.actor.ActorSystem;
-import org.apache.pekko.stream.Materializer;
 
-/** A network in memory with a project and people who work for it; time passes when nobody has anything to do. */
+/** A project and its participants on a {@link VirtualNetwork}. They work only while the test waits in one of its methods. */
 public final class Town implements AutoCloseable {
     public static final ModelSpec MODEL = new ModelSpec(ModelSpec.Architecture.MLP, 4, 4, 4);
     public static final Stake STAKE = Stake.fixed(Amount.ofTokens(2_000));
 
     private static final int PEOPLE = 24;
-    private static final long POLL_MILLIS = 5;
-    private static final long PATIENCE_SECONDS = 25;
 
-    public final ActorSystem system = TestSystems.classic("town");
-    public final Materializer materializer = Materializer.createMaterializer(system);
-    public final ExecutorService executor = Executors.newFixedThreadPool(2);
-    public final SoftmaxTrainer trainer = new SoftmaxTrainer();
+    /** Longer than any pause between a participant's retries. */
+    private static final long IDLE_MILLIS = 11_000;
+
+    public final Executor executor;
+    public final SoftmaxTrainer trainer;
     public final ConcurrentLinkedQueue<String> events = new ConcurrentLinkedQueue<>();
     final AtomicBoolean fresh = new AtomicBoolean(true);
     final Genesis genesis;
-    public final InMemoryNetwork network;
+    public final VirtualNetwork network;
     public final NetworkClient client;
     public final ProcessId project;
 
-    /** Time waits for these alone, so add any participant that a test starts directly on an engine. */
-    public final List<Participant> participants = new ArrayList<>();
-
-    private final WatchTracker watches;
     private final List<WorkEngine> engines = new ArrayList<>();
 
     private final long privateWeight;
@@ -143,9 +131,10 @@ public final class Town implements AutoCloseable {
                 Tables.empty(),
                 key(PEOPLE).identity(),
                 List.of());
-        network = new InMemoryNetwork(genesis, materializer);
-        watches = new WatchTracker(network);
-        client = client(network, Timer.MACHINE);
+        network = new VirtualNetwork(genesis);
+        executor = network.clock;
+        trainer = new SoftmaxTrainer(executor);
+        client = network.client();
         project = found(
                 Parameters.of(trainer.initial(MODEL, 0)), rounds, solvers, coordinators, privateData, truths, samples);
     }
@@ -154,6 +143,7 @@ public final class Town implements AutoCloseable {
         return Ed25519Key.ofSeed(Hash.digest("person " + person).toArray());
     }
 
+    /** Blocks, and runs nothing on virtual time. For a stage that needs the executor or a timer, use {@link VirtualNetwork#result}. */
     public static <T> T get(CompletionStage<T> stage) {
         try {
             return stage.toCompletableFuture().get(30, TimeUnit.SECONDS);
@@ -244,15 +234,12 @@ public final class Town implements AutoCloseable {
     }
 
     /** One that reaches the network by a client of its own. */
-    public WorkEngine engine(GatewayService gateway, Timer timer) {
-        return engine(client(gateway, timer), new Folder(), trainer);
-    }
-
-    private NetworkClient client(GatewayService gateway, Timer timer) {
-        return new NetworkClient(watches.track(new NodeGateway(gateway, materializer)), Witness.NONE, timer);
+    public WorkEngine engine(GatewayApi gateway) {
+        return engine(new NetworkClient(gateway, Witness.NONE, network.clock), new Folder(), trainer);
     }
 
     private WorkEngine engine(NetworkClient reached, WorkStore store, SoftmaxTrainer machine) {
+        machine.runOn(executor);
         var engine = new WorkEngine(reached, machine, store, executor, fresh::get, (who, role, event) -> {
             events.add(role.label() + " " + who.brief() + " " + event);
             listener.on(who, role, event);
@@ -274,24 +261,19 @@ public final class Town implements AutoCloseable {
     }
 
     public Participant proposer(WorkEngine engine, int person, Behaviour behaviour) {
-        return added(engine.proposer(key(person), project, STAKE, Town::truth, behaviour));
+        return engine.proposer(key(person), project, STAKE, Town::truth, behaviour);
     }
 
     public Participant aggregator(WorkEngine engine, int person) {
-        return added(engine.aggregator(key(person), project, STAKE, Duties.OWED));
+        return engine.aggregator(key(person), project, STAKE, Duties.OWED);
     }
 
     public Participant solver(WorkEngine engine, int person, Duties duties) {
-        return added(engine.solver(key(person), project, STAKE, stripes(person, 400), duties));
+        return engine.solver(key(person), project, STAKE, stripes(person, 400), duties);
     }
 
     public Participant coordinator(WorkEngine engine, int person, Behaviour behaviour) {
-        return added(engine.coordinator(key(person), project, STAKE, behaviour));
-    }
-
-    private Participant added(Participant participant) {
-        participants.add(participant);
-        return participant;
+        return engine.coordinator(key(person), project, STAKE, behaviour);
     }
 
     public ProjectState.Founded state() {
@@ -327,45 +309,33 @@ public final class Town implements AutoCloseable {
 
     /** Lets time pass, whenever all are idle, until the project is like that. */
     public void run(Predicate<ProjectState.Founded> until) {
-        await(unused -> {
-            // In this order, so that time never moves past a state that the test waits for.
-            boolean idle = isIdle();
-            boolean reached = until.test(state());
-            if (idle && !reached) {
-                network.tickNext();
-            }
-            return reached;
-        });
+        await(network::run, until);
     }
 
-    /** Whether nothing happens until time passes. A broken watch is not waited for, so tests of those use {@link #await}. */
-    boolean isIdle() {
-        return areIdle(participants);
-    }
-
-    /** Like {@link #isIdle}, for some participants. A closed one counts as idle, because a step that closing interrupts never completes. */
-    boolean areIdle(List<Participant> some) {
-        return watches.isQuietAnd(() -> some.stream()
-                .allMatch(one ->
-                        one.idle() || one.finished().toCompletableFuture().isDone()));
-    }
-
-    /** Waits until the project is like that, while time stands still. */
+    /** Runs the participants until the project is like that, and fails if a deadline would have to pass first. */
     public void await(Predicate<ProjectState.Founded> until) {
-        long deadline = Patience.until(PATIENCE_SECONDS);
-        while (!until.test(state())) {
-            if (Thread.interrupted() || System.nanoTime() > deadline) {
-                throw StallReport.of(
-                        new TimeoutException("the project did not reach the awaited state"),
-                        client,
-                        project,
-                        () -> String.join("\n", events));
-            }
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
+        await(network::await, until);
+    }
+
+    private void await(BiConsumer<String, BooleanSupplier> wait, Predicate<ProjectState.Founded> until) {
+        try {
+            wait.accept("the project to reach the state", () -> until.test(state()));
+        } catch (AssertionError stalled) {
+            throw StallReport.of(stalled, client, project, () -> String.join("\n", events));
         }
     }
 
-    /** Waits until a participant has told this, while time stands still. */
+    /** Gives pending retries time to finish, and fails if anything is logged or reported after that. */
+    void awaitIdle() {
+        network.elapse(IDLE_MILLIS);
+        long entries = network.entries();
+        List<String> reported = List.copyOf(events);
+        network.elapse(IDLE_MILLIS);
+        assertThat(events).containsExactlyElementsOf(reported);
+        assertThat(network.entries()).isEqualTo(entries);
+    }
+
+    /** Awaits an event that contains this text. */
     public void awaitEvent(String part) {
         await(state -> event(part).isPresent());
     }
@@ -379,8 +349,7 @@ public final class Town implements AutoCloseable {
     @Override
     public void close() {
         engines.forEach(WorkEngine::close);
-        executor.shutdownNow();
-        system.terminate();
+        network.clock.stop();
     }
 
     /** A work folder in memory. */

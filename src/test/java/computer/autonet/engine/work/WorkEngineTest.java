@@ -29,9 +29,7 @@ import computer.autonet.protocol.solver.SolverRules;
 import computer.autonet.protocol.solver.SolverState;
 import computer.autonet.protocol.task.TaskState;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -43,7 +41,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(180)
 class WorkEngineTest {
     private static double loss(Town town, Parameters parameters) {
-        return Town.get(town.trainer.measure(Town.MODEL, parameters.toArray(), Town.stripes(99, 200)))
+        return town.network
+                .result(town.trainer.measure(Town.MODEL, parameters.toArray(), Town.stripes(99, 200)))
                 .loss();
     }
 
@@ -85,7 +84,7 @@ class WorkEngineTest {
             Participant coordinator = town.coordinator(leaving, 17, Behaviour.HONEST);
             town.await(state ->
                     state.stage() instanceof Stage.Running && state.roster().size() == 9);
-            Town.get(leaving.leave());
+            town.network.result(leaving.leave());
             assertThat(leaving.owed()).isEmpty();
             leaving.close();
             town.finishes();
@@ -108,7 +107,7 @@ class WorkEngineTest {
             town.proposer(leaving, 6, Behaviour.HONEST);
             town.aggregator(leaving, 7);
             town.await(state -> state.roster().size() == 2);
-            Town.get(leaving.leave());
+            town.network.result(leaving.leave());
             leaving.close();
             town.await(state -> state.roster().values().stream().allMatch(Member::away));
             town.staff(town.engine(), 2, 3);
@@ -130,11 +129,12 @@ class WorkEngineTest {
             WorkEngine engine = town.engine();
             Participant solver = town.solver(engine, 3, Behaviour.HONEST);
             var left = new MemberKey(Role.SOLVER, solver.identity());
-            town.await(state -> state.roster().containsKey(left) && solver.idle());
+            town.await(state -> state.roster().containsKey(left));
+            town.network.runDue();
             Town.get(town.client.submit(Town.key(3), town.project, new ProjectCommand.Leave(Role.SOLVER)));
             Participant other = town.solver(engine, 4, Behaviour.HONEST);
-            town.await(
-                    state -> state.roster().containsKey(new MemberKey(Role.SOLVER, other.identity())) && town.isIdle());
+            town.await(state -> state.roster().containsKey(new MemberKey(Role.SOLVER, other.identity())));
+            town.awaitIdle();
             assertThat(town.state().roster()).doesNotContainKey(left);
             var account = (AccountState) town.network.state(town.owned(Kind.ACCOUNT, 3));
             assertThat(account.locks()).hasSize(1);
@@ -152,7 +152,8 @@ class WorkEngineTest {
             };
             WorkEngine engine = town.engine();
             town.solver(engine, 3, Behaviour.HONEST);
-            town.await(state -> town.event("Staked").isPresent() && town.isIdle());
+            town.await(state -> town.event("Staked").isPresent());
+            town.awaitIdle();
             assertThat(town.state().roster()).isEmpty();
             var account = (AccountState) town.network.state(town.owned(Kind.ACCOUNT, 3));
             assertThat(account.locks())
@@ -238,7 +239,10 @@ class WorkEngineTest {
         try (var town = new Town(1, 2, 3)) {
             for (int i = 0; i < 3; i++) {
                 var engine = town.engine();
+                long before = town.network.entries();
                 town.staff(engine, 2, 3);
+                town.await(state -> town.network.entries() > before
+                        && town.event(Town.key(3).identity().brief(), "Staked").isPresent());
                 engine.close();
             }
             town.staff(town.engine(), 2, 3);
@@ -254,9 +258,8 @@ class WorkEngineTest {
             town.fresh.set(false);
             long before = town.network.entries();
             town.staff(town.engine(), 2, 3);
-            var looked = CompletableFuture.supplyAsync(
-                    town.network::entries, CompletableFuture.delayedExecutor(700, TimeUnit.MILLISECONDS));
-            assertThat(looked.join()).isEqualTo(before);
+            town.network.elapse(700);
+            assertThat(town.network.entries()).isEqualTo(before);
             town.fresh.set(true);
             town.finishes();
         }

@@ -15,7 +15,6 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NetworkInfo;
-import computer.autonet.client.NodeGateway;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.engine.work.SoftmaxTrainer;
 import computer.autonet.engine.work.Stake;
@@ -43,20 +42,17 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.ScalingTerms;
 import computer.autonet.terminal.OutputOptions;
-import computer.autonet.testkit.InMemoryNetwork;
-import computer.autonet.testkit.Local;
-import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.TinyProject;
+import computer.autonet.testkit.VirtualNetwork;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ForkJoinPool;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -71,7 +67,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 
-/** JOIN-01, JOIN-02, JOIN-03, JOIN-04: when a solver stakes, on a network in memory. */
+/** JOIN-01, JOIN-02, JOIN-03, JOIN-04: when a solver stakes, on virtual time. */
 @Timeout(120)
 class JoiningTest {
     private static final SigningKey OWNER =
@@ -101,11 +97,10 @@ class JoiningTest {
     @TempDir
     Path folder;
 
-    private final Local local = new Local();
     private final StringWriter printed = new StringWriter();
-    private final SoftmaxTrainer trainer = new SoftmaxTrainer(ForkJoinPool.commonPool());
-    private final List<WorkEvent> events = new CopyOnWriteArrayList<>();
-    private InMemoryNetwork network;
+    private final List<WorkEvent> events = new ArrayList<>();
+    private VirtualNetwork network;
+    private SoftmaxTrainer trainer;
     private NetworkClient client;
     private Console console;
     private WorkEngine engine;
@@ -131,22 +126,15 @@ class JoiningTest {
                 new TreeMap<>(Map.of(OWNER.identity(), Amount.ofTokens(10_000), ME.identity(), Amount.ofTokens(1_000)));
         CROWD.forEach(other -> funds.putIfAbsent(other.identity(), Amount.ofTokens(1_000)));
         SEATS.forEach(seat -> funds.put(seat.identity(), Amount.ofTokens(1_000)));
-        network = new InMemoryNetwork(
-                new Genesis(
-                        "auto",
-                        KnownVersions.latest(),
-                        timeDivisor,
-                        funds,
-                        Tables.empty(),
-                        OWNER.identity(),
-                        List.of()),
-                local.materializer());
-        client = new NetworkClient(new NodeGateway(network, local.materializer()));
+        network = new VirtualNetwork(new Genesis(
+                "auto", KnownVersions.latest(), timeDivisor, funds, Tables.empty(), OWNER.identity(), List.of()));
+        client = network.client();
+        trainer = new SoftmaxTrainer(network.clock);
         var host = new Host();
         new CommandLine(host).setOut(new PrintWriter(printed));
         console = new Console(host.output);
         engine = engine();
-        work = new ProjectWork(client, engine, KEYS, List.of(), ForkJoinPool.commonPool(), console);
+        work = new ProjectWork(client, engine, KEYS, List.of(), network.clock, console);
     }
 
     private WorkEngine engine() {
@@ -154,7 +142,7 @@ class JoiningTest {
                 client,
                 trainer,
                 new WorkFolder(folder),
-                ForkJoinPool.commonPool(),
+                network.clock,
                 () -> true,
                 (who, role, event) -> events.add(event));
     }
@@ -162,7 +150,6 @@ class JoiningTest {
     @AfterEach
     void stop() {
         work.close();
-        local.close();
     }
 
     private AutoJoiner joiner(String minPay, String maxStake) {
@@ -175,6 +162,13 @@ class JoiningTest {
                 console);
     }
 
+    /** Scans with all participants up to date, and lets them act on the result. */
+    private void scan(AutoJoiner joiner, long nowMillis) {
+        network.runDue();
+        joiner.scan(nowMillis);
+        network.runDue();
+    }
+
     private ProcessId project(long reward, long funds) {
         return project(reward, funds, 0);
     }
@@ -184,16 +178,14 @@ class JoiningTest {
     }
 
     private ProcessId project(long reward, long funds, int firstExample, UnaryOperator<OwnerData> options) {
-        BlobId shard = Local.await(
-                client.putBlob(
-                        OWNER,
-                        DataSets.digits()
-                                .examples()
-                                .select(new int[] {firstExample, 1, 2})
-                                .toBytes()),
-                10);
-        BlobId initial = Local.await(
-                client.putBlob(OWNER, Parameters.of(trainer.initial(DIGITS, 1)).encode()), 10);
+        BlobId shard = network.result(client.putBlob(
+                OWNER,
+                DataSets.digits()
+                        .examples()
+                        .select(new int[] {firstExample, 1, 2})
+                        .toBytes()));
+        BlobId initial = network.result(
+                client.putBlob(OWNER, Parameters.of(trainer.initial(DIGITS, 1)).encode()));
         ProjectTerms terms = ProjectTerms.withOwnerData(
                 "p",
                 TrainingPlan.standard(DIGITS, 1).toRecipe(),
@@ -206,17 +198,13 @@ class JoiningTest {
                 PhaseTimes.each(MINUTE),
                 0,
                 options.apply(new OwnerData(List.of(shard), shard, Optional.empty(), false, false)));
-        ProcessId account = Local.await(client.network(), 10)
+        ProcessId account = network.result(client.network())
                 .owned(Kind.ACCOUNT, OWNER.identity().address());
-        return Local.await(
-                        client.submit(
-                                OWNER,
-                                account,
-                                new AccountCommand.Create(
-                                        new ProjectCommand.Found(OWNER.identity(), terms),
-                                        Amount.ofTokens(funds),
-                                        Asset.ATN)),
-                        10)
+        return network.result(client.submit(
+                        OWNER,
+                        account,
+                        new AccountCommand.Create(
+                                new ProjectCommand.Found(OWNER.identity(), terms), Amount.ofTokens(funds), Asset.ATN)))
                 .created()
                 .get(0);
     }
@@ -226,10 +214,9 @@ class JoiningTest {
     }
 
     private void awaitBalance(long atn) {
-        Patience.await(
+        network.await(
                 "a balance of " + atn,
-                10,
-                () -> Local.await(client.account(ME.identity().address()), 10)
+                () -> network.result(client.account(ME.identity().address()))
                         .state()
                         .balance()
                         .equals(Amount.ofTokens(atn)));
@@ -241,9 +228,9 @@ class JoiningTest {
         ProcessId cheap = project(10, 100);
         ProcessId good = project(100, 100);
 
-        joiner("5", "").scan(0);
+        scan(joiner("5", ""), 0);
 
-        Patience.await("a stake", 10, () -> !state(good).roster().isEmpty());
+        network.await("a stake", () -> !state(good).roster().isEmpty());
         assertThat(printed.toString())
                 .contains(unfunded.hash().brief() + ": its escrow", cheap.hash().brief() + ": it pays 3.5");
         awaitBalance(900);
@@ -254,10 +241,9 @@ class JoiningTest {
         trainer.lacksMemory = forMemory;
         trainer.stepTime = Duration.ofMinutes(1);
         ProcessId project = project(100, 100);
-        joiner.scan(0);
-        Patience.await(
-                "a refusal", 10, () -> events.toString().contains(forMemory ? "more memory" : "this machine needs"));
-        joiner.scan(MINUTE);
+        scan(joiner, 0);
+        network.await("a refusal", () -> events.toString().contains(forMemory ? "more memory" : "this machine needs"));
+        scan(joiner, MINUTE);
         trainer.lacksMemory = false;
         trainer.stepTime = Duration.ZERO;
         return project;
@@ -270,9 +256,9 @@ class JoiningTest {
         ProcessId refused = refusedProject(joiner, forMemory);
         ProcessId other = project(100, 100, 3);
 
-        joiner.scan(2 * MINUTE);
-        Patience.await("a stake", 10, () -> !state(other).roster().isEmpty());
-        joiner.scan(7 * MINUTE);
+        scan(joiner, 2 * MINUTE);
+        network.await("a stake", () -> !state(other).roster().isEmpty());
+        scan(joiner, 7 * MINUTE);
 
         assertThat(printed.toString())
                 .contains(refused.hash().brief() + ": --max-stake or the balance leaves no stake");
@@ -284,10 +270,10 @@ class JoiningTest {
         AutoJoiner joiner = joiner("0", "100");
         ProcessId refused = refusedProject(joiner, false);
 
-        joiner.scan(7 * MINUTE);
+        scan(joiner, 7 * MINUTE);
 
         awaitBalance(900);
-        Patience.await("a stake", 10, () -> !state(refused).roster().isEmpty());
+        network.await("a stake", () -> !state(refused).roster().isEmpty());
     }
 
     @Test
@@ -295,14 +281,15 @@ class JoiningTest {
         ProcessId project = project(100, 100);
         JoinPolicy policy =
                 JoinPolicy.parse("0", "").withApproval(Hash.digest("court").toHex());
-        new AutoJoiner(
+        scan(
+                new AutoJoiner(
                         client,
                         work,
                         KEYS,
                         List.of(new ParticipantConfig(Role.SOLVER, "me", Stake.USUAL, Optional.empty())),
                         policy,
-                        console)
-                .scan(0);
+                        console),
+                0);
         assertThat(printed.toString()).contains(project.hash().brief() + ": its owner has not asked");
     }
 
@@ -310,25 +297,24 @@ class JoiningTest {
     @ValueSource(booleans = {true, false})
     void work16AValidatorReturnsAfterARestartWithoutAProject(boolean auto) {
         ProcessId committee =
-                ProcessId.committee(Local.await(client.network(), 10).id());
-        BooleanSupplier present = () -> Local.await(client.committee(), 10).state().members().values().stream()
+                ProcessId.committee(network.result(client.network()).id());
+        BooleanSupplier present = () -> network.result(client.committee()).state().members().values().stream()
                 .anyMatch(CommitteeState.Member::present);
         try (WorkEngine before = engine()) {
             before.validator(ME, committee);
-            Patience.await("a seat", 10, present);
-            Local.await(before.leaveCommittee().thenApply(left -> true), 10);
+            network.await("a seat", present);
+            network.result(before.leaveCommittee());
         }
         assertThat(present.getAsBoolean()).isFalse();
 
         var jobs = List.of(new ParticipantConfig(Role.COORDINATOR, "me", Stake.USUAL, Optional.empty()));
-        try (var after =
-                new ProjectWork(client, engine(), KEYS, auto ? List.of() : jobs, ForkJoinPool.commonPool(), console)) {
+        try (var after = new ProjectWork(client, engine(), KEYS, auto ? List.of() : jobs, network.clock, console)) {
             if (auto) {
-                new AutoJoiner(client, after, KEYS, jobs, JoinPolicy.parse("0", ""), console).scan(0);
+                scan(new AutoJoiner(client, after, KEYS, jobs, JoinPolicy.parse("0", ""), console), 0);
             } else {
                 new ProjectTargets(Optional.empty(), List.of()).begin(after, error -> {});
             }
-            Patience.await("its return", 10, present);
+            network.await("its return", present);
         }
     }
 
@@ -357,9 +343,9 @@ class JoiningTest {
         List<ProcessId> projects = List.of(project(100, 100), project(100, 100), project(100, 100));
         AutoJoiner joiner = joiner("0", "160");
 
-        joiner.scan(0);
+        scan(joiner, 0);
         awaitBalance(850);
-        joiner.scan(MINUTE);
+        scan(joiner, MINUTE);
 
         assertThat(projects)
                 .filteredOn(project -> state(project).roster().isEmpty())
@@ -373,27 +359,25 @@ class JoiningTest {
         ProcessId finished = project(100, 100);
         ProcessId idle = project(100, 100);
         AutoJoiner joiner = joiner("0", "");
-        joiner.scan(0);
+        scan(joiner, 0);
         awaitBalance(800);
 
-        Local.await(client.submit(OWNER, finished, new ProjectCommand.Close()), 10);
-        joiner.scan(MINUTE);
+        network.result(client.submit(OWNER, finished, new ProjectCommand.Close()));
+        scan(joiner, MINUTE);
         assertThat(state(finished).roster()).isEmpty();
         assertThat(state(idle).roster()).hasSize(1);
-        // A declaration keeps a project until its participant, on another thread, has seen that it is complete.
-        Patience.await("one participant", 10, () -> engine.owed().size() == 1);
+        assertThat(engine.owed()).hasSize(1);
 
         for (int minutes = 0; minutes < 4; minutes++) {
             network.pass(1_000);
             client.forgetClock();
-            joiner.scan(AutoJoiner.IDLE.toMillis() + minutes * MINUTE);
+            scan(joiner, AutoJoiner.IDLE.toMillis() + minutes * MINUTE);
         }
         assertThat(state(idle).roster()).isEmpty();
         awaitBalance(1_000);
-        Patience.await(
+        network.await(
                 "an empty declaration",
-                10,
-                () -> Local.await(client.solver(ME.identity()), 10)
+                () -> network.result(client.solver(ME.identity()))
                         .state()
                         .projects()
                         .isEmpty());
@@ -405,10 +389,10 @@ class JoiningTest {
         AutoJoiner joiner = joiner("0", "100");
         for (int i = 0; i < 3; i++) {
             ProcessId project = project(100, 100);
-            joiner.scan(2L * i * MINUTE);
+            scan(joiner, 2L * i * MINUTE);
             awaitMember(project);
-            Local.await(client.submit(OWNER, project, new ProjectCommand.Close()), 10);
-            joiner.scan((2L * i + 1) * MINUTE);
+            network.result(client.submit(OWNER, project, new ProjectCommand.Close()));
+            scan(joiner, (2L * i + 1) * MINUTE);
         }
         awaitBalance(900);
     }
@@ -421,8 +405,8 @@ class JoiningTest {
             ProcessId project = project(100, 100);
             var participant = work.join(project, state(project).terms(), job).orElseThrow();
             awaitMember(project);
-            Local.await(client.submit(OWNER, project, new ProjectCommand.Close()), 10);
-            Local.await(participant.finished().thenApply(done -> true), 10);
+            network.result(client.submit(OWNER, project, new ProjectCommand.Close()));
+            network.result(participant.finished());
         }
         awaitBalance(0);
     }
@@ -434,15 +418,15 @@ class JoiningTest {
                 Stream.of(project(100, 100), project(100, 100, 3)).sorted().toList();
         AutoJoiner joiner = joiner("0", "100");
         long now = 0;
-        joiner.scan(now);
+        scan(joiner, now);
         for (int wait = 0; wait < 2; wait++) {
             awaitMember(projects.get(0));
             now += AutoJoiner.IDLE.toMillis() + MINUTE;
-            joiner.scan(now);
+            scan(joiner, now);
             assertThat(state(projects.get(0)).roster()).isEmpty();
-            joiner.scan(now + MINUTE);
+            scan(joiner, now + MINUTE);
             now += 2 * MINUTE;
-            joiner.scan(now);
+            scan(joiner, now);
         }
         awaitMember(projects.get(1));
     }
@@ -454,7 +438,7 @@ class JoiningTest {
         ProcessId open = project(100, 100);
         stake(ME, holding, Role.SOLVER);
         Stream.of(past, holding)
-                .forEach(project -> Local.await(client.submit(OWNER, project, new ProjectCommand.Close()), 10));
+                .forEach(project -> network.result(client.submit(OWNER, project, new ProjectCommand.Close())));
         var feed = new ProjectFeed(client, List.of(ME.identity()));
 
         assertThat(feed.poll()).containsExactlyInAnyOrder(holding, open);
@@ -467,16 +451,14 @@ class JoiningTest {
     void join14AProjectThatIsFundedAfterALongSilenceIsJoined() {
         ProcessId project = project(100, 99);
         AutoJoiner joiner = joiner("0", "");
-        joiner.scan(0);
-        joiner.scan(100 * MINUTE);
-        Local.await(
-                client.submit(
-                        OWNER,
-                        Local.await(client.network(), 10)
-                                .owned(Kind.ACCOUNT, OWNER.identity().address()),
-                        new AccountCommand.Transfer(project.hash(), Amount.ofTokens(1))),
-                10);
-        joiner.scan(110 * MINUTE);
+        scan(joiner, 0);
+        scan(joiner, 100 * MINUTE);
+        network.result(client.submit(
+                OWNER,
+                network.result(client.network())
+                        .owned(Kind.ACCOUNT, OWNER.identity().address()),
+                new AccountCommand.Transfer(project.hash(), Amount.ofTokens(1))));
+        scan(joiner, 110 * MINUTE);
         awaitMember(project);
     }
 
@@ -490,11 +472,10 @@ class JoiningTest {
                 .toList();
         assertThat(won).hasSizeBetween(1, 8);
 
-        joiner("0", "").scan(0);
+        scan(joiner("0", ""), 0);
 
-        Patience.await(
+        network.await(
                 "its stakes",
-                30,
                 () -> won.stream().allMatch(project -> state(project).roster().size() == CROWD.size() + 1));
         assertThat(projects)
                 .filteredOn(
@@ -514,9 +495,9 @@ class JoiningTest {
                 .map(name -> new ParticipantConfig(Role.SOLVER, name, Stake.USUAL, Optional.empty()))
                 .toList();
 
-        new AutoJoiner(client, work, KEYS, jobs, JoinPolicy.parse("0", ""), console).scan(0);
+        scan(new AutoJoiner(client, work, KEYS, jobs, JoinPolicy.parse("0", ""), console), 0);
 
-        Patience.await("one stake", 30, () -> state(project).roster().size() == CROWD.size() + 1);
+        network.await("one stake", () -> state(project).roster().size() == CROWD.size() + 1);
         assertThat(printed.toString()).contains("does not need second");
     }
 
@@ -538,7 +519,7 @@ class JoiningTest {
     }
 
     private void awaitMember(ProcessId project) {
-        Patience.await("a stake", 30, () -> !state(project).roster().isEmpty());
+        network.await("a stake", () -> !state(project).roster().isEmpty());
     }
 
     @Test
@@ -555,28 +536,26 @@ class JoiningTest {
         ProcessId unrelated = project(100, 100, 3);
         ProcessId running = project(100, 100);
         AutoJoiner joiner = joiner("0", "");
-        joiner.scan(0);
+        scan(joiner, 0);
         awaitBalance(700);
         stake(OWNER, running, Role.SOLVER);
         stake(OWNER, running, Role.AGGREGATOR);
         SEATS.forEach(seat -> stake(seat, running, Role.COORDINATOR));
-        Patience.await("an attempt", 10, () -> OpenProjects.isRunning(state(running)));
+        network.await("an attempt", () -> OpenProjects.isRunning(state(running)));
 
-        joiner.scan(AutoJoiner.IDLE.toMillis() - MINUTE);
-        joiner.scan(AutoJoiner.IDLE.toMillis() + MINUTE);
+        scan(joiner, AutoJoiner.IDLE.toMillis() - MINUTE);
+        scan(joiner, AutoJoiner.IDLE.toMillis() + MINUTE);
 
         assertThat(state(waiting).roster()).hasSize(1);
         assertThat(state(unrelated).roster()).isEmpty();
     }
 
     private void stake(SigningKey key, ProcessId project, Role role) {
-        NetworkInfo info = Local.await(client.network(), 10);
-        Local.await(
-                client.submit(
-                        key,
-                        info.owned(Kind.ACCOUNT, key.identity().address()),
-                        ProjectCommand.Join.stake(project, role, Law.FIRST.minimumStake(role), info.nowMillis())),
-                10);
+        NetworkInfo info = network.result(client.network());
+        network.result(client.submit(
+                key,
+                info.owned(Kind.ACCOUNT, key.identity().address()),
+                ProjectCommand.Join.stake(project, role, Law.FIRST.minimumStake(role), info.nowMillis())));
     }
 
     @Test

@@ -83,6 +83,7 @@ class StakeTransparencyTest {
 
     private void awaitLine(String words) {
         town.await(state -> printed.toString().contains(words));
+        town.network.runDue();
     }
 
     /** Waits for the engine's view of the project, which can lag behind the test's. */

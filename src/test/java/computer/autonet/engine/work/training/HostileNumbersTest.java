@@ -124,6 +124,7 @@ class HostileNumbersTest {
     private static void nobodyStakes(Town town, ProcessId project, String why) {
         town.engine().solver(Town.key(3), project, Town.STAKE, Town.stripes(3, 400), Duties.OWED);
         town.awaitEvent(why);
+        town.network.runDue();
         assertThat(((ProjectState.Founded) town.network.state(project)).roster())
                 .isEmpty();
     }
@@ -165,6 +166,7 @@ class HostileNumbersTest {
             town.trainer.stepTime = Duration.ofMillis(501);
             town.engine().solver(Town.key(99), town.project, Town.STAKE, Town.stripes(3, 400), Duties.OWED);
             town.awaitEvent("INSUFFICIENT_FUNDS: balance 0 ATN, needed 2000 ATN; add 2000 ATN and retry");
+            town.network.runDue();
             assertThat(town.events).noneMatch(event -> event.contains("steps of a round"));
         }
     }
@@ -177,6 +179,7 @@ class HostileNumbersTest {
             town.staff(town.engine(), 2, 3);
             town.awaitEvent("needs 30.12 seconds for the 120 steps of a round");
             town.await(state -> state.roster().size() == 4);
+            town.network.runDue();
             assertThat(town.state().roster().keySet()).noneMatch(member -> member.role() == Role.COORDINATOR);
         }
     }

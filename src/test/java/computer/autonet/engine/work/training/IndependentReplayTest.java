@@ -23,11 +23,11 @@ import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.task.TaskState;
+import computer.autonet.testkit.Local;
 import computer.autonet.v1.GatewayServiceHandlerFactory;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.reflect.Proxy;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.pekko.http.javadsl.Http;
@@ -51,7 +51,7 @@ class IndependentReplayTest {
     }
 
     private static IndependentReplay.Result repeat(Town town, Trainer trainer, RevealedWork work, Examples data) {
-        return Town.get(
+        return town.network.result(
                 new IndependentReplay(town.client, trainer, town.executor).of(work, data, Trainer.Watcher.NONE));
     }
 
@@ -121,7 +121,7 @@ class IndependentReplayTest {
         try (var town = new Town(1, 1, 3, false, 1, 2)) {
             town.staff(town.engine(), 1, 3);
             town.finishes();
-            var own = new SoftmaxTrainer();
+            var own = new SoftmaxTrainer(town.executor);
             RevealedWork work = work(town, 3);
             assertThat(repeat(town, own, work, Town.stripes(3, 400)).repeats()).isTrue();
             assertThat(own.steps).hasValue(work.terms().recipe().steps());
@@ -171,30 +171,32 @@ class IndependentReplayTest {
     void cli06TheCommandEndsWith0IfTheWorkRepeats1IfNotAnd2IfItRefuses() throws Exception {
         var model = new ModelSpec(ModelSpec.Architecture.MLP, 8, 8, 10);
         var shares = Partition.of(DataSets.named("digits"), 1).shares(3, Split.parse("iid"));
-        try (var town = new Town(1, 2, 3)) {
+        try (var town = new Town(1, 2, 3);
+                var local = new Local()) {
             var base = Parameters.of(town.trainer.initial(model, 0));
             ProcessId project = town.found(new TrainingPlan(model, 7, 12, 16, 500_000, 6), base, 1, 2, 3, false, 1, 0);
             var engine = town.engine();
-            town.participants.addAll(List.of(
-                    engine.proposer(
-                            Town.key(1),
-                            project,
-                            Town.STAKE,
-                            (round, attempt, seen) ->
-                                    shares.get(2).select(IntStream.range(0, 64).toArray()),
-                            Duties.OWED),
-                    engine.aggregator(Town.key(2), project, Town.STAKE, Duties.OWED),
-                    engine.solver(Town.key(3), project, Town.STAKE, shares.get(0), Duties.OWED),
-                    engine.solver(Town.key(4), project, Town.STAKE, shares.get(1), Behaviour.FORGE)));
+            engine.proposer(
+                    Town.key(1),
+                    project,
+                    Town.STAKE,
+                    (round, attempt, seen) ->
+                            shares.get(2).select(IntStream.range(0, 64).toArray()),
+                    Duties.OWED);
+            engine.aggregator(Town.key(2), project, Town.STAKE, Duties.OWED);
+            engine.solver(Town.key(3), project, Town.STAKE, shares.get(0), Duties.OWED);
+            engine.solver(Town.key(4), project, Town.STAKE, shares.get(1), Behaviour.FORGE);
             for (int seat = 13; seat < 16; seat++) {
-                town.participants.add(engine.coordinator(Town.key(seat), project, Town.STAKE, Duties.OWED));
+                engine.coordinator(Town.key(seat), project, Town.STAKE, Duties.OWED);
             }
             town.run(unused -> !((ProjectState.Founded) town.network.state(project))
                     .summaries()
                     .isEmpty());
-            int port = Town.get(Http.get(town.system)
+            var system = local.materializer().system();
+            var served = town.network.toThreaded(local.materializer());
+            int port = Town.get(Http.get(system)
                             .newServerAt("127.0.0.1", 0)
-                            .bind(GatewayServiceHandlerFactory.create(town.network, town.system)))
+                            .bind(GatewayServiceHandlerFactory.create(served, system)))
                     .localAddress()
                     .getPort();
 

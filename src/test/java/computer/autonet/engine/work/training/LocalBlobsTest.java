@@ -18,11 +18,11 @@ class LocalBlobsTest {
             var folder = new Town.Folder();
             var copies = new LocalBlobs(folder);
             BlobSource source = copies.orElse(town.client, town.executor);
-            assertThat(Town.get(source.read(BlobRef.of(base)))).isEqualTo(base);
+            assertThat(town.network.result(source.read(BlobRef.of(base)))).isEqualTo(base);
 
             town.network.forget(id.hash());
             copies.removeIfDiskIsLow(id);
-            assertThat(Town.get(source.read(BlobRef.of(base)))).isEqualTo(base);
+            assertThat(town.network.result(source.read(BlobRef.of(base)))).isEqualTo(base);
 
             folder.freeBytes = 2L << 30;
             copies.removeIfDiskIsLow(id);

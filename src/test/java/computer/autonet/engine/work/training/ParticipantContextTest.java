@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.client.NetworkClient;
-import computer.autonet.client.NodeGateway;
 import computer.autonet.client.Timer;
-import computer.autonet.client.Witness;
 import computer.autonet.engine.work.Town;
 import computer.autonet.port.training.WorkStore;
 import computer.autonet.protocol.crypto.Salt;
@@ -17,9 +15,6 @@ import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Update;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -45,51 +40,22 @@ class ParticipantContextTest {
                 receipt -> {});
     }
 
-    /** A clock that only the pauses of a seat move. */
-    private static final class Pauses implements Timer {
-        final AtomicLong passed = new AtomicLong();
-
-        @Override
-        public long millis() {
-            return passed.get();
-        }
-
-        @Override
-        public Executor after(long millis) {
-            // Longer ones are the client's limits for an answer.
-            if (millis > 5_000) {
-                return MACHINE.after(millis);
-            }
-            passed.addAndGet(millis);
-            return Runnable::run;
-        }
-
-        @Override
-        public <T> CompletableFuture<T> within(long millis, CompletableFuture<T> answer) {
-            return MACHINE.within(millis, answer);
-        }
-
-        @Override
-        public <T> T await(CompletableFuture<T> answer) {
-            return MACHINE.await(answer);
-        }
-    }
-
     /** Attack: ten solvers reveal what they never uploaded, so that seats wait beyond their deadline and are charged. */
     @Test
     void work09ASeatWaitsForTenMissingBlobsLittleLongerThanForOne() {
         try (var town = new Town(1, 2, 3)) {
-            var clock = new Pauses();
-            var seat = seat(
-                    town, new NetworkClient(new NodeGateway(town.network, town.materializer), Witness.NONE, clock));
+            Timer clock = town.network.clock;
+            long start = clock.millis();
+            var seat = seat(town, town.client);
             IntConsumer misses = number -> assertThat(
-                            Town.get(seat.fetch(new BlobId(Hash.digest("missing " + number)), 1, Optional::of)))
+                            clock.await(seat.fetch(new BlobId(Hash.digest("missing " + number)), 1, Optional::of)
+                                    .toCompletableFuture()))
                     .isEmpty();
             IntStream.range(0, 10).forEach(misses);
-            assertThat(clock.passed).hasValue(6_200 + 9 * 200);
-            clock.passed.set(100_000);
+            assertThat(clock.millis() - start).isEqualTo(6_200 + 9 * 200);
+            town.network.pass(start + 100_000 - clock.millis());
             misses.accept(10);
-            assertThat(clock.passed).as("later it is patient again").hasValue(106_200);
+            assertThat(clock.millis() - start).as("later it is patient again").isEqualTo(106_200);
         }
     }
 
@@ -103,8 +69,8 @@ class ParticipantContextTest {
             BlobId stored = Town.get(town.client.putBlob(solver, Sealing.seal(salt, plaintext)));
             var update = new Update(solver.identity(), stored, BlobId.of(plaintext), Hash.of(salt.toArray()));
             ParticipantContext seat = seat(town, town.client);
-            assertThat(Town.get(seat.update(update, 3))).isPresent();
-            assertThat(Town.get(seat.update(update, 4))).isEmpty();
+            assertThat(town.network.result(seat.update(update, 3))).isPresent();
+            assertThat(town.network.result(seat.update(update, 4))).isEmpty();
         }
     }
 }

@@ -43,7 +43,7 @@ class RoundUpdatesTest {
     Path folder;
 
     /** A round in which every solver reveals the same step from zero to one. */
-    private record LargeRound(RoundUpdates reader, List<Update> updates) {
+    private record LargeRound(Town town, RoundUpdates reader, List<Update> updates) {
         static LargeRound of(Town town, Path folder, int parameters) {
             Parameters base = Parameters.of(new float[parameters]);
             float[] ones = new float[parameters];
@@ -76,6 +76,7 @@ class RoundUpdatesTest {
                     Optional.of(new DataAssignment(
                             id.hash(), id, Optional.empty(), Optional.of(scaling), Optional.empty())));
             return new LargeRound(
+                    town,
                     new RoundUpdates(
                             ParticipantContextTest.seat(town, town.client, new WorkFolder(folder)),
                             town.project,
@@ -86,9 +87,8 @@ class RoundUpdatesTest {
         }
 
         float average(int count) {
-            return reader.average(updates.subList(0, count))
-                    .toCompletableFuture()
-                    .join()
+            return town.network
+                    .result(reader.average(updates.subList(0, count)))
                     .at(0);
         }
     }

@@ -6,7 +6,6 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.engine.adversary.Behaviour;
-import computer.autonet.engine.work.FastTimer;
 import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.port.training.Examples;
@@ -60,6 +59,7 @@ class UnreadableBlobsTest {
             town.await(state -> Stream.of(Role.values())
                     .allMatch(role ->
                             town.event(role.label(), "Troubled", "NO_SUCH_BLOB").isPresent()));
+            town.network.runDue();
             assertThat(town.state().roster()).isEmpty();
             Town.get(town.client.putBlob(Town.key(0), model));
             town.finishes();
@@ -74,6 +74,7 @@ class UnreadableBlobsTest {
             ProcessId other = town.found(Parameters.of(new float[parameters]), 1, 2, 3, false, 1, 0);
             town.engine().solver(Town.key(3), other, Town.STAKE, Town.stripes(3, 400), Duties.OWED);
             town.await(state -> town.event("Troubled", "TOO_LARGE").isPresent());
+            town.network.runDue();
             assertThat(town.network.sent()).isLessThan(parameters);
             assertThat(((ProjectState.Founded) town.network.state(other)).roster())
                     .isEmpty();
@@ -119,9 +120,9 @@ class UnreadableBlobsTest {
             };
             town.staff(town.engine(), 2, 0);
             town.solver(town.engine(folder), 8, Behaviour.HONEST);
-            WorkEngine hasty = town.engine(town.network, new FastTimer(10));
+            WorkEngine seats = town.engine();
             for (int i = 13; i < 16; i++) {
-                town.coordinator(hasty, i, Behaviour.HONEST);
+                town.coordinator(seats, i, Behaviour.HONEST);
             }
             town.finishes();
             RoundSummary round = town.state().summaries().get(0);

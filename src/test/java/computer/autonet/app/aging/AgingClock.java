@@ -1,42 +1,28 @@
 package computer.autonet.app.aging;
 
-import computer.autonet.client.Timer;
+import computer.autonet.testkit.MachineClock;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeoutException;
 
-/** The virtual time of one program from its start to its end. After {@link #stop} the ledger's queue refers to none of its objects. */
-final class MachineClock implements Timer, Executor {
+/** The clock of one program in an {@link AgingNetwork}. It adds random latency, polling and a CPU meter. */
+final class AgingClock extends MachineClock {
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
     private static final int MAX_LATENCY_MILLIS = 20;
 
     private final AgingLedger ledger;
     private final long startMillis;
-    private final Map<Long, Runnable> tasks = new HashMap<>();
     private final List<Poll> polls = new ArrayList<>();
 
-    private long nextTask;
-    private boolean stopped;
     private boolean metered;
     private long cpuNanos;
 
-    MachineClock(AgingLedger ledger) {
+    AgingClock(AgingLedger ledger) {
+        super(ledger);
         this.ledger = ledger;
         this.startMillis = ledger.nowMillis();
-    }
-
-    @Override
-    public long millis() {
-        return ledger.nowMillis();
     }
 
     @Override
@@ -45,19 +31,7 @@ final class MachineClock implements Timer, Executor {
     }
 
     @Override
-    public Executor after(long millis) {
-        return task -> schedule(millis, task);
-    }
-
-    private void schedule(long millis, Runnable task) {
-        if (!stopped) {
-            long id = nextTask++;
-            tasks.put(id, task);
-            ledger.after(millis, () -> Optional.ofNullable(tasks.remove(id)).ifPresent(this::run));
-        }
-    }
-
-    private void run(Runnable task) {
+    protected void run(Runnable task) {
         cpuNanos -= threadNanos();
         task.run();
         cpuNanos += threadNanos();
@@ -74,27 +48,14 @@ final class MachineClock implements Timer, Executor {
     }
 
     @Override
-    public <T> CompletableFuture<T> within(long millis, CompletableFuture<T> answer) {
-        if (!answer.isDone()) {
-            schedule(millis, () -> answer.completeExceptionally(new TimeoutException()));
+    protected boolean stepWhileBlocked(long untilMillis) {
+        cpuNanos += threadNanos();
+        boolean progressed = super.stepWhileBlocked(untilMillis);
+        cpuNanos -= threadNanos();
+        if (!progressed) {
+            ledger.audit.violation("a thread was blocked for an hour");
         }
-        return answer;
-    }
-
-    /** The rest of the network runs meanwhile. */
-    @Override
-    public <T> T await(CompletableFuture<T> answer) {
-        long end = millis() + Duration.ofHours(1).toMillis();
-        while (!answer.isDone()) {
-            cpuNanos += threadNanos();
-            boolean progressed = ledger.step(end);
-            cpuNanos -= threadNanos();
-            if (!progressed) {
-                ledger.audit.violation("a thread was blocked for an hour");
-                throw new CompletionException(new TimeoutException());
-            }
-        }
-        return answer.join();
+        return progressed;
     }
 
     /** Repeats a step at its real period while logs grow. Idle time is skipped: pauses grow to half of it, until the next entry. */
@@ -108,9 +69,9 @@ final class MachineClock implements Timer, Executor {
         polls.forEach(Poll::wake);
     }
 
-    void stop() {
-        stopped = true;
-        tasks.clear();
+    @Override
+    public void stop() {
+        super.stop();
         polls.clear();
     }
 
@@ -132,14 +93,13 @@ final class MachineClock implements Timer, Executor {
         }
 
         private void pause(long millis) {
-            tasks.remove(task);
-            task = nextTask;
+            cancel(task);
             dueMillis = millis() + millis;
-            schedule(millis, () -> {
+            task = schedule(millis, () -> {
                 step.run();
                 long idleMillis = millis() - Math.max(startMillis, ledger.lastEntryMillis());
                 pause(Math.max(periodMillis, idleMillis / 2));
-                ledger.wakeAtNextEntry(MachineClock.this);
+                ledger.wakeAtNextEntry(AgingClock.this);
             });
         }
     }
