@@ -23,7 +23,7 @@ import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.task.TaskState;
-import computer.autonet.testkit.Local;
+import computer.autonet.testkit.TestSystems;
 import computer.autonet.v1.GatewayServiceHandlerFactory;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -31,6 +31,7 @@ import java.lang.reflect.Proxy;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.pekko.http.javadsl.Http;
+import org.apache.pekko.stream.Materializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import picocli.CommandLine;
@@ -171,8 +172,8 @@ class IndependentReplayTest {
     void cli06TheCommandEndsWith0IfTheWorkRepeats1IfNotAnd2IfItRefuses() throws Exception {
         var model = new ModelSpec(ModelSpec.Architecture.MLP, 8, 8, 10);
         var shares = Partition.of(DataSets.named("digits"), 1).shares(3, Split.parse("iid"));
-        try (var town = new Town(1, 2, 3);
-                var local = new Local()) {
+        var system = TestSystems.classic("repeat");
+        try (var town = new Town(1, 2, 3)) {
             var base = Parameters.of(town.trainer.initial(model, 0));
             ProcessId project = town.found(new TrainingPlan(model, 7, 12, 16, 500_000, 6), base, 1, 2, 3, false, 1, 0);
             var engine = town.engine();
@@ -192,8 +193,7 @@ class IndependentReplayTest {
             town.run(unused -> !((ProjectState.Founded) town.network.state(project))
                     .summaries()
                     .isEmpty());
-            var system = local.materializer().system();
-            var served = town.network.toThreaded(local.materializer());
+            var served = town.network.toThreaded(Materializer.createMaterializer(system));
             int port = Town.get(Http.get(system)
                             .newServerAt("127.0.0.1", 0)
                             .bind(GatewayServiceHandlerFactory.create(served, system)))
@@ -219,6 +219,8 @@ class IndependentReplayTest {
             assertThat(other.exit()).isEqualTo(2);
             assertThat(other.err()).contains("DATA_NOT_PLEDGED");
             assertThat(other.out()).isEmpty();
+        } finally {
+            system.terminate();
         }
     }
 
