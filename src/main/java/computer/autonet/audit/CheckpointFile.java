@@ -2,11 +2,9 @@ package computer.autonet.audit;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
-import computer.autonet.codec.BatchCodec;
 import computer.autonet.codec.CertificateCodec;
 import computer.autonet.codec.CodecException;
 import computer.autonet.port.file.IoFailure;
-import computer.autonet.protocol.committee.Batch;
 import computer.autonet.protocol.committee.Certificate;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -16,34 +14,63 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;
 
 /** The file {@code checkpoints} of a project's export: checkpoints and their batches in turn, each after its length (AUDIT-24). */
-record CheckpointFile(ExportFolder folder) {
+record CheckpointFile(Path path) {
     static final String NAME = "checkpoints";
 
     /** Decoding a batch can take twenty times its size. */
     private static final long MAX_RECORD = Runtime.getRuntime().maxMemory() / 24;
 
-    private Path path() {
-        return folder.root().resolve(NAME);
+    CheckpointFile(ExportFolder folder) {
+        this(folder.root().resolve(NAME));
     }
 
-    /** A batch that the source has lost is written as an empty record. */
-    void write(List<Certificate> checkpoints, LogSource source) {
-        try (var out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(path())))) {
-            for (Certificate checkpoint : checkpoints) {
-                for (byte[] bytes : List.of(
-                        CertificateCodec.encode(checkpoint),
-                        source.blob(checkpoint.batch()).orElse(new byte[0]))) {
+    /** Leaves an empty file. */
+    void clear() {
+        try {
+            Files.write(path, new byte[0]);
+        } catch (IOException e) {
+            throw ExportException.unwritable(path, e);
+        }
+    }
+
+    Appender append() {
+        try {
+            return new Appender(
+                    path,
+                    new DataOutputStream(
+                            new BufferedOutputStream(Files.newOutputStream(path, StandardOpenOption.APPEND))));
+        } catch (IOException e) {
+            throw ExportException.unwritable(path, e);
+        }
+    }
+
+    /** Adds checkpoints to the end of the file. */
+    record Appender(Path path, DataOutputStream out) implements AutoCloseable {
+        /** A lost batch is written as an empty record. */
+        void add(Certificate checkpoint, Optional<byte[]> batch) {
+            try {
+                for (byte[] bytes : List.of(CertificateCodec.encode(checkpoint), batch.orElse(new byte[0]))) {
                     out.writeInt(bytes.length);
                     out.write(bytes);
                 }
+            } catch (IOException e) {
+                throw ExportException.unwritable(path, e);
             }
-        } catch (IOException e) {
-            throw ExportException.unwritable(path(), e);
+        }
+
+        @Override
+        public void close() {
+            try {
+                out.close();
+            } catch (IOException e) {
+                throw ExportException.unwritable(path, e);
+            }
         }
     }
 
@@ -52,7 +79,7 @@ record CheckpointFile(ExportFolder folder) {
      *
      * @throws CodecException if the file is damaged, or is not one hash chain
      */
-    void read(BiPredicate<Certificate, Optional<Batch>> visitor) {
+    void read(BiPredicate<Certificate, Optional<byte[]>> visitor) {
         if (Files.notExists(path())) {
             return;
         }
@@ -70,7 +97,7 @@ record CheckpointFile(ExportFolder folder) {
                     throw new CodecException(
                             "the batch of checkpoint " + checkpoint.number() + " does not match its hash");
                 }
-                more = visitor.test(checkpoint, batch.map(BatchCodec::decode));
+                more = visitor.test(checkpoint, batch);
             }
         } catch (EOFException e) {
             throw new CodecException("the file ends within a record", e);

@@ -59,6 +59,7 @@ public final class Exporter {
     /** That entries name, and the committee's log lacks as far as it is read. */
     private final Set<TimeMark> namedMarks = new HashSet<>();
 
+    private Optional<Path> checkpointCache = Optional.empty();
     private boolean complete;
     private boolean certified;
     private long messages;
@@ -124,6 +125,12 @@ public final class Exporter {
         return cursor;
     }
 
+    /** Lets {@link #writeProjects} keep checkpoints in this folder, and download only those that it lacks. */
+    public Exporter cachingCheckpointsIn(Path folder) {
+        checkpointCache = Optional.of(folder);
+        return this;
+    }
+
     /** Writes these projects and the constitution, and none of the other logs that sent them messages (AUDIT-18). */
     public Exported writeProjects(Path folder, List<ProcessId> selected) {
         projects = List.copyOf(selected);
@@ -173,7 +180,8 @@ public final class Exporter {
             }
         }
         if (!projects.isEmpty()) {
-            new CheckpointFile(out).write(CheckpointWindow.find(source, genesis.networkId(), out, projects), source);
+            new CheckpointHistory(source, genesis.networkId(), new CheckpointFile(out))
+                    .write(checkpointCache.map(cache -> new CheckpointCache(cache, genesis.networkId())));
             // Every log is read after the checkpoints, so that it has all that they cover.
             projects.forEach(project -> readAll(out, genesis, project));
         }

@@ -3,6 +3,7 @@ package computer.autonet.audit;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.codec.BatchCodec;
 import computer.autonet.codec.CodecException;
 import computer.autonet.protocol.committee.Batch;
 import computer.autonet.protocol.committee.Certificate;
@@ -39,7 +40,7 @@ final class ProjectCheckpoints {
         this.genesis = genesis;
         this.known = known;
         try {
-            new CheckpointFile(folder).read(this::take);
+            new CheckpointFile(folder).read((checkpoint, batch) -> take(checkpoint, batch.map(BatchCodec::decode)));
         } catch (CodecException | IllegalArgumentException e) {
             damage = Optional.of(String.valueOf(e.getMessage()));
         }
@@ -85,15 +86,33 @@ final class ProjectCheckpoints {
                         .findFirst());
     }
 
+    /** Exports of release 0.4 have only the checkpoints around their projects. */
+    private boolean mayOmitKnown() {
+        return known.isPresent()
+                && firstNumber > 1
+                && !last.map(Certificate::id).equals(known);
+    }
+
+    /** @throws ExportException if the file can neither confirm nor contradict the trusted checkpoint */
+    void requireComparable() {
+        if (mayOmitKnown()) {
+            throw new ExportException("cannot compare the export with checkpoint " + known.orElseThrow()
+                    + ": like exports of Autonet 0.4, it has only numbers " + firstNumber + " to "
+                    + last.orElseThrow().number()
+                    + "; name one of these, or write a new export with autonet export --process PROJECT");
+        }
+    }
+
     private Optional<String> lacking() {
-        if (known.isEmpty()) {
+        if (known.isEmpty() || mayOmitKnown()) {
             return Optional.empty();
         }
         if (!last.map(Certificate::id).equals(known)) {
-            return Optional.of("it has no checkpoint " + known.get() + ", which is from another time or history ("
-                    + last.map(newest -> "it has numbers " + firstNumber + " to " + newest.number())
-                            .orElse("it has none")
-                    + "; autonet export writes all)");
+            return Optional.of(
+                    "it has no checkpoint " + known.get() + ", so it ends earlier or has a different history ("
+                            + last.map(newest -> "it has numbers " + firstNumber + " to " + newest.number())
+                                    .orElse("it has none")
+                            + ")");
         }
         return hasGap()
                 ? Optional.of("checkpoint " + last.orElseThrow().number()

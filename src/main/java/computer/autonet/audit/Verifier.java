@@ -123,7 +123,7 @@ public final class Verifier {
         }
     }
 
-    /** @throws ExportException if the folder is no export at all, or cannot be read */
+    /** @throws ExportException if the folder is no export, cannot be read, or cannot be compared with the known checkpoint */
     public AuditReport verify() {
         String genesisJson = folder.genesis();
         Genesis genesis;
@@ -187,7 +187,11 @@ public final class Verifier {
             held = Optional.of(sums);
             problem = balance(issued(genesis, logs), sums);
         }
-        return verdict(genesis, logs, manifest, scope, certificates, held, problem.or(stated::strays));
+        problem = problem.or(stated::strays);
+        if (problem.isEmpty()) {
+            scope.ofProjects().ifPresent(ProjectCheckpoints::requireComparable);
+        }
+        return verdict(genesis, logs, manifest, scope, certificates, held, problem);
     }
 
     private static SortedMap<ProcessId, ProcessState<?>> states(SortedMap<ProcessId, AuditedLog> logs) {

@@ -1,6 +1,7 @@
 package computer.autonet.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
@@ -12,22 +13,40 @@ import computer.autonet.protocol.committee.Certificate;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code verify --certificate} on the export that {@code train} writes. */
 class ProjectCheckpointsTest extends GrowingHistory {
     private final ProcessId escrow = network.owned(Kind.ACCOUNT, scene.project.hash());
 
     private ExportFolder export(LogSource source) throws IOException {
+        return export(source, scene.project);
+    }
+
+    private ExportFolder export(LogSource source, ProcessId project) throws IOException {
         return new ExportFolder(new Exporter(source, line -> {})
-                .writeProjects(Files.createTempDirectory(temp, "export"), List.of(scene.project))
+                .cachingCheckpointsIn(temp.resolve("cache"))
+                .writeProjects(Files.createTempDirectory(temp, "export"), List.of(project))
                 .path());
+    }
+
+    private void replaceCheckpoints(ExportFolder folder, List<Certificate> checkpoints) {
+        var file = new CheckpointFile(folder);
+        file.clear();
+        try (var out = file.append()) {
+            checkpoints.forEach(checkpoint -> out.add(checkpoint, network.blob(checkpoint.batch())));
+        }
+    }
+
+    private static List<Certificate> checkpoints(ExportFolder folder) {
+        List<Certificate> all = new ArrayList<>();
+        new CheckpointFile(folder).read((checkpoint, batch) -> batch.isPresent() && all.add(checkpoint));
+        return all;
     }
 
     private static AuditReport against(ExportFolder folder, Certificate known) {
@@ -77,21 +96,25 @@ class ProjectCheckpointsTest extends GrowingHistory {
         Certificate third = certify();
         var other = new Scene();
         ExportFolder truncated = export(other.network);
-        new CheckpointFile(truncated).write(List.of(first, second, third), network);
+        replaceCheckpoints(truncated, List.of(first, second, third));
         assertThat(problem(truncated, third)).contains(escrow.toString(), "entries of this log");
 
         fund(other, 2);
         ExportFolder forked = export(other.network);
-        var file = new CheckpointFile(forked);
-        file.write(List.of(first, second, third), network);
+        replaceCheckpoints(forked, List.of(first, second, third));
         assertThat(problem(forked, third)).contains(escrow.toString(), "a different entry");
-        file.write(List.of(first, third), network);
+        replaceCheckpoints(forked, List.of(first, third));
         assertThat(problem(forked, third)).contains("does not follow");
-        file.write(List.of(third), network);
+        replaceCheckpoints(forked, List.of(third));
         assertThat(problem(forked, third)).contains("a batch is lost");
         network.blobs.remove(second.batch());
-        file.write(List.of(first, second, third), network);
+        replaceCheckpoints(forked, List.of(first, second, third));
         assertThat(problem(forked, third)).contains("a batch is lost");
+        network.blobs.remove(first.batch());
+        replaceCheckpoints(forked, List.of(first, second, third));
+        assertThat(problem(forked, second))
+                .as("passed off as older than the project")
+                .contains("a batch is lost");
     }
 
     @Test
@@ -110,59 +133,76 @@ class ProjectCheckpointsTest extends GrowingHistory {
     }
 
     @Test
-    void audit24ALongStretchWithoutCheckpointsEndsTheWindowOnlyAfterTheProjects() {
-        ProcessId committee = ProcessId.committee(network.genesis.networkId());
-        Bytes vote = network.entries(committee, 0).get(0);
-        Certificate late = certify();
-        List<Bytes> log = Stream.concat(
-                        Stream.generate(() -> vote).limit(5_000), network.entries(committee, 0).stream())
-                .toList();
-        var stalled = new RelayedLogs(network) {
-            @Override
-            public List<Bytes> entries(ProcessId process, long fromSlot) {
-                return log.subList((int) fromSlot, log.size());
-            }
-
-            @Override
-            public List<Bytes> checkpointEntries(ProcessId process, long fromSlot, int most) {
-                return entries(process, fromSlot, most).stream()
-                        .map(entry -> CheckpointEntries.filter(process, entry))
-                        .toList();
-            }
-        };
-
-        assertThat(new CheckpointWindow(stalled, committee, 0, 0, network.nowMillis).read())
-                .containsExactly(late);
-        assertThat(new CheckpointWindow(stalled, committee, 0, -1, -1).read()).isEmpty();
+    void audit24AnExportPassesWithEveryCheckpointThatWasMadeBeforeIt() throws IOException {
+        List<Certificate> all = new ArrayList<>(certifyMany(20));
+        ProcessId project = found(newModel());
+        all.addAll(certifyMany(20));
+        ExportFolder folder = export(network, project);
+        for (Certificate noted : all) {
+            AuditReport report = against(folder, noted);
+            assertThat(report.problem()).isEmpty();
+            assertThat(report.certified().orElseThrow().entries())
+                    .isEqualTo(noted.number() > 20 ? report.entries() : 0);
+        }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void audit24TheWindowHasAMarginOnBothSidesAndReadsNoEarlierHistory(boolean nodeFilters) {
-        List<Certificate> before = certifyMany(CheckpointWindow.MARGIN + 6);
-        ProcessId committee = ProcessId.committee(network.genesis.networkId());
-        long slot = network.log(committee).size();
-        long now = network.nowMillis;
-        List<Certificate> after = certifyMany(CheckpointWindow.MARGIN + 1);
-        var recent = new RelayedLogs(network) {
-            @Override
-            public List<Bytes> entries(ProcessId process, long fromSlot) {
-                assertThat(fromSlot)
-                        .as("five entries a checkpoint, and one page")
-                        .isGreaterThanOrEqualTo(slot - 5 * CheckpointWindow.MARGIN - 16);
-                return super.entries(process, fromSlot);
-            }
+    @Test
+    void audit25AnExportWithoutTheEarlierCheckpointsCannotBeComparedWithThem() throws IOException {
+        List<Certificate> all = certifyMany(3);
+        ProcessId project = found(newModel());
+        ExportFolder folder = export(network, project);
+        replaceCheckpoints(folder, all.subList(1, 3));
+        assertThat(against(folder, all.get(1)).problem()).isEmpty();
+        assertThatThrownBy(() -> against(folder, all.get(0)))
+                .isInstanceOf(ExportException.class)
+                .hasMessageContainingAll("cannot compare", all.get(0).id().toHex(), "2 to 3");
+        Files.delete(folder.log(project));
+        assertThat(problem(folder, all.get(0))).contains(project.toString());
+    }
 
+    @Test
+    void audit24AnExportDownloadsOnlyTheBatchesThatItsCacheLacks() throws IOException {
+        List<Certificate> all = new ArrayList<>(certifyMany(3));
+        byte[] late = network.blobs.remove(all.get(1).batch());
+        export(network);
+        network.blobs.put(all.get(1).batch(), late);
+        network.blobs.remove(all.get(0).batch());
+        all.add(certify());
+        assertThat(checkpoints(export(network))).isEqualTo(all);
+    }
+
+    @Test
+    void audit24ACacheThatIsDamagedOrFromAnotherHistoryIsReplaced() throws IOException {
+        var other = new Scene();
+        new Certifying(other).certify();
+        export(other.network);
+        List<Certificate> all = certifyMany(3);
+        assertThat(checkpoints(export(network))).isEqualTo(all);
+        Path cached = new CheckpointCache(temp.resolve("cache"), network.genesis.networkId())
+                .file()
+                .path();
+        byte[] bytes = Files.readAllBytes(cached);
+        for (int length : List.of(0, bytes.length - 1)) {
+            Files.write(cached, Arrays.copyOf(bytes, length));
+            assertThat(checkpoints(export(network))).isEqualTo(all);
+            assertThat(cached).hasBinaryContent(bytes);
+        }
+    }
+
+    @Test
+    void audit24ACheckpointIsFoundAfterMoreThanAPageOfFilteredEntries() throws IOException {
+        Certificate late = certify();
+        var stalled = new RelayedLogs(network) {
             @Override
             public List<Bytes> checkpointEntries(ProcessId process, long fromSlot, int most) {
-                return entries(process, fromSlot, most).stream()
-                        .map(entry -> nodeFilters ? CheckpointEntries.filter(process, entry) : entry)
+                return Stream.concat(
+                                Stream.generate(() -> Bytes.EMPTY).limit(5_000),
+                                entries(process, 0).stream().map(entry -> CheckpointEntries.filter(process, entry)))
+                        .skip(fromSlot)
+                        .limit(most)
                         .toList();
             }
         };
-
-        assertThat(new CheckpointWindow(recent, committee, slot, now, now).read())
-                .isEqualTo(Stream.concat(before.stream().skip(6), after.stream().limit(CheckpointWindow.MARGIN))
-                        .toList());
+        assertThat(checkpoints(export(stalled))).containsExactly(late);
     }
 }

@@ -15,15 +15,19 @@ import org.junit.jupiter.api.Test;
 class ProjectExportTest extends GrowingHistory {
     private ExportFolder export(LogSource source, ProcessId project) {
         return new ExportFolder(new Exporter(source, line -> {})
+                .cachingCheckpointsIn(temp.resolve("cache"))
                 .writeProjects(temp.resolve(project.hash().brief()), List.of(project))
                 .path());
     }
 
     @Test
     void audit18ALaterProjectFetchesNothingOfEarlierOnesAndNoMoreBytes() {
+        days(1);
+        export(network, found(newModel()));
         var young = new CountedLogs(network);
         export(young, found(newModel()));
         days(10);
+        export(network, found(newModel()));
         var old = new CountedLogs(network);
         BlobId model = newModel();
         ProcessId project = found(model);

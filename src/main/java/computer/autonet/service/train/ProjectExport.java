@@ -26,7 +26,9 @@ record ProjectExport(LogSource source, Path folder) {
             }
             Folders.delete(folder);
         }
-        var unused = new Exporter(source, note -> {}, this::copy).writeProjects(folder, projects);
+        var unused = new Exporter(source, note -> {}, this::copy)
+                .cachingCheckpointsIn(AccountCache.ofUser().folder().resolveSibling("checkpoints"))
+                .writeProjects(folder, projects);
         if (Files.exists(earlier())) {
             // A half-deleted folder must not keep that name.
             Folders.delete(Renames.move(earlier(), folder.resolve("discarded"), StandardCopyOption.ATOMIC_MOVE));

@@ -44,7 +44,7 @@ class AgingNetworkTest {
             for (int project = 0; project < 16; project++) {
                 bytes.add(owner.train().bytes());
             }
-            // By the eighth, the owner's log is cached, and an export has its full margin of checkpoints.
+            // By the eighth, the owner's log and the earlier checkpoints are cached.
             assertThat((double) bytes.get(15)).as("%s", bytes).isLessThan(1.05 * bytes.get(7));
             try (Stream<Path> files = Files.walk(network.folder.resolve("runs"))) {
                 assertThat(files.filter(file -> file.endsWith("checkpoints")))
