@@ -2,6 +2,7 @@ package computer.autonet.adapter.journal;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.port.file.OwnedFile;
+import computer.autonet.port.journal.SigningStore;
 import computer.autonet.port.journal.SnapshotStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,6 +40,7 @@ public final class SnapshotDatabase implements SnapshotStore {
     private final Path folder;
     private final Path data;
     private final Path legacyFile;
+    private final SigningFolder signingRecords;
     private @Nullable OwnedFile lock;
     private @Nullable Open open;
     private boolean closed;
@@ -51,6 +53,12 @@ public final class SnapshotDatabase implements SnapshotStore {
         this.legacyFile = legacyFile;
         this.folder = folder;
         this.data = folder.resolve("rows");
+        this.signingRecords = new SigningFolder(folder.resolveSibling(folder.getFileName() + ".signed"));
+    }
+
+    @Override
+    public SigningStore signingRecords() {
+        return signingRecords;
     }
 
     private void own() throws IOException {
@@ -69,7 +77,7 @@ public final class SnapshotDatabase implements SnapshotStore {
                 RocksDB.loadLibrary();
             } catch (RuntimeException | UnsatisfiedLinkError e) {
                 // A second attempt to load the library would wait for the first one for ever.
-                close();
+                closeRows();
                 throw new IOException("RocksDB cannot be loaded: " + e.getMessage(), e);
             }
             Options options = new Options()
@@ -202,6 +210,11 @@ public final class SnapshotDatabase implements SnapshotStore {
 
     @Override
     public synchronized void close() {
+        signingRecords.close();
+        closeRows();
+    }
+
+    private void closeRows() {
         closed = true;
         release();
         try {

@@ -7,6 +7,7 @@ import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
+import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -218,6 +219,7 @@ public final class WorkerCommand implements Callable<Integer> {
                     workDir.resolve(key.identity() + ".certified"), workDir.resolve(key.identity() + ".snapshot"));
             try (var certifier = new Certifier(client, engine::members, outside::serving, snapshot)
                             .sharing(engine.committee())
+                            .trusting(past, Optional.ofNullable(certificate).map(Hash::ofHex))
                             .start();
                     var work = new ProjectWork(client, engine, keys, List.of(job), threads, auto ? console : ending);
                     var joiner = auto ? new AutoJoiner(client, work, keys, List.of(job), policy, console) : null) {

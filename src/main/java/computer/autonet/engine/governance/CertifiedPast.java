@@ -84,6 +84,7 @@ public final class CertifiedPast implements AutoCloseable {
     private final LightClient continuity;
     private final Findings findings;
     private final Optional<Hash> known;
+    private volatile TrustAnchor anchor = TrustAnchor.NONE;
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-certificates"));
 
@@ -102,6 +103,11 @@ public final class CertifiedPast implements AutoCloseable {
     /** Hears what the node shows; the client that is followed must be made with it. */
     public Witness witness() {
         return logs;
+    }
+
+    /** What a validator may build on, as of the last look. Thread-safe. */
+    TrustAnchor anchor() {
+        return anchor;
     }
 
     /** How many entries of a followed log end in one that a trusted certificate names. */
@@ -229,6 +235,7 @@ public final class CertifiedPast implements AutoCloseable {
                 tell();
             }
             logged.ifPresent(this::reportIfStale);
+            anchor = over ? TrustAnchor.NONE : continuity.anchor();
         }
 
         /** Returns whether there may be more to read now. */

@@ -32,6 +32,7 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.PeriodicTasks;
 import java.time.Duration;
@@ -78,6 +79,13 @@ public final class Certifier implements AutoCloseable {
     /** An idle network has no scans, and a saved cursor expires after some days. */
     private static final long CURSOR_PAUSE_MILLIS = 3_600_000;
 
+    /** The parts that are replaced together when the logs start again from a snapshot. */
+    private record Validation(CheckpointValidator validator, TrustedParent parent, SigningGuard guard) {
+        FollowedCommittee committee() {
+            return validator.committee();
+        }
+    }
+
     private final NetworkClient network;
     private final SnapshotStore store;
     private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
@@ -90,10 +98,11 @@ public final class Certifier implements AutoCloseable {
 
     private CommitteeFeed feed = new CommitteeFeed();
     private BooleanSupplier serves = () -> false;
+    private GatewayTrust gateway = GatewayTrust.OWN_NODE;
 
     // Of that thread alone.
     private final Snapshots snapshots;
-    private volatile @Nullable CheckpointValidator examiner;
+    private volatile @Nullable Validation examiner;
     /** When it began to follow the committee, by the network's clock. */
     private long sinceMillis;
 
@@ -103,6 +112,11 @@ public final class Certifier implements AutoCloseable {
     /** It has read the logs up to this time. */
     private long readUntilMillis;
 
+    /** The trusted checkpoint through which the logs were last replayed, which is tried once (CERT-21). */
+    private Optional<Hash> replayedFrom = Optional.empty();
+
+    private boolean replaying;
+    private long untrustedSinceMillis = Long.MAX_VALUE;
     private long complainedMillis;
     private long servedMillis;
     private long cursorMillis;
@@ -134,6 +148,17 @@ public final class Certifier implements AutoCloseable {
         return this;
     }
 
+    /**
+     * For a gateway outside this program: builds only on checkpoints that follow from what the light client trusts (CERT-21). Call
+     * it before any turn.
+     *
+     * @param confirmed the checkpoint that the user named at this start
+     */
+    public Certifier trusting(CertifiedPast past, Optional<Hash> confirmed) {
+        gateway = new GatewayTrust(Optional.of(past), confirmed);
+        return this;
+    }
+
     /** Keeps the store current for other machines while this holds, even without members. Call it before any turn. */
     public Certifier servingWhile(BooleanSupplier wanted) {
         serves = wanted;
@@ -160,16 +185,15 @@ public final class Certifier implements AutoCloseable {
             if (mine.isEmpty() && examiner == null && firstEntry(genesis).isEmpty()) {
                 return;
             }
-            CheckpointValidator read = catchUp(genesis);
-            if (mine.isEmpty()) {
+            Validation current = catchUp(genesis);
+            if (mine.isEmpty() || !mayBuildOn(current.parent())) {
                 return;
             }
-            FollowedCommittee followed = read.committee();
             for (SigningKey member : List.copyOf(mine)) {
-                act(member, genesis, followed, read);
+                act(member, genesis, current);
             }
-            readAhead(followed, read);
-            scan(followed, read);
+            readAhead(current.committee(), current.validator());
+            scan(current.committee(), current.validator());
         } catch (UnusableSnapshotException e) {
             examiner = null;
             if (!thread.isShutdown()) {
@@ -185,6 +209,28 @@ public final class Certifier implements AutoCloseable {
             }
             LOG.debug("certification failed", e);
         }
+    }
+
+    private boolean mayBuildOn(TrustedParent parent) {
+        if (parent.isTrusted()) {
+            untrustedSinceMillis = Long.MAX_VALUE;
+            return true;
+        }
+        Optional<Hash> start = parent.replayStart();
+        if (start.isPresent() && !start.equals(replayedFrom)) {
+            replayedFrom = start;
+            replaying = true;
+            throw new UnusableSnapshotException(
+                    "too few known validators have signed it; a newer --certificate avoids this replay");
+        }
+        long now = network.timer().millis();
+        untrustedSinceMillis = Math.min(untrustedSinceMillis, now);
+        // The light client reads on its own thread, and may be a moment ahead or behind.
+        if (now - untrustedSinceMillis >= QUIET_MILLIS) {
+            throw new IllegalStateException("PARENT_UNTRUSTED: the gateway's newest checkpoint does not follow from a"
+                    + " trusted one; use another --gateway, or pass a newer --certificate from a trusted source");
+        }
+        return false;
     }
 
     private boolean isTurnToServe() {
@@ -204,8 +250,8 @@ public final class Certifier implements AutoCloseable {
     }
 
     /** Brings the logs to the newest checkpoint: by a download if that is far ahead, and by replay for the rest. */
-    private CheckpointValidator catchUp(Genesis genesis) {
-        CheckpointValidator read = examiner;
+    private Validation catchUp(Genesis genesis) {
+        Validation read = examiner;
         if (read == null || read.committee().isOver()) {
             long newest = NetworkLogs.await(network, network.committee())
                             .state()
@@ -213,7 +259,7 @@ public final class Certifier implements AutoCloseable {
                             .number()
                     - 1;
             read = restore(genesis);
-            if (snapshots.downloadIfBehind(genesis, newest - snapshots.savedNumber())) {
+            if (!replaying && snapshots.downloadIfBehind(genesis, newest - snapshots.savedNumber())) {
                 read = restore(genesis);
             }
         }
@@ -223,19 +269,21 @@ public final class Certifier implements AutoCloseable {
             if (thread.isShutdown()) {
                 throw new CancellationException("the certifier is closed");
             }
-            if (snapshots.downloadIfBehind(genesis, read.committee().waiting())) {
+            if (!replaying
+                    && snapshots.downloadIfBehind(genesis, read.committee().waiting())) {
                 read = restore(genesis);
             } else {
-                List<Certificate> taken = read.take(read.committee().next());
+                List<Certificate> taken = read.parent().take(read.committee().next());
                 read.committee().taken(taken.size());
-                snapshots.saveIfDue(genesis, taken, read.logs());
+                snapshots.saveIfDue(genesis, taken, read.validator().logs());
             }
             idleUntilMillis = 0;
         }
+        replaying = false;
         return read;
     }
 
-    private CheckpointValidator restore(Genesis genesis) {
+    private Validation restore(Genesis genesis) {
         examiner = null;
         SignatureScheme.hasten();
         var marks = new TimeMarks();
@@ -246,8 +294,10 @@ public final class Certifier implements AutoCloseable {
                 new EarlierMarks(new BackwardLog(network, found.state()), logs.certifiedLaws())));
         readUntilMillis = 0;
         sinceMillis = NetworkLogs.await(network, network.network()).nowMillis();
-        var restored =
+        var validator =
                 new CheckpointValidator(network, new FollowedCommittee(network, genesis, feed, marks, start), logs);
+        var guard = new SigningGuard(store.signingRecords(), genesis.networkId(), gateway);
+        var restored = new Validation(validator, new TrustedParent(validator, gateway, guard), guard);
         examiner = restored;
         return restored;
     }
@@ -268,7 +318,9 @@ public final class Certifier implements AutoCloseable {
         }
     }
 
-    private void act(SigningKey member, Genesis genesis, FollowedCommittee followed, CheckpointValidator read) {
+    private void act(SigningKey member, Genesis genesis, Validation current) {
+        FollowedCommittee followed = current.committee();
+        CheckpointValidator read = current.validator();
         CommitteeState state = followed.state();
         Identity who = member.identity();
         if (followed.isAhead() || !state.electorate().contains(who)) {
@@ -276,27 +328,30 @@ public final class Certifier implements AutoCloseable {
         }
         Optional<Candidate> open = state.certification().open();
         if (open.isEmpty()) {
-            propose(member, genesis, followed, read);
+            propose(member, genesis, current);
             return;
         }
         Candidate candidate = open.get();
         Hash id = candidate.certificate().id();
-        if (candidate.agreed()
+        boolean answered = candidate.agreed()
                 ? candidate.signatures().containsKey(who)
-                : candidate.opinions().containsKey(who)) {
+                : candidate.opinions().containsKey(who);
+        if (answered || !current.parent().isParentOf(candidate.certificate())) {
             return;
+        }
+        SigningGuard guard = current.guard();
+        CertifiedLogs.Checked checked = read.examine(candidate, () -> judged(read));
+        if (checked.broken().isPresent()) {
+            guard.withdrawApproval(id);
         }
         if (candidate.agreed()) {
-            // What it has approved it has examined, also if it was started again since.
-            Candidate.Opinion own = candidate.opinions().get(who);
-            if (own != null && own.broken().isEmpty()
-                    || read.examine(candidate, () -> judged(state)).part().isPresent()) {
+            // The batch may be lost after a restart. Only its own record, never the log, shows an earlier examination.
+            if (checked.part().isPresent() || guard.hasApproved(id)) {
+                guard.saveSignature(candidate.certificate(), followed.leaseEpoch());
                 submit(member, genesis, followed, signature(member, genesis, state, id));
             }
-            return;
-        }
-        CertifiedLogs.Checked checked = read.examine(candidate, () -> judged(state));
-        if (checked.part().isPresent() && read.approves(member)) {
+        } else if (checked.part().isPresent() && read.approves(member)) {
+            guard.saveApproval(candidate.certificate());
             submit(member, genesis, followed, new CommitteeCommand.Approve(id, candidate.objections()));
         } else if (checked.broken().isPresent()) {
             LOG.error(
@@ -321,18 +376,33 @@ public final class Certifier implements AutoCloseable {
                 && state.certification().open().isEmpty()
                 && !followed.isAhead()) {
             readUntilMillis = until;
-            read.logs().next(state.certification().number(), until, state.beacon(), judged(state));
+            read.logs().next(state.certification().number(), until, state.beacon(), judged(read));
         }
     }
 
     /** CERT-11: the logs that members on this machine were drawn to judge. */
-    private Predicate<ProcessId> judged(CommitteeState state) {
-        int judges = NetworkLogs.await(network, network.law()).count(Parameter.CERTIFICATE_JUDGES);
+    private Predicate<ProcessId> judged(CheckpointValidator read) {
+        Predicate<ProcessId> drawn = drawn(read.committee().state(), NetworkLogs.await(network, network.law()));
+        if (gateway.isOwnNode()) {
+            return drawn;
+        }
+        // A gateway could invent a beacon or validators that leave this machine nothing to replay.
+        ProcessState<?> certified = read.logs().certified(read.committee().id());
+        var state = (CommitteeState) certified.domain();
+        return members.get().stream().map(SigningKey::identity).anyMatch(state.electorate()::contains)
+                ? drawn.or(drawn(state, certified.law()))
+                : any -> true;
+    }
+
+    private Predicate<ProcessId> drawn(CommitteeState state, Law law) {
+        int judges = law.count(Parameter.CERTIFICATE_JUDGES);
         List<Identity> mine = members.get().stream().map(SigningKey::identity).toList();
         return process -> state.judges(process, judges).stream().anyMatch(mine::contains);
     }
 
-    private void propose(SigningKey member, Genesis genesis, FollowedCommittee followed, CheckpointValidator read) {
+    private void propose(SigningKey member, Genesis genesis, Validation current) {
+        FollowedCommittee followed = current.committee();
+        CheckpointValidator read = current.validator();
         CommitteeState state = followed.state();
         Law law = NetworkLogs.await(network, network.law());
         long now = NetworkLogs.await(network, network.network()).nowMillis();
@@ -351,7 +421,7 @@ public final class Certifier implements AutoCloseable {
             return;
         }
         long number = state.certification().number();
-        CertifiedLogs.Made made = read.logs().next(number, now, state.beacon(), judged(state));
+        CertifiedLogs.Made made = read.logs().next(number, now, state.beacon(), judged(read));
         readUntilMillis = now;
         ProcessId own = ProcessId.committee(genesis.networkId());
         boolean nothing = made.batch().logs().keySet().stream().allMatch(own::equals);
@@ -371,6 +441,7 @@ public final class Certifier implements AutoCloseable {
         Certificate next = CertifiedHeads.next(
                 read.logs().heads(), made.batch(), state.certification().parent(), blob);
         read.made(next, made);
+        current.guard().saveApproval(next);
         submit(member, genesis, followed, new CommitteeCommand.Propose(next, now));
     }
 
@@ -428,7 +499,7 @@ public final class Certifier implements AutoCloseable {
 
     /** The last certificate that this machine has followed the logs to. */
     public Optional<SignedCertificate> last() {
-        CheckpointValidator known = examiner;
+        Validation known = examiner;
         return known == null
                 ? Optional.empty()
                 : known.committee().state().certification().last();

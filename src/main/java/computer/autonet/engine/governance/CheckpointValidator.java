@@ -44,6 +44,13 @@ final class CheckpointValidator {
 
     private record Verdict(Hash certificate, boolean complete) {}
 
+    /**
+     * How many checkpoints were taken.
+     *
+     * @param checked whether this machine has examined or replayed them
+     */
+    record Taken(int count, boolean checked) {}
+
     private final NetworkClient network;
     private final FollowedCommittee committee;
     private final CertifiedLogs logs;
@@ -51,6 +58,9 @@ final class CheckpointValidator {
     private @Nullable Examined examined;
 
     private @Nullable Verdict verdict;
+
+    /** The checkpoint whose roots the logs are known to have. */
+    private @Nullable Certificate matched;
 
     CheckpointValidator(NetworkClient network, FollowedCommittee committee, CertifiedLogs logs) {
         this.network = network;
@@ -77,8 +87,20 @@ final class CheckpointValidator {
         verdict = new Verdict(certificate.id(), true);
     }
 
-    /** CERT-10: takes one or more of these certificates, reads each log once for all of them, and returns them. */
-    List<Certificate> take(List<SignedCertificate> certificates) {
+    boolean hasRootsOf(Certificate checkpoint) {
+        if (!checkpoint.equals(matched) && logs.heads().match(checkpoint)) {
+            matched = checkpoint;
+        }
+        return checkpoint.equals(matched);
+    }
+
+    /**
+     * CERT-10: takes one or more of these certificates, and reads each log once for all of them.
+     *
+     * @param replays whether to replay every log, instead of only following it
+     */
+    Taken take(List<SignedCertificate> certificates, boolean replays) {
+        matched = null;
         Examined known = examined;
         examined = null;
         Certificate first = certificates.get(0).certificate();
@@ -86,15 +108,14 @@ final class CheckpointValidator {
                 && known.certificate().equals(first.id())
                 && known.checked().part().isPresent()) {
             logs.take(known.batch(), known.checked().part().get());
-            return List.of(first);
+            matched = first;
+            return new Taken(1, true);
         }
-        return certificates.subList(0, follow(certificates)).stream()
-                .map(SignedCertificate::certificate)
-                .toList();
+        return follow(certificates, replays);
     }
 
-    /** Follows the leading certificates whose batches are lost, and then those that have one. Returns their number. */
-    private int follow(List<SignedCertificate> certificates) {
+    /** Follows the leading certificates whose batches are lost, and then those that have one. */
+    private Taken follow(List<SignedCertificate> certificates, boolean replays) {
         int lost = 0;
         int count = 0;
         Batch group = null;
@@ -110,14 +131,16 @@ final class CheckpointValidator {
             }
             count++;
         }
-        logs.follow(
-                lost == 0 && group != null
-                        ? group
-                        : bridge(
-                                certificates.get(lost - 1),
-                                group,
-                                certificates.get(count - 1).certificate()));
-        return count;
+        Batch all = lost == 0 && group != null
+                ? group
+                : bridge(
+                        certificates.get(lost - 1),
+                        group,
+                        certificates.get(count - 1).certificate());
+        Optional<CertifiedLogs.Part> replayed =
+                replays ? logs.check(all, any -> true).part() : Optional.empty();
+        replayed.ifPresentOrElse(part -> logs.take(all, part), () -> logs.follow(all));
+        return new Taken(count, replayed.isPresent());
     }
 
     /** SYNC-05: replaces lost batches by all entries up to their time. Later batches correct that guess, and the roots prove it. */

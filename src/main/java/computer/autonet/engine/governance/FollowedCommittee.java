@@ -124,8 +124,17 @@ final class FollowedCommittee {
         return forked;
     }
 
+    ProcessId id() {
+        return replica.process().id();
+    }
+
     CommitteeState state() {
         return (CommitteeState) replica.state();
+    }
+
+    /** The lease epoch of the log's last entry. */
+    long leaseEpoch() {
+        return replica.process().epoch();
     }
 
     /** The newest; before the first, one of no time and no entries. */

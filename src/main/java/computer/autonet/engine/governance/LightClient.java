@@ -93,6 +93,8 @@ final class LightClient {
     private final Optional<Hash> known;
     private final TreeMap<Long, Seen> log = new TreeMap<>();
     private Hash last = Certificate.NO_PARENT;
+    private long lastNumber;
+    private @Nullable Certificate newestTrusted;
     private @Nullable Stakes trusted;
     private Set<Bytes> validators = Set.of();
     private Optional<Problem> problem = Optional.empty();
@@ -148,13 +150,14 @@ final class LightClient {
             return fail(name + " does not follow the one before", false);
         }
         last = made.certificate().id();
+        lastNumber = made.certificate().number();
         if (made.signatures().isEmpty() || !state.isSigned(made)) {
             return fail(name + " lacks the signatures of two thirds of the validators' stake", false);
         }
         Stakes before = trusted;
         if (before == null) {
             if (known.map(last::equals).orElse(recent)) {
-                return Standing.TRUSTED;
+                return trust(made);
             }
             return recent
                     ? fail("its history lacks checkpoint " + known.orElseThrow() + ", which was seen earlier", true)
@@ -164,11 +167,28 @@ final class LightClient {
             return Standing.USELESS;
         }
         if (before.vouchFor(made)) {
-            return Standing.TRUSTED;
+            return trust(made);
         }
         // Also where nobody is left of the known committee: a forger would keep them listed, so a stop would hit only
         // the honest.
         return recent ? Standing.UNPROVEN : Standing.USELESS;
+    }
+
+    private Standing trust(SignedCertificate made) {
+        newestTrusted = made.certificate();
+        return Standing.TRUSTED;
+    }
+
+    TrustAnchor anchor() {
+        if (newestTrusted == null) {
+            return known.isEmpty() ? TrustAnchor.ANY : TrustAnchor.NONE;
+        }
+        Stakes stakes = trusted;
+        return new TrustAnchor(
+                newestTrusted.number(),
+                newestTrusted.id(),
+                made -> stakes != null && stakes.vouchFor(made),
+                lastNumber);
     }
 
     /**

@@ -22,6 +22,9 @@ public interface SnapshotStore extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** The signing records beside this store. They cannot be recomputed, so {@link #clear} keeps them. */
+    SigningStore signingRecords();
+
     /** Deletes all rows, also from a damaged store. */
     void clear();
 

@@ -47,7 +47,8 @@ final class WorkerProgram {
                 (who, role, event) -> machine.heard(event));
         certifier = new Certifier(
                         client, engine::members, () -> true, machine.disk().snapshots())
-                .sharing(engine.committee());
+                .sharing(engine.committee())
+                .trusting(past, Optional.empty());
         var jobs = List.of(new ParticipantConfig(machine.role, machine.name, Stake.USUAL, Optional.empty()));
         Console console = console(machine);
         var work = new ProjectWork(client, engine, machine, jobs, clock, console);

@@ -378,8 +378,9 @@ class CertifierTest extends ThreeMembers {
                 .batch()
                 .hash();
         byte[] proposed = network.blob(batch);
+        var disk = new MemorySnapshot();
         turns(
-                byHand(client, members.get(1)),
+                byHand(client, disk, members.get(1)),
                 "an opinion",
                 () -> opinionOf(members.get(1)).isPresent());
         Patience.await("it stores the batch", 15, () -> network.blob(batch) != proposed);
@@ -387,7 +388,7 @@ class CertifierTest extends ThreeMembers {
         get(client.submit(members.get(2), committee, new CommitteeCommand.Approve(id, 0)));
         network.forget(batch);
         turns(
-                byHand(client, members.get(1), members.get(2)),
+                byHand(client, disk, members.get(1), members.get(2)),
                 "signatures",
                 () -> state().certification().last().isPresent());
     }

@@ -67,6 +67,10 @@ class StateSyncTest {
         network.grow(LONG_HISTORY + 10);
     }
 
+    private static SnapshotDatabase database(Path folder) {
+        return new SnapshotDatabase(folder.resolve("certified"));
+    }
+
     private boolean downloads(MeteredGateway gateway, SnapshotStore into) {
         return new SnapshotDownload(gateway.client(), network.kernels.genesis, into).run();
     }
@@ -135,9 +139,9 @@ class StateSyncTest {
 
     @Test
     void sync01ANewValidatorSignsWithoutReplayAndThenRestartsAndServesFromItsOwnDisk(@TempDir Path folder) {
-        assertSignsWithoutReplay(network.gateway(network.disk), new SnapshotDatabase(folder));
-        assertSignsWithoutReplay(network.gateway(), new SnapshotDatabase(folder));
-        try (var second = new SnapshotDatabase(folder)) {
+        assertSignsWithoutReplay(network.gateway(network.disk), database(folder));
+        assertSignsWithoutReplay(network.gateway(), database(folder));
+        try (var second = database(folder)) {
             assertSignsWithoutReplay(network.gateway(second), new MemorySnapshot());
         }
     }
@@ -206,19 +210,19 @@ class StateSyncTest {
 
     @Test
     void cert19ADatabaseWhoseFilesAreDamagedIsReplaced(@TempDir Path folder) throws IOException {
-        network.bytesToSign(network.gateway(network.disk), new SnapshotDatabase(folder));
-        Files.writeString(folder.resolve("rows/CURRENT"), "damaged");
-        assertSignsWithoutReplay(network.gateway(network.disk), new SnapshotDatabase(folder));
-        assertSignsWithoutReplay(network.gateway(), new SnapshotDatabase(folder));
+        network.bytesToSign(network.gateway(network.disk), database(folder));
+        Files.writeString(folder.resolve("certified/rows/CURRENT"), "damaged");
+        assertSignsWithoutReplay(network.gateway(network.disk), database(folder));
+        assertSignsWithoutReplay(network.gateway(), database(folder));
     }
 
     @Test
     void cert19ASecondProgramWithTheSameFolderCertifiesAndLeavesItAlone(@TempDir Path folder) {
-        try (var first = new SnapshotDatabase(folder)) {
+        try (var first = database(folder)) {
             first.write(early.rows());
-            network.bytesToSign(network.gateway(), new SnapshotDatabase(folder));
+            network.bytesToSign(network.gateway(), database(folder));
         }
-        try (var reopened = new SnapshotDatabase(folder)) {
+        try (var reopened = database(folder)) {
             assertThat(committed(reopened)).isEqualTo(committed(early));
         }
     }
@@ -239,10 +243,10 @@ class StateSyncTest {
     @Test
     void cert19TheFileOfAnEarlierReleaseIsImportedOnce(@TempDir Path folder) throws IOException {
         Path file = Files.write(folder.resolve("certified.snapshot"), asLegacyFile(network.disk));
-        assertSignsWithoutReplay(network.gateway(), new SnapshotDatabase(folder.resolve("certified")));
+        assertSignsWithoutReplay(network.gateway(), database(folder));
         assertThat(file).as("kept for a rollback").exists();
         Files.writeString(file, "not read again");
-        assertSignsWithoutReplay(network.gateway(), new SnapshotDatabase(folder.resolve("certified")));
+        assertSignsWithoutReplay(network.gateway(), database(folder));
     }
 
     @Test
