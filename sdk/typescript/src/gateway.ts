@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { SecureContextOptions } from "node:tls";
-import { create, type DescMessage, fromBinary, type MessageShape } from "@bufbuild/protobuf";
+import { create, type DescMessage, fromBinary, type MessageInitShape, type MessageShape } from "@bufbuild/protobuf";
 import { type Client, Code, ConnectError, createClient } from "@connectrpc/connect";
 import { createGrpcTransport, type Http2SessionManager } from "@connectrpc/connect-node";
 import { AutonetError, isTransient, parseError } from "./errors.js";
-import { GatewayService, GetNetworkResponseSchema } from "./generated/autonet/v1/gateway_pb.js";
+import { GatewayService, GetNetworkResponseSchema, type ReadEntriesRequestSchema } from "./generated/autonet/v1/gateway_pb.js";
 import { type Entry, EntryEventsSchema, EntrySchema } from "./generated/autonet/v1/journal_pb.js";
 import { type ProcessId, ProcessIdSchema } from "./generated/autonet/v1/process_id_pb.js";
 import { parseHash } from "./ids.js";
@@ -109,6 +109,15 @@ export class Gateway {
         await this.#backOff(converted(error), failures);
       }
     }
+  }
+
+  /** One page of a log, as it is stored. */
+  readEntries(request: MessageInitShape<typeof ReadEntriesRequestSchema>): Promise<Uint8Array[]> {
+    return this.call(async (api, signal) => {
+      const entries: Uint8Array[] = [];
+      for await (const { entry } of api.readEntries(request, { signal })) entries.push(entry);
+      return entries;
+    });
   }
 
   /** Yields each entry once and in order, also across lost connections, until the signal aborts. */

@@ -8,6 +8,7 @@ import { AccountCommand_LockSchema } from "./generated/autonet/v1/account_pb.js"
 import { type Entry, EntryEventsSchema, EntryInputSchema } from "./generated/autonet/v1/journal_pb.js";
 import * as proto from "./generated/autonet/v1/market_pb.js";
 import { parseHash, sha256, toHex, withKind } from "./ids.js";
+import { Intent } from "./intent.js";
 import { Project } from "./projects.js";
 import { isSignedKey } from "./signed-keys.js";
 import { encodeCommand } from "./signer.js";
@@ -125,9 +126,10 @@ export class Tab {
     const units = inputs?.length ?? plaintext.length + CHAT_TEMPLATE_TOKENS + (request.max_tokens ?? DEFAULT_MAX_TOKENS);
     const { state } = await readMarket(this.#client, this.market);
     const failed: Uint8Array[] = [];
+    const intent = new Intent();
     let failure: AutonetError | undefined;
     for (const offer of await this.#ranked(state, maxPrice, providers)) {
-      const outcome = await this.#attempt(offer, plaintext, units, Number(state.terms!.answerMillis));
+      const outcome = await this.#attempt(offer, plaintext, units, Number(state.terms!.answerMillis), intent);
       if (!(outcome instanceof AutonetError)) {
         // The request was valid, so those that failed it are unreliable.
         failed.forEach((provider) => this.#avoid(provider));
@@ -165,7 +167,13 @@ export class Tab {
   }
 
   /** Returns the failures that cost nothing, and throws all others. */
-  async #attempt(offer: Offer, plaintext: Buffer, units: number, answerMs: number): Promise<PaidAnswer | AutonetError> {
+  async #attempt(
+    offer: Offer,
+    plaintext: Buffer,
+    units: number,
+    answerMs: number,
+    intent: Intent,
+  ): Promise<PaidAnswer | AutonetError> {
     const { gateway, signer } = this.#client;
     const listing = `${toHex(offer.provider)}:${toHex(offer.key)}`;
     if (!this.#signedKeys.has(listing) && !(await isSignedKey(this.#client, this.market, offer.provider, offer.key))) {
@@ -182,7 +190,7 @@ export class Tab {
     const ask = { tab: this.number, provider, round, price, units, envelope, hint, saltHash, input };
     let request: bigint;
     try {
-      request = (await this.#client.submit(this.market, proto.MarketCommand_AskSchema, ask)).slot;
+      request = (await signer.submit(this.market, encodeCommand(proto.MarketCommand_AskSchema, ask), intent)).slot;
     } catch (error) {
       if (hasCode(error, MARKET_REFUSALS)) return error;
       throw error;

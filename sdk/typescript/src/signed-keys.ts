@@ -33,11 +33,7 @@ async function* signedCommands<D extends DescMessage>(
   const process = gateway.parseProcess(log);
   const required = Object.entries({ "Data-Protocol": "autonet", Action: schema.name, Network: networkId });
   for (let fromSlot = 0n; ; ) {
-    const page = await gateway.call(async (api, signal) => {
-      const entries: Uint8Array[] = [];
-      for await (const { entry } of api.readEntries({ process, fromSlot, ...PAGE }, { signal })) entries.push(entry);
-      return entries;
-    });
+    const page = await gateway.readEntries({ process, fromSlot, ...PAGE });
     if (page.length === 0) return;
     for (const entry of page) {
       const { variant } = fromBinary(EntryInputSchema, fromBinary(EntrySchema, entry).input);

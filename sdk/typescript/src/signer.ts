@@ -1,15 +1,19 @@
 import { randomBytes } from "node:crypto";
 import { create, type DescMessage, type MessageInitShape, toBinary } from "@bufbuild/protobuf";
-import { signItem } from "./ans104.js";
+import { itemId, signItem } from "./ans104.js";
 import { AutonetError, hasCode, isTransient } from "./errors.js";
 import type { Gateway } from "./gateway.js";
 import type { Receipt } from "./generated/autonet/v1/gateway_pb.js";
+import type { ProcessId } from "./generated/autonet/v1/process_id_pb.js";
 import { parseHash, toHex } from "./ids.js";
+import { Intent } from "./intent.js";
 import type { Key } from "./keys.js";
 
 const LIFETIME_MILLIS = 300_000n;
 const MAX_SIGNINGS = 10;
-const STALE_CODES = ["NONCE_USED", "NONCE_GAP", "EXPIRED", "EXPIRES_TOO_LATE"];
+const REMEMBERED_FAILURES = 256;
+const NONCE_CODES = ["NONCE_USED", "NONCE_GAP"];
+const STALE_CODES = [...NONCE_CODES, "EXPIRED", "EXPIRES_TOO_LATE"];
 const OVERLOAD_CODES = ["FULL", "TOO_MANY_REQUESTS"];
 
 export interface Command {
@@ -25,6 +29,8 @@ export function encodeCommand<D extends DescMessage>(schema: D, fields: MessageI
 export class Signer {
   readonly key: Key;
   readonly #gateway: Gateway;
+  /** Ids of messages without a receipt. The gateway has their signatures, so these prove no collision. */
+  readonly #failed: string[] = [];
   #previous: Promise<unknown> = Promise.resolve();
 
   constructor(gateway: Gateway, key: Key) {
@@ -47,23 +53,53 @@ export class Signer {
     return signItem(this.key, command.body, Object.entries(tags), parseHash(digits), randomBytes(32));
   }
 
-  submit(process: string, command: Command): Promise<Receipt> {
-    const receipt = this.#previous.then(() => this.#submitWithNextNonce(process, command));
+  /** Pass the `intent` of a refused command if this one replaces it. */
+  submit(process: string, command: Command, intent: Intent = new Intent()): Promise<Receipt> {
+    const receipt = this.#previous.then(() => this.#submitOnce(process, command, intent));
     this.#previous = receipt.catch(() => undefined);
     return receipt;
   }
 
-  async #submitWithNextNonce(process: string, command: Command): Promise<Receipt> {
-    const request = { process: this.#gateway.parseProcess(process), sender: parseHash(this.key.address) };
-    for (let signings = 1; ; signings++) {
-      const { nextNonce } = await this.#gateway.call((api) => api.getNonce(request));
+  async #submitOnce(process: string, command: Command, intent: Intent): Promise<Receipt> {
+    const target = this.#gateway.parseProcess(process);
+    for (let signings = 1; signings <= MAX_SIGNINGS; signings++) {
+      if (intent.ids.size === 0 || (await this.#hasLostNonce(target, intent))) {
+        intent.ids.clear();
+        intent.nonce = await this.#nextNonce(target);
+        intent.beganMillis = Date.now();
+      }
+      const item = this.sign(process, command, intent.nonce);
+      const id = toHex(itemId(item));
+      intent.ids.add(id);
+      intent.signedMillis = Math.max(intent.signedMillis, Number(this.#gateway.nowMillis()));
       try {
-        return await this.submitItem(this.sign(process, command, nextNonce));
+        const receipt = await this.submitItem(item);
+        intent.ids.clear();
+        return receipt;
       } catch (error) {
-        if (!hasCode(error, STALE_CODES) || signings === MAX_SIGNINGS) throw error;
-        await this.#gateway.synchronize();
+        if (this.#failed.push(id) > REMEMBERED_FAILURES) this.#failed.shift();
+        if (!hasCode(error, signings < MAX_SIGNINGS ? STALE_CODES : NONCE_CODES)) throw error;
       }
     }
+    throw outcomeUnknown();
+  }
+
+  async #nextNonce(process: ProcessId): Promise<bigint> {
+    return (await this.#gateway.call((api) => api.getNonce({ process, sender: parseHash(this.key.address) }))).nextNonce;
+  }
+
+  /** True if another message has used the nonce, false if it can be signed again; throws if neither is known. */
+  async #hasLostNonce(process: ProcessId, intent: Intent): Promise<boolean> {
+    try {
+      await this.#gateway.synchronize();
+      const used = (await this.#nextNonce(process)) > intent.nonce;
+      const known = !used || (await intent.isOvertaken(this.#gateway, process, parseHash(this.key.address), this.#failed));
+      // PROC-18: a later message could outlive the process's memory of the nonce.
+      if (known && Date.now() - intent.beganMillis < LIFETIME_MILLIS) return used;
+    } catch (cause) {
+      throw outcomeUnknown(cause);
+    }
+    throw outcomeUnknown();
   }
 
   /** Retries with the same bytes, to which a node that has applied them returns the first receipt. */
@@ -77,8 +113,12 @@ export class Signer {
       return receipt!;
     } catch (cause) {
       if (!unanswered || !(isTransient(cause) || hasCode(cause, STALE_CODES))) throw cause;
-      const detail = "the command may have been applied; read the log before sending it again";
-      throw new AutonetError("OUTCOME_UNKNOWN", detail, { cause });
+      throw outcomeUnknown(cause);
     }
   }
+}
+
+function outcomeUnknown(cause?: unknown): AutonetError {
+  const detail = "the command may have been applied; read the log before sending it again";
+  return new AutonetError("OUTCOME_UNKNOWN", detail, { cause });
 }

@@ -77,6 +77,37 @@ test("Network: a lost receipt does not pay twice", async (t) => {
   assert.equal(await nonce(), before + 2n);
 });
 
+/** The gateway drops the first messages, passes the others on, and refuses all. Returns the hidden receipts. */
+function refuse(client, code, dropped = 0) {
+  const [submit, receipts] = [client.signer.submitItem.bind(client.signer), []];
+  client.signer.submitItem = async (item) => {
+    if (dropped-- <= 0) receipts.push(await submit(item));
+    throw new AutonetError(code, "refused");
+  };
+  return receipts;
+}
+
+test("Network: a false refusal does not pay twice", async (t) => {
+  for (const code of ["NONCE_USED", "NONCE_GAP", "EXPIRED", "EXPIRES_TOO_LATE"]) {
+    const client = await connect(t);
+    const receipts = refuse(client, code, 1);
+    await assert.rejects(client.transfer(other, atn("1")), { code: "OUTCOME_UNKNOWN" });
+    assert.equal(receipts.length, 1);
+  }
+});
+
+test("Network: a collision needs the other signed message", async (t) => {
+  const [client, second, rivals] = [await connect(t), await connect(t), [true, false, true]];
+  const submit = client.signer.submitItem.bind(client.signer);
+  client.signer.submitItem = async (item) => {
+    if (rivals.shift()) await second.transfer(other, atn("1"));
+    return submit(item);
+  };
+  await client.transfer(other, atn("1"));
+  client.gateway.readEntries = async () => [];
+  await assert.rejects(client.transfer(other, atn("1")), { code: "OUTCOME_UNKNOWN" });
+});
+
 test("Network: a watch resumes after its connection is cut", async (t) => {
   const sockets = [];
   const cut = () => sockets.forEach((socket) => socket.destroy());
@@ -149,6 +180,14 @@ async function buyer(client) {
 test("Failover: a provider that declined is avoided", async (t) => {
   const cost = await buyer(await connect(t));
   assert.equal((await cost(1)) + (await cost(2)), 3n * atn(env.PRICE));
+});
+
+test("Failover: a false refusal does not buy from the next provider", async (t) => {
+  const client = await connect(t);
+  const cost = await buyer(client);
+  const receipts = refuse(client, "NO_CAPACITY");
+  await assert.rejects(cost(1), { code: "OUTCOME_UNKNOWN" });
+  assert.equal(receipts.length, 1);
 });
 
 test("Failover: a malformed answer is not bought again", async (t) => {

@@ -14,6 +14,7 @@ from .encryption import Part, SealedRequest
 from .errors import AutonetError, parse_error
 from .gateway import LogEntry
 from .ids import parse_hash, sha256, with_kind
+from .intent import Intent
 from .projects import Project
 from .signed_keys import is_signed_key
 from .v1 import gateway_pb2 as api
@@ -112,9 +113,10 @@ class Tab:
         tokens = len(plaintext) + CHAT_TEMPLATE_TOKENS + request.get("max_tokens", DEFAULT_MAX_TOKENS)
         _, state = _read_market(self._client, self.market)
         failures: dict[bytes, AutonetError] = {}
+        intent = Intent()
         for provider in self._ranked(state, max_price, providers):
             outcome = self._attempt(
-                provider, plaintext, len(inputs[0]) if inputs else tokens, state.terms.answer_millis
+                provider, plaintext, len(inputs[0]) if inputs else tokens, state.terms.answer_millis, intent
             )
             if isinstance(outcome, PaidAnswer):
                 # The request was valid, so those that failed it are unreliable.
@@ -151,7 +153,7 @@ class Tab:
         return [row for row in usable if row.value.offer.round == best]
 
     def _attempt(
-        self, provider: MarketState.ProvidersPair, plaintext: bytes, units: int, answer_millis: int
+        self, provider: MarketState.ProvidersPair, plaintext: bytes, units: int, answer_millis: int, intent: Intent
     ) -> PaidAnswer | AutonetError:
         """Returns the failures that cost nothing, and raises all others."""
         offer = provider.value.offer
@@ -173,7 +175,7 @@ class Tab:
             input=sealed.input,
         )
         try:
-            number = self._client.submit(self.market, ask).slot
+            number = self._client.signer.submit(self.market, ask, intent).slot
         except AutonetError as error:
             if error.code not in MARKET_REFUSALS:
                 raise

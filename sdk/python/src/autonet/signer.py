@@ -2,19 +2,24 @@
 
 import os
 import threading
+import time
+from collections import deque
 
-from google.protobuf.message import Message
+from google.protobuf.message import DecodeError, Message
 
-from .ans104 import sign_item
+from .ans104 import item_id, sign_item
 from .errors import AutonetError
 from .gateway import Gateway
 from .ids import parse_hash
+from .intent import Intent
 from .keys import Key
 from .v1 import gateway_pb2 as api
 
 LIFETIME_MILLIS = 300_000
 MAX_SIGNINGS = 10
-STALE_CODES = {"NONCE_USED", "NONCE_GAP", "EXPIRED", "EXPIRES_TOO_LATE"}
+REMEMBERED_FAILURES = 256
+NONCE_CODES = {"NONCE_USED", "NONCE_GAP"}
+STALE_CODES = {*NONCE_CODES, "EXPIRED", "EXPIRES_TOO_LATE"}
 OVERLOAD_CODES = {"FULL", "TOO_MANY_REQUESTS"}
 
 
@@ -25,6 +30,8 @@ class Signer:
         self.key = key
         self._gateway = gateway
         self._lock = threading.Lock()
+        # Ids of messages without a receipt. The gateway has their signatures, so these prove no collision.
+        self._failed: deque[bytes] = deque(maxlen=REMEMBERED_FAILURES)
 
     def sign(self, process: str, command: Message, nonce: int) -> bytes:
         kind, _, digits = process.partition(":")
@@ -40,22 +47,42 @@ class Signer:
         # The anchor keeps equal commands from two holders of the key from counting as one.
         return sign_item(self.key, command.SerializeToString(), list(tags.items()), parse_hash(digits), os.urandom(32))
 
-    def submit(self, process: str, command: Message) -> api.Receipt:
+    def submit(self, process: str, command: Message, intent: Intent | None = None) -> api.Receipt:
+        """Pass the `intent` of a refused command if this one replaces it."""
         request = api.GetNonceRequest(process=self._gateway.parse_process(process), sender=parse_hash(self.key.address))
-
-        def attempt() -> api.Receipt:
-            nonce = self._gateway.call(request, api.GetNonceResponse).next_nonce
-            return self.submit_item(self.sign(process, command, nonce))
-
+        intent = intent or Intent()
         with self._lock:
-            for _ in range(MAX_SIGNINGS - 1):
+            for signings in range(1, MAX_SIGNINGS + 1):
+                if not intent.ids or self._has_lost_nonce(request, intent):
+                    intent.ids.clear()
+                    intent.nonce = self._gateway.call(request, api.GetNonceResponse).next_nonce
+                    intent.began_seconds = time.time()
+                item = self.sign(process, command, intent.nonce)
+                intent.ids.add(item_id(item))
+                intent.signed_millis = max(intent.signed_millis, self._gateway.now_millis())
                 try:
-                    return attempt()
+                    receipt = self.submit_item(item)
                 except AutonetError as error:
-                    if error.code not in STALE_CODES:
+                    self._failed.append(item_id(item))
+                    if error.code not in (STALE_CODES if signings < MAX_SIGNINGS else NONCE_CODES):
                         raise
-                    self._gateway.synchronize_clock()
-            return attempt()
+                else:
+                    intent.ids.clear()
+                    return receipt
+            raise _outcome_unknown()
+
+    def _has_lost_nonce(self, request: api.GetNonceRequest, intent: Intent) -> bool:
+        """True if another message has used the nonce, False if it can be signed again; raises if neither is known."""
+        try:
+            self._gateway.synchronize_clock()
+            used = self._gateway.call(request, api.GetNonceResponse).next_nonce > intent.nonce
+            known = not used or intent.is_overtaken(self._gateway, request, self._failed)
+        except (AutonetError, DecodeError) as error:
+            raise _outcome_unknown() from error
+        # PROC-18: a later message could outlive the process's memory of the nonce.
+        if not known or (time.time() - intent.began_seconds) * 1000 >= LIFETIME_MILLIS:
+            raise _outcome_unknown()
+        return used
 
     def submit_item(self, item: bytes) -> api.Receipt:
         """Retries with the same bytes, to which a node that has applied them returns the first receipt."""
@@ -73,7 +100,9 @@ class Signer:
             return self._gateway.retry(attempt)
         except AutonetError as error:
             if unanswered and (error.transient or error.code in STALE_CODES):
-                raise AutonetError(
-                    "OUTCOME_UNKNOWN", "the command may have been applied; read the log before sending it again"
-                ) from error
+                raise _outcome_unknown() from error
             raise
+
+
+def _outcome_unknown() -> AutonetError:
+    return AutonetError("OUTCOME_UNKNOWN", "the command may have been applied; read the log before sending it again")

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Intent;
 import computer.autonet.client.RefusedException;
 import computer.autonet.codec.Ids;
 import computer.autonet.ml.inference.MarketJson;
@@ -26,8 +27,11 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,7 +39,7 @@ import java.util.function.Supplier;
 
 /**
  * The write-ahead record of one request that spends money. Each step's signed message is on disk before it is sent. A retry
- * resends those bytes, which a process applies once (PROC-06), and signs anew only if they can never be applied.
+ * resends those bytes, which a process applies once (PROC-06), and after a refusal continues with their nonce (WORK-01).
  */
 public final class PaidRequest {
     /** Longer than a provider usually has for an answer. */
@@ -47,6 +51,9 @@ public final class PaidRequest {
     private final Session session;
     private final Path file;
     private final ObjectNode saved;
+
+    /** The steps whose saved message this call has found in the log. Any other must keep its nonce. */
+    private final Set<String> logged = new HashSet<>();
 
     private PaidRequest(ActingAgent agent, Path file, ObjectNode saved) {
         this.agent = agent;
@@ -90,7 +97,11 @@ public final class PaidRequest {
         if (MarketJson.read(Bytes.of(Files.readAllBytes(file))) instanceof ObjectNode saved) {
             return saved;
         }
-        throw new UserError(
+        throw damaged(file);
+    }
+
+    private static UserError damaged(Path file) {
+        return new UserError(
                 "OUTCOME_UNKNOWN", file + " is damaged", "check the id's payments before you use a new request_id");
     }
 
@@ -125,6 +136,7 @@ public final class PaidRequest {
     /** Saves each message that {@code work} signs. It may sign another only after the previous one has cost nothing. */
     <T> T recording(String step, ProcessId target, Supplier<T> work) {
         long unused = firstSlot(target);
+        session.client().resume(agent.key(), target, logged.contains(step) ? List.of() : attempts(step));
         var open = new AtomicBoolean(true);
         session.client().beforeSending(message -> record(step, message, open));
         try {
@@ -143,14 +155,42 @@ public final class PaidRequest {
         if (!open.get()) {
             throw new CancellationException();
         }
-        saved.putObject(step)
+        logged.remove(step);
+        List<Intent.Attempt> before = attempts(step);
+        ObjectNode earlier = saved.putObject(step)
                 .put("id", message.id().toHex())
-                .put("message", message.raw().toHex());
+                .put("message", message.raw().toHex())
+                .putObject("earlier");
+        before.stream()
+                .filter(attempt -> attempt.nonce() == message.nonce())
+                .forEach(attempt -> earlier.put(attempt.id().toHex(), attempt.expiresMillis()));
         save();
     }
 
-    /** Completes the step's saved message. Empty if there is none, or if it was not applied and never can be. */
+    /** The step's saved message, and the earlier ones with its nonce. */
+    private List<Intent.Attempt> attempts(String step) {
+        JsonNode sent = saved.get(step);
+        if (sent == null) {
+            return List.of();
+        }
+        if (!(Message.read(Bytes.ofHex(sent.required("message").asText()).toArray()) instanceof Message last)) {
+            throw damaged(file);
+        }
+        var attempts = new ArrayList<>(List.of(Intent.Attempt.of(last)));
+        for (var earlier : sent.path("earlier").properties()) {
+            attempts.add(new Intent.Attempt(Hash.ofHex(earlier.getKey()), last.nonce(), earlier.getValue().asLong()));
+        }
+        return attempts;
+    }
+
+    /** Completes the step's saved message. Empty if there is none, or if the gateway refuses it and shows no entry for it. */
     Optional<Draft> applied(String step, ProcessId target) {
+        Optional<Draft> entry = resend(step, target);
+        entry.ifPresent(found -> logged.add(step));
+        return entry;
+    }
+
+    private Optional<Draft> resend(String step, ProcessId target) {
         JsonNode sent = saved.get(step);
         if (sent == null) {
             return Optional.empty();
@@ -168,12 +208,12 @@ public final class PaidRequest {
             }
         }
         // Receipts are not kept for ever, but the log is.
-        Hash id = Hash.ofHex(sent.required("id").asText());
+        List<Hash> ids = attempts(step).stream().map(Intent.Attempt::id).toList();
         long from = firstSlot(target);
         var found = new CompletableFuture<Optional<Draft>>();
         session.await(session.client().entries(target, () -> from, entry -> {
             if (entry.draft().input() instanceof Input.Signed signed
-                    && signed.id().equals(id)) {
+                    && ids.contains(signed.id())) {
                 found.complete(Optional.of(entry.draft()));
             }
         }));

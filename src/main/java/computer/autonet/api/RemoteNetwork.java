@@ -1,5 +1,6 @@
 package computer.autonet.api;
 
+import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.client.RemoteGateway;
 import computer.autonet.support.UserError;
@@ -8,6 +9,7 @@ import computer.autonet.terminal.GrpcConnector;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** How to reach a network's gateway. Implement it for mutual TLS, or to choose among several gateways. */
 public interface RemoteNetwork {
@@ -47,6 +49,11 @@ public interface RemoteNetwork {
 
     /** The address of the latest connection, for error messages. */
     HostPort address();
+
+    /** A trusted checkpoint's id. With it, a payment is signed with a new nonce only on a checkpoint's evidence. */
+    default Optional<Hash> checkpoint() {
+        return Optional.empty();
+    }
 
     /** How long one request may take. */
     default Duration timeout() {

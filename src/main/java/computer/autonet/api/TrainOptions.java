@@ -389,7 +389,9 @@ public final class TrainOptions {
         Objects.requireNonNull(network);
         return with(TrainOption.GATEWAY, () -> {
             RemoteGateway gateway = network.connect();
-            return new Session(gateway, network.address(), network.timeout(), gateway::close);
+            var session = new Session(gateway, network.address(), network.timeout(), gateway::close);
+            network.checkpoint().ifPresent(session.client()::trustCheckpoint);
+            return session;
         });
     }
 

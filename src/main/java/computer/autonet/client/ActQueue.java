@@ -3,26 +3,39 @@ package computer.autonet.client;
 import com.google.protobuf.UnsafeByteOperations;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
+import computer.autonet.base.LruMap;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.MessageCodec;
+import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.message.Message;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
+import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Receipt;
 import computer.autonet.v1.GetNonceRequest;
 import computer.autonet.v1.GetNonceResponse;
 import computer.autonet.v1.SubmitRequest;
 import computer.autonet.v1.SubmitResponse;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/** The acts of one sender for one process, sent one after the other, because nonces leave no gaps. */
+/**
+ * The acts of one sender for one process, sent one after the other, because nonces leave no gaps.
+ *
+ * <p>A gateway can apply a message and report a refusal. So a command keeps its nonce until there is evidence that another message has
+ * used it (WORK-01).
+ */
 final class ActQueue {
     /** Acts that wait for those before them; more shows that the caller does not wait for answers. */
     private static final int MAX_WAITING = 64;
@@ -36,6 +49,12 @@ final class ActQueue {
     /** A receipt omits the outbox index of a created process. The search for it ends here, far beyond any real outbox. */
     private static final int MAX_OUTBOX = 1 << 16;
 
+    /** Messages of one intent with one nonce. None may be forgotten, or it could pass for another program's. */
+    private static final int MAX_ATTEMPTS = 1_024;
+
+    /** Outcomes of earlier commands; several times as many as can be queued. */
+    private static final int REMEMBERED = 256;
+
     private final GatewayApi gateway;
     private final NetworkClient network;
     private final SigningKey key;
@@ -44,6 +63,13 @@ final class ActQueue {
     private CompletableFuture<?> last = CompletableFuture.completedFuture(null);
     private int waiting;
     private volatile long nextNonce;
+    private List<Intent.Attempt> resumed = List.of();
+
+    /** Messages without a receipt. The gateway has their signatures, so these prove no collision. */
+    private final Set<Hash> failed = Collections.newSetFromMap(new LruMap<>(REMEMBERED));
+
+    /** Nonces whose latest message got a receipt. Like {@link #failed}, only used by the command whose turn it is. */
+    private final Set<Long> acknowledged = Collections.newSetFromMap(new LruMap<>(REMEMBERED));
 
     ActQueue(GatewayApi gateway, NetworkClient network, SigningKey key, ProcessId target) {
         this.gateway = gateway;
@@ -56,14 +82,20 @@ final class ActQueue {
         return waiting == 0;
     }
 
-    synchronized CompletionStage<Receipt> submit(Command command) {
+    synchronized void resume(List<Intent.Attempt> attempts) {
+        resumed = List.copyOf(attempts);
+    }
+
+    synchronized CompletionStage<Receipt> submit(Command command, Intent intent) {
         if (waiting >= MAX_WAITING) {
             return CompletableFuture.failedFuture(new RejectedExecutionException(
                     MAX_WAITING + " commands for " + target.brief() + " are already queued: wait for their answers"));
         }
-        waiting++;
+        boolean queued = waiting++ > 0;
+        List<Intent.Attempt> earlier = resumed;
+        resumed = List.of();
         CompletableFuture<Receipt> mine = last.handle((value, failure) -> value)
-                .thenCompose(ignored -> sign(command, 1))
+                .thenCompose(ignored -> new Submission(command, intent).begin(earlier, queued))
                 .toCompletableFuture();
         last = mine;
         return mine.whenComplete((receipt, failure) -> done());
@@ -71,14 +103,6 @@ final class ActQueue {
 
     private synchronized void done() {
         waiting--;
-    }
-
-    private CompletionStage<Receipt> sign(Command command, int signing) {
-        return nonce().thenCombine(network.network(), (nonce, info) -> {
-                    long expires = info.nowMillis() + LIFE_MILLIS;
-                    return MessageCodec.sign(key, info.id(), target, command, nonce, expires);
-                })
-                .thenCompose(message -> send(message, command, signing));
     }
 
     private CompletionStage<Long> nonce() {
@@ -94,64 +118,157 @@ final class ActQueue {
                 .thenApply(GetNonceResponse::getNextNonce);
     }
 
-    /** WORK-01: a failed transport is answered with the same bytes, so that nothing is applied twice. */
-    private CompletionStage<Receipt> send(Message message, Command command, int signing) {
-        Consumer<Message> log = network.beforeSending;
-        if (log != null) {
-            log.accept(message);
+    /** One command's turn. */
+    private final class Submission {
+        private final Command command;
+        private final Intent intent;
+        private final boolean repeatable;
+        private final List<Hash> signed = new ArrayList<>();
+        private long nonceSinceMillis = network.timer().millis();
+
+        Submission(Command command, Intent intent) {
+            this.command = command;
+            this.intent = intent;
+            this.repeatable = RepeatableCommands.includes(command);
         }
-        var request = SubmitRequest.newBuilder()
-                .setMessage(UnsafeByteOperations.unsafeWrap(message.raw().toArray()))
-                .build();
-        var tries = new AtomicInteger();
-        var refusals = new AtomicInteger();
-        return Retries.CALL
-                .run(network.timer(), "submitting " + message, () -> {
-                    tries.incrementAndGet();
-                    return gateway.submit(request).whenComplete((response, failure) -> {
-                        if (failure != null && Failures.refusal(failure).isPresent()) {
-                            refusals.incrementAndGet();
-                        }
-                    });
-                })
-                .handle((response, failure) -> {
-                    if (failure == null) {
-                        nextNonce = message.nonce() + 1;
-                        return CompletableFuture.completedFuture(receipt(response, target));
-                    }
-                    return again(failure, message, command, signing, tries.get() > Math.max(1, refusals.get()))
-                            .toCompletableFuture();
-                })
-                .thenCompose(next -> next);
+
+        /** @param queued whether it directly follows another command, so that the remembered nonce is fresh */
+        CompletionStage<Receipt> begin(List<Intent.Attempt> earlier, boolean queued) {
+            intent.attempts.addAll(earlier);
+            if (!intent.attempts.isEmpty() && acknowledged.contains(intent.nonce())) {
+                // This client has since got a receipt for that nonce.
+                intent.attempts.clear();
+            }
+            // A query is cheaper than the proof of a collision.
+            if (!repeatable && !queued) {
+                nextNonce = 0;
+            }
+            return repeatable || intent.attempts.isEmpty() ? signAnew() : reconcile();
+        }
+
+        private CompletionStage<Receipt> signAnew() {
+            intent.attempts.clear();
+            nonceSinceMillis = network.timer().millis();
+            return nonce().thenCombine(network.network(), this::sign).thenCompose(this::send);
+        }
+
+        private Message sign(long nonce, NetworkInfo info) {
+            return MessageCodec.sign(key, info.id(), target, command, nonce, info.nowMillis() + LIFE_MILLIS);
+        }
+
+        /** Continues an intent whose earlier messages may have been applied. */
+        private CompletionStage<Receipt> reconcile() {
+            nextNonce = 0;
+            return orUnknown(network.network())
+                    .thenCompose(info -> orUnknown(nonce())
+                            .thenCompose(next -> next <= intent.nonce()
+                                    ? renew(info)
+                                    : orUnknown(new NonceSearch(network, info.id(), target, key.identity(), intent).run())
+                                            .thenCompose(this::settle)));
+        }
+
+        /** PROC-18: a later message could outlive the process's memory of the nonce. */
+        private CompletionStage<Receipt> renew(NetworkInfo info) {
+            if (network.timer().millis() - nonceSinceMillis >= LIFE_MILLIS || intent.attempts.size() >= MAX_ATTEMPTS) {
+                throw unknown("it has been refused for too long to be signed again safely", null);
+            }
+            return send(sign(intent.nonce(), info));
+        }
+
+        /** @param entry has the signed message that used the nonce, according to the gateway */
+        private CompletionStage<Receipt> settle(SealedEntry entry) {
+            Hash id = ((Input.Signed) entry.draft().input()).id();
+            if (intent.includes(id) && signed.contains(id)) {
+                intent.attempts.clear();
+                return CompletableFuture.completedFuture(Receipt.of(target, entry.draft(), entry.hash()));
+            }
+            CertifiedEntries certified = network.certified;
+            if (intent.includes(id) || (certified == null && failed.contains(id))) {
+                throw unknown("the gateway's log shows an earlier message that got no receipt", null);
+            }
+            return certified == null
+                    ? signAnew()
+                    : orUnknown(CompletableFuture.completedFuture(entry).thenCompose(certified::confirm))
+                            .thenCompose(confirmed -> signAnew());
+        }
+
+        /** WORK-01: a failed transport is answered with the same bytes, so that nothing is applied twice. */
+        private CompletionStage<Receipt> send(Message message) {
+            Consumer<Message> log = network.beforeSending;
+            if (log != null) {
+                log.accept(message);
+            }
+            signed.add(message.id());
+            intent.attempts.add(Intent.Attempt.of(message));
+            acknowledged.remove(message.nonce());
+            var request = SubmitRequest.newBuilder()
+                    .setMessage(UnsafeByteOperations.unsafeWrap(message.raw().toArray()))
+                    .build();
+            var tries = new AtomicInteger();
+            var refusals = new AtomicInteger();
+            return Retries.CALL
+                    .run(network.timer(), "submitting " + message, () -> {
+                        tries.incrementAndGet();
+                        return gateway.submit(request).whenComplete((response, failure) -> {
+                            if (failure != null && Failures.refusal(failure).isPresent()) {
+                                refusals.incrementAndGet();
+                            }
+                        });
+                    })
+                    .<CompletionStage<Receipt>>handle((response, failure) -> failure == null
+                            ? CompletableFuture.completedFuture(accepted(message, response))
+                            : again(failure, message, tries.get() > Math.max(1, refusals.get())))
+                    .thenCompose(next -> next);
+        }
+
+        private Receipt accepted(Message message, SubmitResponse response) {
+            nextNonce = message.nonce() + 1;
+            Receipt receipt = receipt(response, target);
+            acknowledged.add(message.nonce());
+            intent.attempts.clear();
+            return receipt;
+        }
+
+        /** @param doubtful an earlier try of these bytes got no answer, so that it may be they that have the nonce */
+        private CompletionStage<Receipt> again(Throwable failure, Message message, boolean doubtful) {
+            failed.add(message.id());
+            var refusal = Failures.refusal(failure);
+            if (refusal.isEmpty()) {
+                nextNonce = 0;
+                return CompletableFuture.failedFuture(Causes.of(failure));
+            }
+            RefusedException refused = refusal.get();
+            boolean nonceTaken = refused.is(Code.NONCE_USED) || refused.is(Code.NONCE_GAP);
+            boolean clockWrong = refused.is(Code.EXPIRED) || refused.is(Code.EXPIRES_TOO_LATE);
+            nextNonce = nonceTaken || clockWrong ? 0 : message.nonce();
+            if (clockWrong) {
+                network.forgetClock();
+            }
+            // A gateway refuses an expired message, or any when it is full, without looking for a receipt.
+            if (doubtful && (nonceTaken || clockWrong || refused.is(Code.FULL))) {
+                nextNonce = 0;
+                String since = refused.is(Code.NONCE_USED)
+                        ? "its nonce has been used since, perhaps by this command"
+                        : "may have been applied before a repetition got " + refused.code();
+                throw new UnreachableException("submitting " + message + " got no answer, and " + since, refused);
+            }
+            if ((nonceTaken || clockWrong) && signed.size() < MAX_SIGNINGS) {
+                return repeatable ? signAnew() : reconcile();
+            }
+            throw nonceTaken && !repeatable ? unknown("the gateway keeps answering " + refused.code(), refused) : refused;
+        }
     }
 
-    /** @param doubtful an earlier try of these bytes got no answer, so that it may be they that have the nonce */
-    private CompletionStage<Receipt> again(
-            Throwable failure, Message message, Command command, int signing, boolean doubtful) {
-        var refusal = Failures.refusal(failure);
-        if (refusal.isEmpty()) {
-            nextNonce = 0;
-            return CompletableFuture.failedFuture(Causes.of(failure));
-        }
-        RefusedException refused = refusal.get();
-        boolean nonceTaken = refused.is(Code.NONCE_USED) || refused.is(Code.NONCE_GAP);
-        boolean clockWrong = refused.is(Code.EXPIRED) || refused.is(Code.EXPIRES_TOO_LATE);
-        nextNonce = nonceTaken || clockWrong ? 0 : message.nonce();
-        if (clockWrong) {
-            network.forgetClock();
-        }
-        // A gateway refuses an expired message, or any when it is full, without looking for a receipt.
-        if (doubtful && (nonceTaken || clockWrong || refused.is(Code.FULL))) {
-            nextNonce = 0;
-            String since = refused.is(Code.NONCE_USED)
-                    ? "its nonce has been used since, perhaps by this command"
-                    : "may have been applied before a repetition got " + refused.code();
-            return CompletableFuture.failedFuture(
-                    new UnreachableException("submitting " + message + " got no answer, and " + since, refused));
-        }
-        return (nonceTaken || clockWrong) && signing < MAX_SIGNINGS
-                ? sign(command, signing + 1)
-                : CompletableFuture.failedFuture(refused);
+    /** A failed query must not pass for a refusal of the command. */
+    private <T> CompletionStage<T> orUnknown(CompletionStage<T> query) {
+        return query.exceptionally(failure -> {
+            Throwable cause = Causes.of(failure);
+            throw unknown(String.valueOf(cause.getMessage()), cause);
+        });
+    }
+
+    private UnreachableException unknown(String why, @Nullable Throwable cause) {
+        return new UnreachableException("the command for " + target.brief() + " may have been applied: " + why, cause, true);
     }
 
     /** GATE-04: callers fund what a receipt names, so its ids must follow from the message's target. */

@@ -94,6 +94,7 @@ public final class NetworkClient {
     private volatile @Nullable LawInForce law;
     private volatile @Nullable Genesis genesis;
     volatile @Nullable Consumer<computer.autonet.protocol.message.Message> beforeSending;
+    volatile @Nullable CertifiedEntries certified;
 
     public NetworkClient(GatewayApi gateway) {
         this(gateway, Witness.NONE);
@@ -209,7 +210,32 @@ public final class NetworkClient {
      * @return where the act stands in the process's log
      */
     public CompletionStage<Receipt> submit(SigningKey key, ProcessId target, Command command) {
-        return queue(key, target).submit(command);
+        return submit(key, target, command, new Intent());
+    }
+
+    /** Submits one of an intent's alternatives, after the previous one was refused. */
+    public CompletionStage<Receipt> submit(SigningKey key, ProcessId target, Command command, Intent intent) {
+        return queue(key, target).submit(command, intent);
+    }
+
+    /**
+     * Makes the key's next command for a process an alternative to messages from a {@linkplain #beforeSending write-ahead log}.
+     *
+     * @param attempts all that were sent with the latest nonce
+     */
+    public void resume(SigningKey key, ProcessId target, List<Intent.Attempt> attempts) {
+        queue(key, target).resume(attempts);
+    }
+
+    /** From now on a payment takes another nonce only if a checkpoint, verified from this one, shows that its first was used. */
+    public void trustCheckpoint(Hash id) {
+        certified = new CertifiedEntries(this, id);
+    }
+
+    /** Whether a command waits for a checkpoint, or did within this period. That wait has its own limit. */
+    public boolean awaitedCheckpointWithin(Duration period) {
+        CertifiedEntries entries = certified;
+        return entries != null && entries.waitedWithin(period);
     }
 
     /** Passes each signed command to a write-ahead log. If that throws, the command is not sent. */

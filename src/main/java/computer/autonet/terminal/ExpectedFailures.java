@@ -75,6 +75,10 @@ public final class ExpectedFailures {
     }
 
     private static Optional<CliException> explainIo(Throwable cause) {
+        if (cause instanceof UnreachableException unknown && unknown.isUnconfirmedRefusal()) {
+            String remedy = "check through another gateway before you repeat it";
+            return Optional.of(CliException.ours("OUTCOME_UNKNOWN", String.valueOf(cause.getMessage()), remedy));
+        }
         if (cause instanceof UnreachableException) {
             String what = IoFailure.withoutJavaNames(String.valueOf(cause.getMessage()));
             // A node that answered has given the remedy that fits.

@@ -1,5 +1,6 @@
 package computer.autonet.terminal;
 
+import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -90,6 +91,11 @@ public final class GatewayAddress {
     /** The profile that applies to this command. */
     public Optional<Profile> profile() {
         return profile;
+    }
+
+    /** The profile's checkpoint, unless a flag names another gateway, which may serve another network. */
+    public Optional<Hash> checkpoint() {
+        return profile.filter(saved -> saved.gateways().contains(address())).flatMap(Profile::checkpoint);
     }
 
     /** The file of CA certificates; empty without TLS. */

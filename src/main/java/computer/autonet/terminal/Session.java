@@ -110,6 +110,9 @@ public final class Session implements AutoCloseable {
         } catch (ExecutionException e) {
             throw failure(e);
         } catch (TimeoutException e) {
+            if (client.awaitedCheckpointWithin(timeout)) {
+                return await(answer);
+            }
             throw CliException.unanswered(
                     "TIMED_OUT",
                     address + " did not answer within " + timeout.toSeconds() + " s",
@@ -302,7 +305,8 @@ public final class Session implements AutoCloseable {
         } catch (CliException | UnreachableException e) {
             throw CliException.ours(
                     "OUTCOME_UNKNOWN",
-                    address + " did not confirm whether it applied the command to " + target,
+                    address + " did not confirm whether it applied the command to " + target
+ + (e instanceof UnreachableException lost && lost.isUnconfirmedRefusal() ? " (" + e.getMessage() + ")" : ""),
                     "check the account or project before retrying, because a retry is a second command");
         }
     }

@@ -57,6 +57,7 @@ record ComputeRun(ComputeOptions options, GatewayAddress gateway, SignerOptions 
                 var node = RemoteNode.connect(gateway, options.trustGateway ? Witness.NONE : past.witness());
                 var ingress = new ReplicaIngress(options.listen(), Optional.ofNullable(options.tls))) {
             if (!options.trustGateway) {
+                seen.trusted(options.certificate, gateway).ifPresent(node.client()::trustCheckpoint);
                 past.follow(node.client());
             }
             if (!unreliable.isEmpty()) {

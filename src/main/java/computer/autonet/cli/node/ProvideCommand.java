@@ -88,7 +88,9 @@ public final class ProvideCommand implements Callable<Integer> {
             announce.run();
             var listener =
                     RenewalListener.printing(line -> console.say("stake", line, event -> event.with("what", line)));
-            provider.run(new ProviderRenewal(new NetworkClient(remote), key, listener), announce);
+            var client = new NetworkClient(remote);
+            gateway.checkpoint().ifPresent(client::trustCheckpoint);
+            provider.run(new ProviderRenewal(client, key, listener), announce);
         }
         return 0;
     }

@@ -51,7 +51,9 @@ final class RemoteNode implements AutoCloseable {
      * @throws computer.autonet.terminal.CliException if nothing listens there
      */
     static RemoteNode connect(GatewayAddress place, Witness witness) {
-        return new RemoteNode(GrpcConnector.open(place, ANSWER), witness);
+        var node = new RemoteNode(GrpcConnector.open(place, ANSWER), witness);
+        place.checkpoint().ifPresent(node.client::trustCheckpoint);
+        return node;
     }
 
     /** One at a time: a node that does not answer is not asked ever more often. */

@@ -4,6 +4,7 @@ import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.api.Keyring;
 import computer.autonet.api.RemoteNetwork;
 import computer.autonet.api.TrainOptions;
+import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Identity;
 import computer.autonet.client.RemoteGateway;
@@ -15,6 +16,7 @@ import computer.autonet.terminal.KeystoreOptions;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -166,6 +168,11 @@ final class FlagBinding {
         @Override
         public HostPort address() {
             return flags.gateway.address();
+        }
+
+        @Override
+        public Optional<Hash> checkpoint() {
+            return flags.gateway.checkpoint();
         }
 
         @Override

@@ -6,6 +6,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.LruMap;
+import computer.autonet.client.Intent;
 import computer.autonet.client.Observed;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.SignedKeys;
@@ -131,12 +132,14 @@ public final class MarketBuyer implements AutoCloseable {
             throw new RefusedException("UNAVAILABLE", "the buyer no longer follows the market", "connect again");
         }
         Map<Hash, RefusedException> failures = new LinkedHashMap<>();
+        var intent = new Intent();
         for (Map.Entry<Hash, MarketProvider> provider : candidates(round, maxPrice)) {
             Optional<PaidAnswer> answer = attempt(
                     provider.getKey(),
                     provider.getValue().offer(),
                     Bytes.of(request),
                     maxUnits,
+                    intent,
                     why -> failures.put(provider.getKey(), why));
             if (answer.isPresent()) {
                 // The request was valid, so those that declined it are unreliable.
@@ -209,7 +212,7 @@ public final class MarketBuyer implements AutoCloseable {
 
     /** Reports to {@code unpaid} the failures that cost nothing, and throws all others. */
     private Optional<PaidAnswer> attempt(
-            Hash provider, MarketOffer offer, Bytes input, int units, Consumer<RefusedException> unpaid) {
+            Hash provider, MarketOffer offer, Bytes input, int units, Intent intent, Consumer<RefusedException> unpaid) {
         Bytes providerKey;
         try {
             providerKey = signedKey(provider, offer);
@@ -242,7 +245,7 @@ public final class MarketBuyer implements AutoCloseable {
         var outcome = new CompletableFuture<Ended>();
         waiting.put(saltHash, outcome);
         try {
-            market.submit(key, ask);
+            market.await(market.client().submit(key, market.id(), ask, intent));
             Ended ended = market.await(market.client().timer().within(timeoutMillis, outcome));
             if (ended.outcome() instanceof MarketEvent.Answered answer) {
                 return Optional.of(decrypt(ended.request(), answer, secret));
