@@ -178,7 +178,10 @@ public final class PaidRequest {
         }
         var attempts = new ArrayList<>(List.of(Intent.Attempt.of(last)));
         for (var earlier : sent.path("earlier").properties()) {
-            attempts.add(new Intent.Attempt(Hash.ofHex(earlier.getKey()), last.nonce(), earlier.getValue().asLong()));
+            attempts.add(new Intent.Attempt(
+                    Hash.ofHex(earlier.getKey()),
+                    last.nonce(),
+                    earlier.getValue().asLong()));
         }
         return attempts;
     }
@@ -212,8 +215,7 @@ public final class PaidRequest {
         long from = firstSlot(target);
         var found = new CompletableFuture<Optional<Draft>>();
         session.await(session.client().entries(target, () -> from, entry -> {
-            if (entry.draft().input() instanceof Input.Signed signed
-                    && ids.contains(signed.id())) {
+            if (entry.draft().input() instanceof Input.Signed signed && ids.contains(signed.id())) {
                 found.complete(Optional.of(entry.draft()));
             }
         }));

@@ -163,7 +163,8 @@ final class ActQueue {
                     .thenCompose(info -> orUnknown(nonce())
                             .thenCompose(next -> next <= intent.nonce()
                                     ? renew(info)
-                                    : orUnknown(new NonceSearch(network, info.id(), target, key.identity(), intent).run())
+                                    : orUnknown(new NonceSearch(network, info.id(), target, key.identity(), intent)
+                                                    .run())
                                             .thenCompose(this::settle)));
         }
 
@@ -255,7 +256,9 @@ final class ActQueue {
             if ((nonceTaken || clockWrong) && signed.size() < MAX_SIGNINGS) {
                 return repeatable ? signAnew() : reconcile();
             }
-            throw nonceTaken && !repeatable ? unknown("the gateway keeps answering " + refused.code(), refused) : refused;
+            throw nonceTaken && !repeatable
+                    ? unknown("the gateway keeps answering " + refused.code(), refused)
+                    : refused;
         }
     }
 
@@ -268,7 +271,8 @@ final class ActQueue {
     }
 
     private UnreachableException unknown(String why, @Nullable Throwable cause) {
-        return new UnreachableException("the command for " + target.brief() + " may have been applied: " + why, cause, true);
+        return new UnreachableException(
+                "the command for " + target.brief() + " may have been applied: " + why, cause, true);
     }
 
     /** GATE-04: callers fund what a receipt names, so its ids must follow from the message's target. */

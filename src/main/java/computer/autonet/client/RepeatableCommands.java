@@ -30,7 +30,9 @@ final class RepeatableCommands {
                 || command instanceof ProjectCommand.Propose
                 || command instanceof ProjectCommand.AnswerCheck
                 || command instanceof MarketCommand.Answer
-                || command instanceof MarketCommand.Decline || command instanceof MarketCommand.Offer || command instanceof MarketCommand.Leave
+                || command instanceof MarketCommand.Decline
+                || command instanceof MarketCommand.Offer
+                || command instanceof MarketCommand.Leave
                 || command instanceof TrialCommand.Seal
                 || command instanceof TrialCommand.Reveal;
     }

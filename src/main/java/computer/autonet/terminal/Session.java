@@ -306,7 +306,9 @@ public final class Session implements AutoCloseable {
             throw CliException.ours(
                     "OUTCOME_UNKNOWN",
                     address + " did not confirm whether it applied the command to " + target
- + (e instanceof UnreachableException lost && lost.isUnconfirmedRefusal() ? " (" + e.getMessage() + ")" : ""),
+                            + (e instanceof UnreachableException lost && lost.isUnconfirmedRefusal()
+                                    ? " (" + e.getMessage() + ")"
+                                    : ""),
                     "check the account or project before retrying, because a retry is a second command");
         }
     }

@@ -212,7 +212,12 @@ public final class MarketBuyer implements AutoCloseable {
 
     /** Reports to {@code unpaid} the failures that cost nothing, and throws all others. */
     private Optional<PaidAnswer> attempt(
-            Hash provider, MarketOffer offer, Bytes input, int units, Intent intent, Consumer<RefusedException> unpaid) {
+            Hash provider,
+            MarketOffer offer,
+            Bytes input,
+            int units,
+            Intent intent,
+            Consumer<RefusedException> unpaid) {
         Bytes providerKey;
         try {
             providerKey = signedKey(provider, offer);

@@ -31,10 +31,13 @@ class RefusedPaymentsTest {
                         });
                     }
                     if (request instanceof ReadEntriesRequest read) {
-                        return real.readEntries(read.toBuilder().setFromSlot(1_000_000).build());
+                        return real.readEntries(
+                                read.toBuilder().setFromSlot(1_000_000).build());
                     }
                     return hidesNonce && request instanceof GetNonceRequest
-                            ? CompletableFuture.completedFuture(GetNonceResponse.newBuilder().setNextNonce(1).build())
+                            ? CompletableFuture.completedFuture(GetNonceResponse.newBuilder()
+                                    .setNextNonce(1)
+                                    .build())
                             : method.invoke(real, arguments);
                 });
     }

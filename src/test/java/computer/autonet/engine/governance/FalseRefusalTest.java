@@ -69,9 +69,11 @@ class FalseRefusalTest {
 
         @Override
         @SuppressWarnings("unchecked") // the request's type determines the answer's
-        protected <T extends com.google.protobuf.Message> CompletionStage<T> call(Object request, Supplier<Optional<T>> act) {
+        protected <T extends com.google.protobuf.Message> CompletionStage<T> call(
+                Object request, Supplier<Optional<T>> act) {
             if (hidesNonce && request instanceof GetNonceRequest) {
-                return CompletableFuture.completedFuture((T) GetNonceResponse.newBuilder().setNextNonce(1).build());
+                return CompletableFuture.completedFuture(
+                        (T) GetNonceResponse.newBuilder().setNextNonce(1).build());
             }
             if (!(request instanceof SubmitRequest)) {
                 return super.call(request, act);
@@ -80,22 +82,28 @@ class FalseRefusalTest {
             beforeNextSubmit = () -> {};
             network.kernels.nowMillis++;
             CompletionStage<T> honest = super.call(request, act);
-            return refusal.isEmpty() ? honest : CompletableFuture.failedFuture(new RefusedException(refusal.get(), "refused", "sign again"));
+            return refusal.isEmpty()
+                    ? honest
+                    : CompletableFuture.failedFuture(new RefusedException(refusal.get(), "refused", "sign again"));
         }
 
         @Override
         protected Optional<Bytes> entry(ProcessId process, long slot) {
-            return super.entry(process, slot).map(stored -> process.equals(account) && forged.isPresent() ? forge(stored, forged.get()) : stored);
+            return super.entry(process, slot)
+                    .map(stored ->
+                            process.equals(account) && forged.isPresent() ? forge(stored, forged.get()) : stored);
         }
 
         /** Only the pause between two looks for a checkpoint ends; no timeout does. */
         @Override
         public Executor after(long millis) {
-            return millis > 1_000 ? super.after(millis) : task -> {
-                pauses++;
-                duringPause.run();
-                task.run();
-            };
+            return millis > 1_000
+                    ? super.after(millis)
+                    : task -> {
+                        pauses++;
+                        duringPause.run();
+                        task.run();
+                    };
         }
     }
 
@@ -108,7 +116,17 @@ class FalseRefusalTest {
         SealedEntry entry = EntryCodec.read(account, stored);
         Draft real = entry.draft();
         var input = ((MessageCodec.Accepted) MessageCodec.parse(message)).input();
-        var draft = new Draft(real.slot(), real.epoch(), real.timestampMillis(), real.law(), input, real.events(), real.bounced(), 0, real.outbox(), real.mark());
+        var draft = new Draft(
+                real.slot(),
+                real.epoch(),
+                real.timestampMillis(),
+                real.law(),
+                input,
+                real.events(),
+                real.bounced(),
+                0,
+                real.outbox(),
+                real.mark());
         return EntryCodec.seal(account, draft, entry.previous()).stored();
     }
 
@@ -117,7 +135,9 @@ class FalseRefusalTest {
     }
 
     private Receipt pay(long tokens, Intent intent) {
-        return client.submit(GUEST, account, transfer(tokens), intent).toCompletableFuture().join();
+        return client.submit(GUEST, account, transfer(tokens), intent)
+                .toCompletableFuture()
+                .join();
     }
 
     private Receipt pay(long tokens) {
@@ -129,7 +149,14 @@ class FalseRefusalTest {
     }
 
     private Bytes rival(SigningKey key, ProcessId target, long nonce, long lifeMillis) {
-        return MessageCodec.sign(key, network.kernels.genesis.networkId(), target, transfer(1), nonce, gateway.millis() + lifeMillis).raw();
+        return MessageCodec.sign(
+                        key,
+                        network.kernels.genesis.networkId(),
+                        target,
+                        transfer(1),
+                        nonce,
+                        gateway.millis() + lifeMillis)
+                .raw();
     }
 
     private Amount balance() {
@@ -141,14 +168,17 @@ class FalseRefusalTest {
     }
 
     private void assertUnknown(String why) {
-        assertThatThrownBy(() -> pay(10)).hasCauseInstanceOf(UnreachableException.class).hasMessageContainingAll("may have been applied", why);
+        assertThatThrownBy(() -> pay(10))
+                .hasCauseInstanceOf(UnreachableException.class)
+                .hasMessageContainingAll("may have been applied", why);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"NONCE_USED", "NONCE_GAP", "EXPIRED", "EXPIRES_TOO_LATE"})
     void aRefusedPaymentThatIsInTheLogHasSucceeded(String code) {
         gateway.refusal = Optional.of(code);
-        assertThat(pay(10).entryHash()).isEqualTo(network.kernels.process(account).head());
+        assertThat(pay(10).entryHash())
+                .isEqualTo(network.kernels.process(account).head());
         assertSpent(10);
     }
 
@@ -167,18 +197,22 @@ class FalseRefusalTest {
     @ValueSource(strings = {"sender", "target", "nonce", "expiry", "network", "signature"})
     void aMessageWithSomethingWrongProvesNoCollision(String wrong) {
         gateway.refusal = Optional.of("NONCE_USED");
-        gateway.forged = Optional.of(switch (wrong) {
-            case "sender" -> rival(PAYER, account, 1, 60_000);
-            case "target" -> rival(GUEST, network.kernels.account(PAYER), 1, 60_000);
-            case "nonce" -> rival(GUEST, account, 2, 60_000);
-            case "expiry" -> rival(GUEST, account, 1, -1);
-            case "network" -> MessageCodec.sign(GUEST, Hash.digest("other"), account, transfer(1), 1, gateway.millis() + 60_000).raw();
-            default -> {
-                byte[] raw = rival(GUEST, account, 1, 60_000).toArray();
-                raw[10] ^= 1;
-                yield Bytes.of(raw);
-            }
-        });
+        gateway.forged = Optional.of(
+                switch (wrong) {
+                    case "sender" -> rival(PAYER, account, 1, 60_000);
+                    case "target" -> rival(GUEST, network.kernels.account(PAYER), 1, 60_000);
+                    case "nonce" -> rival(GUEST, account, 2, 60_000);
+                    case "expiry" -> rival(GUEST, account, 1, -1);
+                    case "network" ->
+                        MessageCodec.sign(
+                                        GUEST, Hash.digest("other"), account, transfer(1), 1, gateway.millis() + 60_000)
+                                .raw();
+                    default -> {
+                        byte[] raw = rival(GUEST, account, 1, 60_000).toArray();
+                        raw[10] ^= 1;
+                        yield Bytes.of(raw);
+                    }
+                });
         assertUnknown("does not show");
         assertSpent(10);
     }
@@ -243,7 +277,8 @@ class FalseRefusalTest {
 
     @Test
     void aSessionsTimeoutDoesNotEndTheWaitForACheckpoint() {
-        try (var session = new Session(gateway.api(), new HostPort("localhost", 0), Duration.ofMillis(2), gateway, () -> {})) {
+        try (var session =
+                new Session(gateway.api(), new HostPort("localhost", 0), Duration.ofMillis(2), gateway, () -> {})) {
             session.client().trustCheckpoint(network.grow(1).id());
             gateway.beforeNextSubmit = this::rivalPays;
             session.submit(GUEST, transfer(10));
@@ -258,8 +293,10 @@ class FalseRefusalTest {
         rivalPays();
         pay(10);
         SigningKey validator = CheckpointedNetwork.VALIDATORS.get(0);
-        gateway.beforeNextSubmit = () -> network.kernels.submit(validator, network.committee, new CommitteeCommand.Attend(false));
-        assertThat(client.submit(validator, network.committee, new CommitteeCommand.Attend(true))).isCompleted();
+        gateway.beforeNextSubmit =
+                () -> network.kernels.submit(validator, network.committee, new CommitteeCommand.Attend(false));
+        assertThat(client.submit(validator, network.committee, new CommitteeCommand.Attend(true)))
+                .isCompleted();
         assertThat(gateway.pauses).isZero();
         assertSpent(21);
     }
