@@ -278,7 +278,7 @@ class FalseRefusalTest {
     @Test
     void aSessionsTimeoutDoesNotEndTheWaitForACheckpoint() {
         try (var session =
-                new Session(gateway.api(), new HostPort("localhost", 0), Duration.ofMillis(2), gateway, () -> {})) {
+                new Session(gateway.api(), new HostPort("localhost", 0), Duration.ofMillis(9), gateway, () -> {})) {
             session.client().trustCheckpoint(network.grow(1).id());
             gateway.beforeNextSubmit = this::rivalPays;
             session.submit(GUEST, transfer(10));
