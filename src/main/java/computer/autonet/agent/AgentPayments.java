@@ -2,6 +2,7 @@ package computer.autonet.agent;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
 import computer.autonet.client.Observed;
 import computer.autonet.client.RefusedException;
 import computer.autonet.protocol.account.AccountState;
@@ -9,6 +10,7 @@ import computer.autonet.protocol.account.Grant;
 import computer.autonet.protocol.account.Mandate;
 import computer.autonet.protocol.autoid.AutoId;
 import computer.autonet.protocol.autoid.AutoidCommand;
+import computer.autonet.protocol.autoid.AutoidEvent;
 import computer.autonet.protocol.autoid.IdAllowance;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
@@ -73,31 +75,71 @@ public final class AgentPayments {
         }
     }
 
-    /** Moves money to the agent's own account, since an allowance cannot lock any. Returns the amount, which an earlier attempt may have set. */
-    Amount draw(Amount amount) {
-        Draft entry = send(
-                () -> new AutoidCommand.Pay(agent.id().path(), agent.address(), amount), amount, agent::address, "");
-        return ((AutoidCommand.Pay) ((Input.Signed) entry.input()).command()).amount();
-    }
-
-    /** Waits for credits that are on their way to the agent's account. */
-    void awaitBalance(Amount needed) {
-        Observed<AccountState> account = session.await(session.client().account(agent.address()));
-        while (!account.state().balance().covers(needed)) {
-            session.awaitEntry(session.account(agent.address()), account.nextSlot(), entry -> true);
-            account = session.await(session.client().account(agent.address()));
+    /** Draws what the agent's own account lacks of this amount, since an allowance cannot lock money. */
+    void cover(Amount needed) {
+        if (request.hasBegun(STEP)) {
+            // The earlier attempt's money may still be on its way, and so be missing from the balance.
+            explained(() -> request.applied(STEP, agent.id().tree()).map(this::completed), needed, agent::address, "")
+                    .ifPresent(this::awaitDrawn);
+        }
+        Amount missing = needed.minus(needed.min(account().state().balance()));
+        if (!missing.isZero()) {
+            awaitDrawn(send(
+                    () -> new AutoidCommand.Pay(agent.id().path(), agent.address(), missing), missing, agent::address, ""));
         }
     }
 
-    private Draft send(Supplier<Command> command, Amount amount, Supplier<Hash> to, String scope) {
-        try {
-            Draft entry = request.submit(STEP, agent.id().tree(), command);
-            Optional<RefusedException> refusal = ids.awaitPayment(agent.id().tree(), entry.slot());
-            if (refusal.isPresent()) {
-                request.forget(STEP);
-                throw refusal.get();
+    private void awaitDrawn(Draft payment) {
+        Draft end = session.awaitEntry(agent.id().tree(), payment.slot(), entry -> entry.events().stream()
+                .anyMatch(event -> event instanceof AutoidEvent.PaymentEnded ended && ended.number() == payment.slot()));
+        var payer = (Input.FromProcess) end.input();
+        awaitDelivery(payer.source(), session.awaitEntry(payer.source(), payer.slot(), entry -> true));
+        request.forget(STEP);
+    }
+
+    /** Waits until the agent's account has received what this entry sent it. The balance cannot tell: another request may have spent the money. */
+    void awaitDelivery(ProcessId source, Draft sent) {
+        ProcessId account = session.account(agent.address());
+        if (sent.outbox().stream().anyMatch(parcel -> parcel.receiver().equals(account))) {
+            Draft received = session.awaitEntry(account, slotBefore(account, sent.timestampMillis()),
+                    entry -> entry.input() instanceof Input.FromProcess message
+                            && message.source().equals(source)
+                            && message.slot() == sent.slot());
+            awaitDelivery(account, received);
+        }
+    }
+
+    /** Searches back from the log's end. No message is received before it was sent (PROC-25). */
+    private long slotBefore(ProcessId account, long millis) {
+        long end = account().nextSlot();
+        for (long back = 1; back < end; back *= 2) {
+            if (session.awaitEntry(account, end - back, entry -> true).timestampMillis() < millis) {
+                return end - back;
             }
-            return entry;
+        }
+        return 0;
+    }
+
+    private Observed<AccountState> account() {
+        return session.await(session.client().account(agent.address()));
+    }
+
+    private Draft send(Supplier<Command> command, Amount amount, Supplier<Hash> to, String scope) {
+        return explained(() -> completed(request.submit(STEP, agent.id().tree(), command)), amount, to, scope);
+    }
+
+    private Draft completed(Draft payment) {
+        Optional<RefusedException> refusal = ids.awaitPayment(agent.id().tree(), payment.slot());
+        if (refusal.isPresent()) {
+            request.forget(STEP);
+            throw refusal.get();
+        }
+        return payment;
+    }
+
+    private <T> T explained(Supplier<T> payment, Amount amount, Supplier<Hash> to, String scope) {
+        try {
+            return payment.get();
         } catch (RefusedException e) {
             if (e.is(Code.BEYOND_MANDATE) || e.is(Code.NO_SUCH_MANDATE)) {
                 throw new OwnerActionException(e.code(), e.detail(), allow(amount, to.get(), scope));

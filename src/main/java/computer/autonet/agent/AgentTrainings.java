@@ -5,22 +5,28 @@ import static computer.autonet.support.JsonMappers.JSON;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.api.Autonet;
+import computer.autonet.api.AutonetException;
 import computer.autonet.api.Progress;
 import computer.autonet.api.TrainEstimate;
 import computer.autonet.api.TrainOptions;
 import computer.autonet.api.TrainResult;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
+import computer.autonet.ml.data.DataDigest;
 import computer.autonet.port.file.WholeFile;
+import computer.autonet.protocol.process.Code;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.UserError;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -29,6 +35,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Runs an agent's trainings in the background, one at a time because each plans with the whole heap. A training is named by its model's folder. */
@@ -51,39 +58,80 @@ public final class AgentTrainings implements AutoCloseable {
                 throws IOException, InterruptedException;
     }
 
+    /** Identifies a training by the call's arguments, and by the content of the files that they name. */
+    public record Order(Hash arguments, Hash inputs) {
+        public static Order of(Hash arguments, List<Path> inputs) {
+            return new Order(arguments, Hash.digest(inputs.stream()
+                    .flatMap(path -> DataDigest.of(path).values().stream())
+                    .collect(Collectors.joining(" "))));
+        }
+
+        private void requireInputs(String earlier) {
+            if (!inputs.toHex().equals(earlier)) {
+                throw new UserError(
+                        "INPUT_CHANGED",
+                        "the data, test set or pretrained model has changed since this training was started",
+                        "to train on the new files, choose another out and, with a budget, another request_id");
+            }
+        }
+    }
+
     /** Starts or continues a training, unless the same one is running or done. */
-    public synchronized void start(String name, Hash arguments, Work work) throws IOException {
+    public synchronized void start(String name, Order order, Work work) throws IOException {
         Path out = root.resolve(name);
         if (latest != null && !latest.task.isDone()) {
-            if (latest.arguments.equals(arguments)) {
+            if (latest.order.arguments().equals(order.arguments())) {
+                order.requireInputs(latest.order.inputs().toHex());
                 return;
             }
             throw new UserError("BUSY", root.nameOf(latest.out) + " is still training", "wait for it, or stop it");
         }
-        if (Files.exists(out)
-                && saved(out)
-                        .filter(done -> done.path("arguments").asText().equals(arguments.toHex()))
-                        .isPresent()) {
+        Optional<JsonNode> done =
+                saved(out).filter(result -> result.path("arguments").asText().equals(order.arguments().toHex()));
+        if (done.isPresent()) {
+            done.map(result -> result.get("inputs")).map(JsonNode::asText).ifPresent(order::requireInputs);
             return;
+        }
+        if (Files.exists(orderedFile(order))) {
+            order.requireInputs(Files.readString(orderedFile(order)));
         }
         Path unused = root.unused(name);
         Files.deleteIfExists(resultFile(out));
-        latest = new Running(out, arguments, work);
+        latest = new Running(out, order, work);
     }
 
-    /** Funds a network's project from the allowance, and returns its id. The estimate comes first, so that a refused job draws nothing. */
-    public static String fund(PaidRequest request, TrainOptions options, Consumer<Progress> listener) {
+    /**
+     * Funds a network's project, and returns its id. It draws from the allowance only after a launch has failed for lack of money, which is
+     * checked last, so a refused or existing project draws nothing.
+     */
+    public String fund(PaidRequest request, Order order, TrainOptions options, Consumer<Progress> listener) {
         TrainEstimate estimate = Autonet.estimate(options, listener);
-        boolean retry = request.hasBegun(AgentPayments.STEP);
-        if (!retry && estimate.refusal().isPresent()) {
-            throw new UserError("TRAINING_REFUSED", estimate.refusal().get(), "nothing was spent");
+        try {
+            Path ordered = orderedFile(order);
+            boolean retry = Files.exists(ordered) || request.hasBegun(AgentPayments.STEP);
+            if (!retry && estimate.refusal().isPresent()) {
+                throw new UserError("TRAINING_REFUSED", estimate.refusal().get(), "nothing was spent");
+            }
+            // The balance may pay without a draw, so first save which arguments and inputs the request's id stands for.
+            request.forget();
+            WholeFile.replacePrivate(ordered, StandardCharsets.UTF_8.encode(order.inputs().toHex()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
-        var payments = new AgentPayments(request);
-        Amount drawn = payments.draw(Amount.parseTokens(estimate.cost().toPlainString()));
-        if (!retry) {
-            payments.awaitBalance(drawn);
+        try {
+            return Autonet.submit(options, listener).id();
+        } catch (AutonetException e) {
+            if (!e.code().equals(Code.INSUFFICIENT_FUNDS.name())) {
+                throw e;
+            }
         }
+        new AgentPayments(request).cover(Amount.parseTokens(estimate.cost().toPlainString()));
         return Autonet.submit(options, listener).id();
+    }
+
+    /** Holds the inputs for which these arguments may have paid. */
+    private Path orderedFile(Order order) throws IOException {
+        return root.state("trainings").resolve(order.arguments().toHex() + ".inputs");
     }
 
     /** Waits up to this long for the training's end, and returns its result or progress. */
@@ -107,7 +155,11 @@ public final class AgentTrainings implements AutoCloseable {
                         "NO_SUCH_TRAINING",
                         "no training of " + name + " is running or done",
                         "repeat start_training, which continues an interrupted one"));
-        return JSON.createObjectNode().put("state", "done").set("result", done.get("result"));
+        ObjectNode status = JSON.createObjectNode().put("state", "done");
+        if (!done.has("inputs")) {
+            status.put("note", "an earlier release started this training; if its files have changed since, train with another out");
+        }
+        return status.set("result", done.get("result"));
     }
 
     /** Interrupts the training, and returns its status. */
@@ -122,7 +174,7 @@ public final class AgentTrainings implements AutoCloseable {
 
     private Optional<JsonNode> saved(Path out) throws IOException {
         Path file = resultFile(out);
-        return Files.exists(file) ? Optional.of(JSON.readTree(Files.readAllBytes(file))) : Optional.empty();
+        return Files.exists(out) && Files.exists(file) ? Optional.of(JSON.readTree(Files.readAllBytes(file))) : Optional.empty();
     }
 
     private Path resultFile(Path out) throws IOException {
@@ -143,27 +195,32 @@ public final class AgentTrainings implements AutoCloseable {
 
     private final class Running {
         final Path out;
-        final Hash arguments;
+        final Order order;
         final FutureTask<Path> task;
         final Thread thread;
         volatile boolean stopped;
         private final Deque<String> lines = new ArrayDeque<>();
         private Progress.Status status = new Progress.Status("starting");
 
-        Running(Path out, Hash arguments, Work work) throws IOException {
+        Running(Path out, Order order, Work work) throws IOException {
             this.out = out;
-            this.arguments = arguments;
-            Path journal = root.state("trainings/" + arguments.brief());
+            this.order = order;
+            String name = order.arguments().brief();
+            ObjectNode done = JSON.createObjectNode().put("arguments", order.arguments().toHex());
+            // Release 0.4 named a journal by the arguments alone, and did not record its inputs.
+            if (Files.notExists(root.state("trainings").resolve(name))) {
+                name += "-" + order.inputs().brief();
+                done.put("inputs", order.inputs().toHex());
+            }
+            Path journal = root.state("trainings/" + name);
             task = new FutureTask<>(
-                    () -> save(work.train(options -> options.out(out).dataDir(journal), this::report)));
+                    () -> save(done, work.train(options -> options.out(out).dataDir(journal), this::report)));
             thread = DaemonThreads.start("agent-training", task);
         }
 
-        private Path save(TrainResult result) throws IOException {
+        private Path save(ObjectNode done, TrainResult result) throws IOException {
             Path file = resultFile(out);
-            JsonNode done = JSON.createObjectNode()
-                    .put("arguments", arguments.toHex())
-                    .set("result", JSON.readTree(result.json()));
+            done.set("result", JSON.readTree(result.json()));
             WholeFile.replacePrivate(file, ByteBuffer.wrap(JSON.writeValueAsBytes(done)));
             return file;
         }

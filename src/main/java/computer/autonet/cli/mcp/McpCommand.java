@@ -3,6 +3,7 @@ package computer.autonet.cli.mcp;
 import computer.autonet.agent.AgentRoot;
 import computer.autonet.agent.AgentTrainings;
 import computer.autonet.agent.SecretFiles;
+import computer.autonet.client.market.AvoidedProviders;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.GatewayOptions;
@@ -104,7 +105,7 @@ public final class McpCommand implements Callable<Integer>, LocalByDefault {
             List<AgentTool> tools = new ArrayList<>(new DataTools(folder).tools());
             tools.addAll(new TrainingTools(folder, trainings, network).tools());
             network.ifPresent(connection -> {
-                tools.addAll(new TradeTools(folder, connection).tools());
+                tools.addAll(new TradeTools(folder, connection, new AvoidedProviders()).tools());
                 tools.addAll(new VotingTools(connection).tools());
             });
             ToolServer.serve(tools, in, out);

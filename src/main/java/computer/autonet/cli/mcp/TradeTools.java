@@ -19,6 +19,7 @@ import computer.autonet.cli.identity.IdReport;
 import computer.autonet.cli.market.MarketCommands;
 import computer.autonet.cli.market.MarketReport;
 import computer.autonet.cli.market.MarketRequests;
+import computer.autonet.client.market.AvoidedProviders;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.client.market.PaidAnswer;
 import computer.autonet.ml.inference.MarketJson;
@@ -30,7 +31,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The tools with which an agent checks peers, buys answers and pays. */
-record TradeTools(AgentRoot root, AgentConnection network) {
+record TradeTools(AgentRoot root, AgentConnection network, AvoidedProviders avoided) {
     private static final ToolParameter PEER = text("peer", "An Auto ID, or an address such as a provider's.");
     private static final ToolParameter CHAIN = text("chain", "Path of the peer's certificate chain.");
     private static final ToolParameter MARKET = text("market", "A market's id.");
@@ -38,7 +39,7 @@ record TradeTools(AgentRoot root, AgentConnection network) {
     private static final ToolParameter PROVIDER = ToolParameter.matching(
             "provider", "^[0-9a-f]{64}$", "The only provider to ask, by address. Default: the cheapest.");
     private static final ToolParameter MAX_PRICE =
-            ToolParameter.amount("max_price", "The most to pay per row, text or token.");
+            ToolParameter.amount("max_price", "The most to pay per row, text or token. Default: ten times the lowest price.");
     private static final ToolParameter TO = text("to", "The payee's Auto ID or address.");
     private static final ToolParameter AMOUNT = ToolParameter.amount("amount", "The amount.");
     private static final ToolParameter SCOPE =
@@ -113,7 +114,7 @@ record TradeTools(AgentRoot root, AgentConnection network) {
                 .orElseGet(() -> arguments.values().<ObjectNode>deepCopy().retain(ROWS.name(), TEXTS.name()));
         return network.payOnce(arguments, (session, request) -> {
             MarketClient market = MarketCommands.find(session, arguments.text(MARKET));
-            PaidAnswer paid = new AgentPurchase(request, market)
+            PaidAnswer paid = new AgentPurchase(request, market, avoided)
                     .buy(
                             MarketJson.write(question),
                             MarketRequests.maxUnits(question),
@@ -130,7 +131,10 @@ record TradeTools(AgentRoot root, AgentConnection network) {
                     .set(
                             "answer",
                             MarketRequests.answer(paid)
-                                    .orElseThrow(() -> market.malformed(paid.provider(), paid.request())));
+                                    .orElseThrow(() -> {
+avoided.add(market, paid.provider());
+return market.malformed(paid.provider(), paid.request());
+}));
         });
     }
 

@@ -139,16 +139,23 @@ record TrainingTools(AgentRoot root, AgentTrainings trainings, Optional<AgentCon
 
     private JsonNode start(ToolArguments arguments) throws IOException, InterruptedException {
         TrainOptions options = options(arguments);
+        List<Path> inputs = new ArrayList<>();
+        for (ToolParameter input : List.of(DATA, TEST, PRETRAINED)) {
+            if (arguments.json(input).isPresent()) {
+                inputs.add(root.readable(arguments.text(input)));
+            }
+        }
+        var order = AgentTrainings.Order.of(arguments.hash(), inputs);
         trainings.start(
                 arguments.text(OUT),
-                arguments.hash(),
+order,
                 arguments.json(BUDGET).isPresent()
-                        ? onNetwork(options, arguments)
+                        ? onNetwork(order, options, arguments)
                         : (placed, listener) -> Autonet.train(placed.apply(options), listener));
         return status(arguments);
     }
 
-    private AgentTrainings.Work onNetwork(TrainOptions options, ToolArguments arguments) {
+    private AgentTrainings.Work onNetwork(AgentTrainings.Order order, TrainOptions options, ToolArguments arguments) {
         AgentConnection connection = network.orElseThrow();
         connection.requirePublishing();
         return (placed, listener) -> {
@@ -157,7 +164,7 @@ record TrainingTools(AgentRoot root, AgentTrainings trainings, Optional<AgentCon
                     (session, request) -> JSON.createObjectNode()
                             .put(
                                     "project",
-                                    AgentTrainings.fund(request, connection.withKey(placed.apply(options)), listener)));
+                                    trainings.fund(request, order, connection.withKey(placed.apply(options)), listener)));
             TrainOptions follow =
                     TrainOptions.withoutData().resume(funded.required("project").asText());
             return Autonet.train(placed.apply(connection.withGateway(withTest(follow, arguments))), listener);

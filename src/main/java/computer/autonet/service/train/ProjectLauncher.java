@@ -153,11 +153,12 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
                 .state()
                 .balance();
         Amount budget = quote.offer().budget();
-        if (!balance.covers(budget)) {
+        Amount cost = quote.cost();
+        if (!balance.covers(cost)) {
             throw new UserError(
                     "INSUFFICIENT_FUNDS",
                     "balance " + balance.brief() + " ATN, --budget " + budget,
-                    "lower the budget, or receive " + budget.minus(balance).briefUp() + " ATN first");
+                    "lower the budget, or receive " + cost.minus(balance).briefUp() + " ATN first");
         }
         int samples = quote.draft(quote.order().first()).samples();
         if (samples != quote.order().first().samples()) {

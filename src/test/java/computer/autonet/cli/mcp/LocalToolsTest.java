@@ -1,6 +1,7 @@
 package computer.autonet.cli.mcp;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.agent.AgentRoot;
@@ -97,13 +98,7 @@ class LocalToolsTest {
                 .contains("is a file");
         var confined = new AgentRoot(root, new SecretFiles(ProfileStore.ofUser(), List.of()));
         try (var trainings = new AgentTrainings(confined)) {
-            AgentTool start = new TrainingTools(confined, trainings, Optional.empty())
-                    .tools().stream()
-                            .filter(tool -> tool.name().equals("start_training"))
-                            .findFirst()
-                            .orElseThrow();
-            start.handler()
-                    .call(new ToolArguments(start.name(), JsonMappers.JSON.readTree(training.replace('\'', '"'))));
+            start(new TrainingTools(confined, trainings, Optional.empty()), training);
             assertThat(trainings
                             .status("tuned", Duration.ofMinutes(5))
                             .get("state")
@@ -113,5 +108,42 @@ class LocalToolsTest {
         assertThat(root.resolve("tuned/adapter_config.json")).exists();
         JsonNode reply = server().call("predict", "{'model':'tuned','prompt':'Line','max_tokens':3}");
         assertThat(reply.findValues("text")).as("%s", reply).isNotEmpty();
+    }
+
+    private static JsonNode start(TrainingTools tools, String arguments) throws Exception {
+        AgentTool start = tools.tools().stream()
+                .filter(tool -> tool.name().equals("start_training"))
+                .findFirst()
+                .orElseThrow();
+        return start.handler().call(new ToolArguments(start.name(), JsonMappers.JSON.readTree(arguments.replace('\'', '"'))));
+    }
+
+    @Test
+    @Tag("integration")
+    void aModelOfEarlierFilesIsNeverReportedAsTheNewOne() throws Exception {
+        String table = Files.readString(LocalModels.PENGUINS);
+        String changed = table.replace("Gentoo", "Papua");
+        List<Path> inputs = List.of(Files.writeString(root.resolve("d.csv"), table), Files.writeString(root.resolve("t.csv"), table));
+        String training = "{'data':'d.csv','test':'t.csv','label':'species','model':'mlp','out':'m','rounds':1,'solvers':1,'wait_seconds':0}";
+        var confined = new AgentRoot(root, new SecretFiles(ProfileStore.ofUser(), List.of()));
+        try (var trainings = new AgentTrainings(confined)) {
+            var tools = new TrainingTools(confined, trainings, Optional.empty());
+            start(tools, training);
+            JsonNode first = trainings.status("m", Duration.ofMinutes(5));
+            for (Path input : inputs) {
+                Files.writeString(input, changed);
+                assertThatThrownBy(() -> start(tools, training)).hasMessageStartingWith("INPUT_CHANGED");
+                Files.writeString(input, table);
+                assertThat(start(tools, training)).isEqualTo(first);
+            }
+            Files.move(root.resolve("m"), root.resolve("old"));
+            assertThatThrownBy(() -> trainings.status("m", Duration.ZERO)).hasMessageStartingWith("NO_SUCH_TRAINING");
+            for (Path input : inputs) {
+                Files.writeString(input, changed);
+            }
+            start(tools, training);
+            assertThat(trainings.status("m", Duration.ofMinutes(5)).requiredAt("/result/project"))
+                    .isNotEqualTo(first.requiredAt("/result/project"));
+        }
     }
 }

@@ -2,14 +2,35 @@ package computer.autonet.cli.mcp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.agent.ActingAgent;
+import computer.autonet.agent.AgentRoot;
+import computer.autonet.agent.AgentTrainings;
+import computer.autonet.agent.PaidRequest;
+import computer.autonet.agent.SecretFiles;
+import computer.autonet.api.Autonet;
+import computer.autonet.api.Keyring;
+import computer.autonet.api.RemoteNetwork;
+import computer.autonet.api.TrainOptions;
+import computer.autonet.app.demo.LocalMarket;
+import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.Shell;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.market.MarketClient;
+import computer.autonet.engine.market.InferenceProvider;
+import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.proposal.ProposalState;
+import computer.autonet.support.JsonMappers;
+import computer.autonet.terminal.ProfileStore;
 import computer.autonet.terminal.Session;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.LocalModels;
@@ -18,14 +39,17 @@ import computer.autonet.testkit.TinyLlama;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.SequenceInputStream;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -302,5 +326,78 @@ class PaidToolsTest {
                 .contains("\"id\":2", "\"sent\"")
                 .doesNotContain("repeated");
         assertThat(spent("hasty")).isEqualTo("1");
+    }
+
+    @Test
+    @Tag("integration")
+    void market11APurchaseFallsBackToADearerProviderWithinItsLimit() throws Exception {
+        List<String> flags = market.issue("patient", "1");
+        MarketClient client = market.network.local().market();
+        var declined = new AtomicInteger();
+        MarketModel broken = (MarketModel) Proxy.newProxyInstance(
+                MarketModel.class.getClassLoader(), new Class<?>[] {MarketModel.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("answer")) {
+                        throw new IllegalStateException("failure " + declined.incrementAndGet());
+                    }
+                    return method.isDefault() ? InvocationHandler.invokeDefault(proxy, method, arguments) : null;
+                });
+        var listing = new InferenceProvider.Listing(Amount.parseTokens("0.000001"), Amount.ofTokens(1_000), 20, 0);
+        try (var models = new PublishedModels((definition, parameters, blobs) -> broken);
+                var cheap = new InferenceProvider(client, LocalMarket.key("rival"), listing, models, ForkJoinPool.commonPool(), line -> {})) {
+            cheap.start();
+            assertThat(server(flags).call("buy_answer", purchase("a", AgentMarket.ROW)).toString())
+                    .contains("NO_PROVIDER", "0.0001 ATN", "max_price");
+            assertThat(spent("patient")).isEqualTo("0.000001");
+            List<JsonNode> replies = server(flags).send(IntStream.range(0, 2)
+                    .mapToObj(id -> McpExchange.request(id, "buy_answer", purchase("b" + id, AgentMarket.ROW).replace("]}", "],'max_price':'0.5'}")))
+                    .toList());
+            assertThat(replies).hasSize(2).allMatch(reply -> reply.toString().contains("Gentoo"));
+            assertThat(declined).as("asked once by each server").hasValue(2);
+            assertThat(spent("patient")).isEqualTo("0.0002");
+        } finally {
+            client.submit(LocalMarket.key("rival"), new MarketCommand.Leave());
+        }
+    }
+
+    @Test
+    @Tag("integration")
+    void aTrainingDrawsWhatItsCostLacksAndNothingIfItIsRefusedOrExists() throws Exception {
+        var unused = market.issue("trainer", "1000");
+        var key = LocalMarket.key("trainer");
+        var root = new AgentRoot(market.root, new SecretFiles(ProfileStore.ofUser(), List.of()));
+        TrainOptions options = TrainOptions.of(LocalModels.PENGUINS)
+                .label("species").model("mlp").rounds(2).solvers(1).budget("500").publishData(true)
+                .out(folder.resolve("model")).dataDir(folder.resolve("journal"))
+                .gateway(RemoteNetwork.at("127.0.0.1:" + market.network.node().gateway().orElseThrow().getPort()))
+                .keystore(Keyring.open(folder.resolve("keys.p12"), Files.readString(folder.resolve("password")).toCharArray()))
+                .as("trainer");
+        BigDecimal cost = Autonet.estimate(options, event -> {}).cost();
+        assertThat(cost).isLessThan(new BigDecimal(500));
+        try (var session = new Session(market.network.node().api(), Shell.NOWHERE, Duration.ofMinutes(1), () -> {});
+                var trainings = new AgentTrainings(root)) {
+            var agent = ActingAgent.find(session, key, Optional.empty());
+            assertThatThrownBy(() -> fund(root, agent, "a", options.budget("0.000001"))).hasMessageStartingWith("TRAINING_REFUSED");
+            assertThatThrownBy(() -> fund(root, agent, "b", options.publishData(false))).hasMessageContaining("--publish-data");
+            assertThat(spent("trainer")).isEqualTo("0");
+
+            session.submit(LocalMarket.key("buyer"), new AccountCommand.Transfer(agent.address(), Amount.ofTokens(10)));
+            Patience.await("the transfer", 60, () -> !session.await(session.client().account(agent.address())).state().balance().isZero());
+            JsonNode project = fund(root, agent, "a", options);
+            assertThat(fund(root, agent, "c", options)).isEqualTo(project);
+            assertThat(cost.subtract(BigDecimal.TEN)).isEqualByComparingTo(spent("trainer"));
+
+            var changed = new AgentTrainings.Order(Hash.digest("a"), Hash.digest("other files"));
+            assertThatThrownBy(() -> trainings.start("m", changed, (placed, listener) -> {
+                throw new AssertionError("started");
+            })).hasMessageStartingWith("INPUT_CHANGED");
+        }
+    }
+
+    private static JsonNode fund(AgentRoot root, ActingAgent agent, String id, TrainOptions options) throws Exception {
+        var order = AgentTrainings.Order.of(Hash.digest(id), List.of(LocalModels.PENGUINS));
+        try (var trainings = new AgentTrainings(root)) {
+            return PaidRequest.once(root, agent, id, order.arguments(), request -> JsonMappers.JSON.createObjectNode()
+                    .put("project", trainings.fund(request, order, options, event -> {})));
+        }
     }
 }
