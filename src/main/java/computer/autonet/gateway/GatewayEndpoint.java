@@ -138,7 +138,7 @@ public final class GatewayEndpoint implements GatewayService {
     private final ConsoleApi console;
     private final Models models;
     private final Inference inference;
-    private volatile long retentionMillis;
+    private volatile Supplier<Duration> retention = () -> Duration.ZERO;
     private final BlobTransfer blobs;
     private final BlobIntake intake;
     private final SpreadBlobs spread;
@@ -216,7 +216,7 @@ public final class GatewayEndpoint implements GatewayService {
                 .setNowMillis(now)
                 .setIssued(Tables.at(genesis.issued(), Asset.ATN).units().toString())
                 .setGenesis(genesisFile)
-                .setBlobRetentionMillis(retentionMillis)
+                .setBlobRetentionMillis(retention.get().toMillis())
                 .addAllKinds(Kind.all().stream()
                         .map(kind -> GetNetworkResponse.Kind.newBuilder()
                                 .setNumber(kind.number())
@@ -654,8 +654,8 @@ public final class GatewayEndpoint implements GatewayService {
     }
 
     /** RETAIN-08: the retention time that clients are told. */
-    public void announceRetention(Duration time) {
-        retentionMillis = time.toMillis();
+    public void announceRetention(Supplier<Duration> time) {
+        retention = time;
     }
 
     /** Whether {@link #infer} answers. */

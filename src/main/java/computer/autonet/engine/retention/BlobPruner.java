@@ -1,9 +1,12 @@
 package computer.autonet.engine.retention;
 
+import computer.autonet.audit.LogSource;
 import computer.autonet.base.BlobId;
+import computer.autonet.base.Bytes;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.codec.EntryCodec;
 import computer.autonet.port.storage.IndexStore;
 import computer.autonet.port.storage.PrunableBlobs;
 import computer.autonet.protocol.project.ProjectState;
@@ -12,6 +15,7 @@ import computer.autonet.protocol.project.Stage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
@@ -47,10 +51,18 @@ public final class BlobPruner {
     public long sweep(long nowMillis) {
         indexer.catchUp();
         long pruned = 0;
-        for (var due = queue.next(nowMillis); due.isPresent(); due = queue.next(nowMillis)) {
-            pruned += prune(due.get());
+        for (var due = queue.next(Optional.empty(), nowMillis); due.isPresent(); due = queue.next(due, nowMillis)) {
+            // RETAIN-12: otherwise the project stays in the queue, and keeps holding its blobs.
+            if (await(blobs.hasExpired(createdMillis(due.get().project()), due.get().settledMillis()))) {
+                pruned += prune(due.get());
+            }
         }
         return pruned;
+    }
+
+    private long createdMillis(ProcessId project) {
+        Bytes first = await(client.stored(project, 0, 1, LogSource.PART_BYTES)).get(0);
+        return EntryCodec.read(project, first).draft().timestampMillis();
     }
 
     private long prune(ExpiryQueue.Expiry expiry) {

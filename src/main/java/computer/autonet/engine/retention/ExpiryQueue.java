@@ -2,17 +2,12 @@ package computer.autonet.engine.retention;
 
 import computer.autonet.base.ProcessId;
 import computer.autonet.port.storage.IndexStore;
+import computer.autonet.port.storage.RetentionTimes;
 import java.time.Duration;
-import java.util.Locale;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 
 /** The complete projects to which retention applies, in the order in which they expire (RETAIN-01, RETAIN-02). */
 final class ExpiryQueue {
-    /** TIME, with the retention time that was set then. */
-    private static final String SETTING = "setting/";
-
     /** PROJECT, with the retention time at its creation. */
     private static final String PROMISED = "promised/";
 
@@ -24,29 +19,27 @@ final class ExpiryQueue {
 
     record Expiry(ProcessId project, long settledMillis, long dueMillis) {
         private String key() {
-            return DUE + sortable(dueMillis) + "/" + project + "/" + settledMillis;
+            return DUE + position();
+}
+
+private String position() {
+return RetentionTimes.sortable(dueMillis) + "/" + project + "/" + settledMillis;
         }
     }
 
     private final IndexStore rows;
     private final long retentionMillis;
-    private final NavigableMap<String, String> settings;
+    private final RetentionTimes times;
 
     ExpiryQueue(IndexStore rows, Duration retention, long nowMillis) {
         this.rows = rows;
         this.retentionMillis = retention.toMillis();
-        this.settings = new TreeMap<>(rows.scan(SETTING, "", Integer.MAX_VALUE));
-        String current = Long.toString(retentionMillis);
-        if (settings.isEmpty() || !settings.lastEntry().getValue().equals(current)) {
-            settings.put(sortable(nowMillis), current);
-            rows.put(SETTING + sortable(nowMillis), current);
-            rows.sync();
-        }
+        this.times = new RetentionTimes(rows, retention);
+        times.begin(nowMillis);
     }
 
     void created(ProcessId project, long millis) {
-        Optional.ofNullable(settings.floorEntry(sortable(millis)))
-                .ifPresent(setting -> rows.put(PROMISED + project, setting.getValue()));
+        times.promisedAt(millis).ifPresent(promised -> rows.put(PROMISED + project, promised.toString()));
     }
 
     void completed(ProcessId project, long millis) {
@@ -62,10 +55,10 @@ final class ExpiryQueue {
         }
     }
 
-    /** The first expiry for which both the promised and the current retention time have passed. */
-    Optional<Expiry> next(long nowMillis) {
+    /** The next expiry for which both the promised and the current retention time have passed. */
+    Optional<Expiry> next(Optional<Expiry> after, long nowMillis) {
         while (true) {
-            Optional<Expiry> first = rows.scan(DUE, "", 1).keySet().stream()
+            Optional<Expiry> first = rows.scan(DUE, after.map(Expiry::position).orElse(""), 1).keySet().stream()
                     .findFirst()
                     .map(ExpiryQueue::parse)
                     .filter(expiry -> expiry.dueMillis() <= nowMillis);
@@ -101,9 +94,5 @@ final class ExpiryQueue {
     private static Expiry parse(String row) {
         String[] key = row.split("/", -1);
         return new Expiry(ProcessId.parse(key[1]), Long.parseLong(key[2]), Long.parseLong(key[0]));
-    }
-
-    private static String sortable(long millis) {
-        return String.format(Locale.ROOT, "%019d", millis);
     }
 }

@@ -87,6 +87,11 @@ final class BlobKeeper {
                                 .thenAccept(merged -> merge.replyTo().tell(new KeeperRequest.Merged(merged.encode())));
                         return Behaviors.same();
                     })
+                    .onMessage(KeeperRequest.CheckExpiry.class, check -> {
+                        uploads.hasExpiredHere(check.createdMillis(), check.settledMillis())
+                                .thenAccept(expired -> check.replyTo().tell(new KeeperRequest.Expired(expired)));
+                        return Behaviors.same();
+                    })
                     .build();
         });
     }

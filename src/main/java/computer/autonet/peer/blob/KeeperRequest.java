@@ -34,4 +34,10 @@ sealed interface KeeperRequest {
 
     /** The receiver's record after the merge. */
     record Merged(String uploads) implements WireMessage {}
+
+    /** Asks whether such a project has expired by the receiver's retention time and clock; answered with {@link Expired}. */
+    record CheckExpiry(long createdMillis, long settledMillis, ActorRef<Expired> replyTo) implements KeeperRequest, WireMessage {}
+
+    /** Whether the receiver agrees to the deletion. */
+    record Expired(boolean expired) implements WireMessage {}
 }

@@ -262,13 +262,22 @@ public final class PeerBlobs implements Blobs, PrunableBlobs {
     /** On every member. Each must answer, because it may know of an upload that the others do not. */
     @Override
     public CompletionStage<Boolean> prune(BlobId id, Map<Identity, Long> released) {
+        return ifAllReachable(() -> uploads.prune(id, released, peers(id)));
+    }
+
+    @Override
+    public CompletionStage<Boolean> hasExpired(long createdMillis, long settledMillis) {
+        return ifAllReachable(() -> uploads.hasExpiredOn(keepers, createdMillis, settledMillis));
+    }
+
+    private CompletionStage<Boolean> ifAllReachable(Supplier<CompletionStage<Boolean>> request) {
         if (!Cluster.get(system).selfMember().status().equals(MemberStatus.up())
                 || !unreachable().isEmpty()
                 || !withoutKeeper().isEmpty()) {
             return CompletableFuture.failedFuture(
                     new BlobException(Reason.UNANSWERED, "nothing is pruned while a member is out of reach"));
         }
-        return uploads.prune(id, released, peers(id));
+        return request.get();
     }
 
     /** Whether this node knows that the blob is pruned. If so, it deletes any file that is left. */

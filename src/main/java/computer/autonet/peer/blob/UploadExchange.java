@@ -2,11 +2,13 @@ package computer.autonet.peer.blob;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
+import computer.autonet.port.BlobException;
 import computer.autonet.port.Blobs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -44,6 +46,24 @@ record UploadExchange(ActorSystem<?> system, Blobs local, Optional<UploadLedger>
     CompletionStage<Boolean> isPruned(BlobId id) {
         return ledger.map(own -> own.read(id).thenApply(UploadRecord::isPruned))
                 .orElseGet(() -> CompletableFuture.completedFuture(false));
+    }
+
+    /** A node without retention agrees, because the blobs that it has are permanent anyway. */
+    CompletionStage<Boolean> hasExpiredHere(long createdMillis, long settledMillis) {
+        return ledger.map(own -> own.hasExpired(createdMillis, settledMillis))
+                .orElseGet(() -> CompletableFuture.completedFuture(true));
+    }
+
+    CompletionStage<Boolean> hasExpiredOn(Set<ActorRef<KeeperRequest>> nodes, long createdMillis, long settledMillis) {
+        CompletionStage<Boolean> all = CompletableFuture.completedFuture(true);
+        for (ActorRef<KeeperRequest> node : nodes) {
+            all = all.thenCombine(
+                    AskPattern.<KeeperRequest, KeeperRequest.Expired>ask(
+                            node, replyTo -> new KeeperRequest.CheckExpiry(createdMillis, settledMillis, replyTo), TIMEOUT, system.scheduler()),
+                    (others, answer) -> others && answer.expired());
+        }
+        return all.exceptionallyCompose(silent -> CompletableFuture.failedFuture(new BlobException(
+                BlobException.Reason.UNANSWERED, "nothing is pruned while a member does not answer or runs a release before 0.5")));
     }
 
     /** Collects the peers' records, decides, and sends them the result. */

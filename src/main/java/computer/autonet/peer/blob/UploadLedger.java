@@ -6,7 +6,9 @@ import computer.autonet.port.BlobException;
 import computer.autonet.port.Blobs;
 import computer.autonet.port.storage.IndexStore;
 import computer.autonet.port.storage.PrunableBlobs;
+import computer.autonet.port.storage.RetentionTimes;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -24,13 +26,15 @@ public final class UploadLedger implements PrunableBlobs {
 
     private final IndexStore rows;
     private final Blobs local;
+    private final RetentionTimes times;
     private final InstantSource clock;
     private final Executor executor;
 
     /** @param executor may block, and is not one of {@code local}'s threads */
-    public UploadLedger(IndexStore rows, Blobs local, InstantSource clock, Executor executor) {
+    public UploadLedger(IndexStore rows, Blobs local, Duration retention, InstantSource clock, Executor executor) {
         this.rows = rows;
         this.local = local;
+        this.times = new RetentionTimes(rows, retention);
         this.clock = clock;
         this.executor = executor;
     }
@@ -42,12 +46,23 @@ public final class UploadLedger implements PrunableBlobs {
 
     /** Of this node alone. */
     @Override
+    public CompletionStage<Boolean> hasExpired(long createdMillis, long settledMillis) {
+        return CompletableFuture.supplyAsync(() -> isOver(createdMillis, settledMillis), executor);
+    }
+
+    private boolean isOver(long promisedMillis, long fromMillis) {
+        return clock.millis() - fromMillis >= times.owedSince(promisedMillis);
+    }
+
+    /** Of this node alone. */
+    @Override
     public CompletionStage<Boolean> prune(BlobId id, Map<Identity, Long> released) {
         return update(id, known -> known.release(released)).thenApply(UploadRecord::isPruned);
     }
 
+    /** RETAIN-12: this node may have been away when a deletion was decided, and hosts of release 0.4 ask nobody. */
     CompletionStage<UploadRecord> merge(BlobId id, UploadRecord other) {
-        return update(id, other::merge);
+        return update(id, known -> known.merge(other.prunedOnlyIf(uploaded -> isOver(uploaded, uploaded))));
     }
 
     /** Also finishes a deletion that was interrupted. */

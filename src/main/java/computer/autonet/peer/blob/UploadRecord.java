@@ -3,6 +3,7 @@ package computer.autonet.peer.blob;
 import computer.autonet.base.Identity;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 
 /**
@@ -56,6 +57,13 @@ record UploadRecord(boolean permanent, Map<Identity, Stamp> uploads) {
                 : stamp);
         var result = new UploadRecord(permanent, all);
         return result.isPruned() ? result : this;
+    }
+
+    /** Takes back the deletion of each upload whose time does not pass the test. */
+    UploadRecord prunedOnlyIf(LongPredicate expired) {
+        Map<Identity, Stamp> all = new HashMap<>(uploads);
+        all.replaceAll((uploader, stamp) -> new Stamp(stamp.millis(), stamp.pruned() && expired.test(stamp.millis())));
+        return new UploadRecord(permanent, all);
     }
 
     /** The form on disk and between nodes. */

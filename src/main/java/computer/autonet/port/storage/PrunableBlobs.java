@@ -7,6 +7,9 @@ import java.util.concurrent.CompletionStage;
 
 /** Whole blobs that can be deleted once no uploader needs them. */
 public interface PrunableBlobs {
+    /** Whether such a project has expired on every node, by that node's retention time and clock (RETAIN-12). Fails if one does not answer. */
+    CompletionStage<Boolean> hasExpired(long createdMillis, long settledMillis);
+
     /**
      * Deletes a blob if all its uploads are released (RETAIN-04). It fails if that cannot be established now, and may be repeated.
      *

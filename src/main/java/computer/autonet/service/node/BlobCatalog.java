@@ -11,6 +11,7 @@ import computer.autonet.port.file.Folders;
 import computer.autonet.port.file.Renames;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.port.storage.PrunableBlobs;
+import computer.autonet.port.storage.RetentionTimes;
 import computer.autonet.support.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,7 +54,7 @@ final class BlobCatalog implements AutoCloseable {
         this.retentionRows = new RocksIndex(folder.resolve(RETENTION));
         this.inventory = new BlobInventory(disk, inventoryRows, inventoryThread);
         this.ledger = prunes
-                ? Optional.of(new UploadLedger(retentionRows, inventory, InstantSource.system(), ledgerThread))
+                ? Optional.of(new UploadLedger(retentionRows, inventory, retention, InstantSource.system(), ledgerThread))
                 : Optional.empty();
     }
 
@@ -80,6 +81,11 @@ final class BlobCatalog implements AutoCloseable {
     /** Empty without retention. */
     Optional<UploadLedger> ledger() {
         return ledger;
+    }
+
+    /** For a gateway, which runs no pruner but must remember what it has promised (RETAIN-12). */
+    void recordRetention(long nowMillis) {
+        ledger.ifPresent(present -> new RetentionTimes(retentionRows, retention).begin(nowMillis));
     }
 
     Optional<BlobPruner> pruner(NetworkClient client, PrunableBlobs blobs) {

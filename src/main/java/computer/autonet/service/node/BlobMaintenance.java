@@ -60,15 +60,16 @@ final class BlobMaintenance implements BlobScrubber.Listener, AutoCloseable {
         var scrubber =
                 new BlobScrubber(storage.catalog().inventory(), storage.blobs(), storage.replicated()::isPruned, this);
         repeat("scrubbing", fresh, () -> scrub(scrubber));
-        if (config.getBoolean("autonet.cluster.hosts")) {
-            try {
+        try {
+            if (config.getBoolean("autonet.cluster.hosts")) {
                 storage.catalog()
                         .pruner(client, storage.replicated())
                         .ifPresent(pruner -> repeat("pruning", fresh, () -> prune(pruner)));
-            } catch (UncheckedIOException e) {
-                throw new UserError(
-                        "BLOB_INDEX_UNUSABLE", String.valueOf(e.getMessage()), "then start the node again", e);
+            } else {
+                storage.catalog().recordRetention(client.timer().millis());
             }
+        } catch (UncheckedIOException e) {
+            throw new UserError("BLOB_INDEX_UNUSABLE", String.valueOf(e.getMessage()), "then start the node again", e);
         }
     }
 

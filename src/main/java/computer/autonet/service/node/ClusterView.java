@@ -121,6 +121,14 @@ record ClusterView(ActorSystem<?> system, ProcessRegions regions, FollowedLaws l
                 .orElse("");
     }
 
+    /** RETAIN-08: the longest retention time of this node and the members, because a deletion waits for all of them. */
+    static Duration longestRetention(Duration own, Set<String> memberRoles) {
+        return Duration.ofMillis(memberRoles.stream()
+                .filter(role -> role.startsWith(Settings.RETENTION_ROLE))
+                .mapToLong(role -> Long.parseLong(role.substring(Settings.RETENTION_ROLE.length())))
+                .reduce(own.toMillis(), Math::max));
+    }
+
     static String place(Address address) {
         return place(address.hostPort());
     }

@@ -37,6 +37,9 @@ public final class Settings {
     /** The cluster shows it to the other members, who call the node by it. */
     public static final String NAME_ROLE = "name:";
 
+    /** Followed by a member's retention time in milliseconds, if it has one. */
+    public static final String RETENTION_ROLE = "retention:";
+
     private Settings() {}
 
     /**
@@ -94,9 +97,15 @@ public final class Settings {
     /** NODE-16: who has the first hosts processes. */
     private static List<String> roles(Config basis) {
         String name = NAME_ROLE + basis.getString("autonet.name");
-        return basis.getBoolean("autonet.cluster.hosts")
-                ? List.of(basis.getString("autonet.process.role"), name, CassandraLogIndex.ROLE)
-                : List.of(name, CassandraLogIndex.ROLE);
+        List<String> roles = new ArrayList<>(List.of(name, CassandraLogIndex.ROLE));
+        if (basis.getBoolean("autonet.cluster.hosts")) {
+            roles.add(0, basis.getString("autonet.process.role"));
+        }
+        long retention = basis.getDuration("autonet.blobs.retention").toMillis();
+        if (retention > 0) {
+            roles.add(RETENTION_ROLE + retention);
+        }
+        return roles;
     }
 
     /** NODE-14: how members speak with each other: openly, or with those alone whose certificate an authority of theirs signed. */

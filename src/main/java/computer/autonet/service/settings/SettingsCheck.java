@@ -3,6 +3,7 @@ package computer.autonet.service.settings;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
+import computer.autonet.base.Durations;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Program;
 import java.util.ArrayList;
@@ -25,6 +26,11 @@ public final class SettingsCheck {
 
     /** HOCON reads a bare duration as milliseconds, which is what whole thousands mean. */
     private static final Pattern MILLISECONDS = Pattern.compile("\\d+000");
+
+    private static final long MINUTE_MILLIS = 60_000;
+    private static final long HOUR_MILLIS = 3_600_000;
+    private static final long HOUR_SECONDS = 3_600;
+    private static final long DAY_SECONDS = 86_400;
 
     /** What a provider reads of a node's settings. */
     private static final Pattern OF_PROVIDERS = Pattern.compile(
@@ -51,6 +57,7 @@ public final class SettingsCheck {
                         setting.path() + " is set, but autonet.journal is not and defaults to embedded",
                         "set autonet.journal to cassandra, or to embedded to run without the database");
             }
+            bareDuration(config, setting).ifPresent(warnings::add);
             missing(config, setting)
                     .ifPresent(needed -> warnings.add(ignored(
                             setting.path() + " has no effect without " + needed, "set that too, or remove it")));
@@ -62,9 +69,32 @@ public final class SettingsCheck {
     /** As {@link #ofNode}, for a storage provider. */
     public static List<String> ofProvider(Config config) {
         return changed(config).stream()
-                .filter(setting -> !OF_PROVIDERS.matcher(setting.key()).matches())
-                .map(setting -> ignored(setting.path() + " has no effect on a provider", "remove it"))
+                .map(setting -> OF_PROVIDERS.matcher(setting.key()).matches()
+                        ? bareDuration(config, setting)
+                        : Optional.of(ignored(setting.path() + " has no effect on a provider", "remove it")))
+                .flatMap(Optional::stream)
                 .toList();
+    }
+
+    /**
+     * Warns of a duration without a unit that is round only if read as seconds. A retention time deletes data, so it is refused in that case,
+     * and otherwise gets the warning.
+     */
+    private static Optional<String> bareDuration(Config config, Setting setting) {
+        String text = String.valueOf(config.getAnyRef(setting.path())).strip();
+        if (!DURATION.matcher(setting.standardText()).matches() || !MILLISECONDS.matcher(text).matches()) {
+            return Optional.empty();
+        }
+        long number = config.getDuration(setting.path()).toMillis();
+        String cause = setting.path() + " is '" + text + "', which means " + Durations.format(number);
+        String remedy = "add a unit, as in " + text + "s or " + text + "ms";
+        boolean deletes = setting.key().equals("blobs.retention");
+        if (deletes && number % DAY_SECONDS == 0 && number % HOUR_MILLIS != 0) {
+            throw new UserError("CONFIG_INVALID", cause, remedy);
+        }
+        return deletes || (number % HOUR_SECONDS == 0 && number % MINUTE_MILLIS != 0)
+                ? Optional.of("CONFIG_AMBIGUOUS: " + cause + "; " + remedy)
+                : Optional.empty();
     }
 
     private static String ignored(String cause, String remedy) {

@@ -78,6 +78,7 @@ class PeerBlobsTest {
         final DiskBlobs disk;
         final PeerBlobs blobs;
         final UploadLedger ledger;
+        volatile Duration clockAhead = Duration.ZERO;
 
         /** The members that this node does not count as hosts. */
         final Set<Address> gateways = ConcurrentHashMap.newKeySet();
@@ -114,7 +115,7 @@ class PeerBlobsTest {
             ledger = new UploadLedger(
                     new MemoryIndex(),
                     disk,
-                    InstantSource.system(),
+                    Duration.ZERO, () -> InstantSource.system().instant().plus(clockAhead),
                     system.dispatchers().lookup(DispatcherSelector.blocking()));
             blobs = new PeerBlobs(
                     system,
@@ -489,6 +490,20 @@ class PeerBlobsTest {
                         .as("a node without retention has it")
                         .isFalse();
             }
+        }
+    }
+
+    @Test
+    void retain12OneFastClockLetsNoProjectExpire() throws Exception {
+        Duration search = Duration.ofSeconds(20);
+        try (var one = new Node(directory.resolve("one"), search, true);
+                var two = new Node(directory.resolve("two"), search, true, one.system)) {
+            awaitPeers(1, one, two);
+            long tomorrow = System.currentTimeMillis() + Duration.ofDays(1).toMillis();
+            one.clockAhead = Duration.ofDays(2);
+            assertThat(await(one.blobs.hasExpired(0, tomorrow))).isFalse();
+            two.clockAhead = one.clockAhead;
+            assertThat(await(one.blobs.hasExpired(0, tomorrow))).isTrue();
         }
     }
 }

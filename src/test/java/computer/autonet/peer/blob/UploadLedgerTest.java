@@ -6,9 +6,11 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.engine.work.Town;
+import computer.autonet.port.storage.RetentionTimes;
 import computer.autonet.testkit.HeldBlobs;
 import computer.autonet.testkit.MemoryIndex;
 import java.io.ByteArrayInputStream;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -20,7 +22,8 @@ class UploadLedgerTest {
 
     private final HeldBlobs disk = new HeldBlobs();
     private final MemoryIndex rows = new MemoryIndex();
-    private final UploadLedger ledger = new UploadLedger(rows, disk, () -> Instant.ofEpochMilli(100), Runnable::run);
+    private long now = 100;
+    private final UploadLedger ledger = new UploadLedger(rows, disk, Duration.ofMillis(30), () -> Instant.ofEpochMilli(now), Runnable::run);
 
     private void upload(Identity uploader) {
         Town.get(ledger.uploading(ID, uploader));
@@ -58,6 +61,7 @@ class UploadLedgerTest {
         UploadRecord deletion = Town.get(ledger.read(ID)).release(Map.of(ALICE, 100L));
         assertThat(deletion.isPruned()).isTrue();
         upload(ALICE);
+        now = 1_000;
         Town.get(ledger.merge(ID, deletion));
         assertThat(Town.get(disk.has(ID))).isTrue();
     }
@@ -79,5 +83,27 @@ class UploadLedgerTest {
             known = known.uploaded(new Identity(Hash.digest("uploader " + i)), 1);
         }
         assertThat(known).isEqualTo(UploadRecord.PERMANENT);
+    }
+
+    @Test
+    void retain12APeersDeletionWaitsForThisNodesTime() {
+        upload(ALICE);
+        UploadRecord deletion = Town.get(ledger.read(ID)).release(Map.of(ALICE, 100L));
+        now = 129;
+        assertThat(Town.get(ledger.merge(ID, deletion)).isPruned()).isFalse();
+        assertThat(Town.get(disk.has(ID))).isTrue();
+        now = 130;
+        Town.get(ledger.merge(ID, deletion));
+        assertThat(Town.get(disk.has(ID))).isFalse();
+    }
+
+    @Test
+    void retain12ANodeInsistsOnTheLongerTimeThatItOncePromised() {
+        new RetentionTimes(rows, Duration.ofMillis(60)).begin(0);
+        new RetentionTimes(rows, Duration.ofMillis(30)).begin(10);
+        assertThat(Town.get(ledger.hasExpired(9, 41))).isFalse();
+        assertThat(Town.get(ledger.hasExpired(9, 40))).isTrue();
+        assertThat(Town.get(ledger.hasExpired(10, 71))).isFalse();
+        assertThat(Town.get(ledger.hasExpired(10, 70))).isTrue();
     }
 }

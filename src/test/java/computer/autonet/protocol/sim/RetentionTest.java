@@ -17,6 +17,7 @@ import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.WorkListener;
+import computer.autonet.port.storage.PrunableBlobs;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.MarketOffer;
@@ -58,13 +59,24 @@ class RetentionTest {
     private final MemoryIndex rows = new MemoryIndex();
     private final Map<BlobId, Set<Identity>> pruned = new HashMap<>();
 
+    /** Another node objects to the expiry of projects created before this time. */
+    private long objectsBefore;
+
     private BlobPruner pruner(int days) {
         return new BlobPruner(
                 workshop.client(),
                 rows,
-                (id, released) -> {
-                    pruned.put(id, released.keySet());
-                    return CompletableFuture.completedFuture(true);
+                new PrunableBlobs() {
+                    @Override
+                    public CompletionStage<Boolean> hasExpired(long createdMillis, long settledMillis) {
+                        return CompletableFuture.completedFuture(createdMillis >= objectsBefore);
+                    }
+
+                    @Override
+                    public CompletionStage<Boolean> prune(BlobId id, Map<Identity, Long> released) {
+                        pruned.put(id, released.keySet());
+                        return CompletableFuture.completedFuture(true);
+                    }
                 },
                 Duration.ofDays(days));
     }
@@ -255,6 +267,22 @@ class RetentionTest {
             costs.add(rows.cost);
         }
         assertThat(costs.get(29)).isLessThanOrEqualTo(costs.get(2));
+    }
+
+    @Test
+    void retain12AProjectWaitsForAnObjectingNodeAndDelaysNoOther() {
+        BlobPruner pruner = enable(1);
+        train(1);
+        workshop.pass(61_000);
+        objectsBefore = workshop.world.nowMillis();
+        workshop.pass(61_000);
+        close(name(workshop.data().shards()));
+        pruner.sweep(after(1));
+        assertThat(pruned).containsOnlyKeys(BlobId.of(new byte[1]));
+
+        objectsBefore = 0;
+        pruner.sweep(after(1));
+        assertThat(pruned.keySet()).containsAll(workshop.data().blobs());
     }
 
     private WorkEngine engine(WorkFolder store) {

@@ -61,6 +61,8 @@ class SettingsCheckTest {
     @ParameterizedTest
     @CsvSource({
         "overlay.sweep-every = 10, add a unit",
+        "blobs.retention = 2592000, add a unit",
+        "blobs.retention = 8640000, add a unit",
         "overlay.capacity = 50, add a unit",
         "gateway.port = 90.5, whole number",
         "gateway.messages-per-signer = 0.5, whole number",
@@ -147,5 +149,11 @@ class SettingsCheckTest {
         assertThat(load("# TLS\r\nautonet.gateway.tls = x\r\n").getString("autonet.gateway.tls"))
                 .isEqualTo("x");
         assertThatThrownBy(() -> load("# TLS\rautonet.gateway.tls = x\r")).hasMessageContaining("CR alone");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"blobs.retention = 2592000000", "blobs.retention = 60000", "overlay.sweep-every = 18000"})
+    void node21ABareDurationThatMayBeInMillisecondsOnlyGetsAWarning(String line) throws IOException {
+        assertThat(SettingsCheck.ofNode(load("autonet." + line), Map.of())).singleElement().asString().startsWith("CONFIG_AMBIGUOUS");
     }
 }
