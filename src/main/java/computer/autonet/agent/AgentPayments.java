@@ -85,13 +85,20 @@ public final class AgentPayments {
         Amount missing = needed.minus(needed.min(account().state().balance()));
         if (!missing.isZero()) {
             awaitDrawn(send(
-                    () -> new AutoidCommand.Pay(agent.id().path(), agent.address(), missing), missing, agent::address, ""));
+                    () -> new AutoidCommand.Pay(agent.id().path(), agent.address(), missing),
+                    missing,
+                    agent::address,
+                    ""));
         }
     }
 
     private void awaitDrawn(Draft payment) {
-        Draft end = session.awaitEntry(agent.id().tree(), payment.slot(), entry -> entry.events().stream()
-                .anyMatch(event -> event instanceof AutoidEvent.PaymentEnded ended && ended.number() == payment.slot()));
+        Draft end = session.awaitEntry(
+                agent.id().tree(),
+                payment.slot(),
+                entry -> entry.events().stream()
+                        .anyMatch(event ->
+                                event instanceof AutoidEvent.PaymentEnded ended && ended.number() == payment.slot()));
         var payer = (Input.FromProcess) end.input();
         awaitDelivery(payer.source(), session.awaitEntry(payer.source(), payer.slot(), entry -> true));
         request.forget(STEP);
@@ -101,7 +108,9 @@ public final class AgentPayments {
     void awaitDelivery(ProcessId source, Draft sent) {
         ProcessId account = session.account(agent.address());
         if (sent.outbox().stream().anyMatch(parcel -> parcel.receiver().equals(account))) {
-            Draft received = session.awaitEntry(account, slotBefore(account, sent.timestampMillis()),
+            Draft received = session.awaitEntry(
+                    account,
+                    slotBefore(account, sent.timestampMillis()),
                     entry -> entry.input() instanceof Input.FromProcess message
                             && message.source().equals(source)
                             && message.slot() == sent.slot());

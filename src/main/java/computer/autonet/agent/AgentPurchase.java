@@ -51,10 +51,12 @@ public record AgentPurchase(PaidRequest request, MarketClient market, AvoidedPro
         }
         MarketClient.requireNone(MarketRules.oversized(question));
         List<Map.Entry<Hash, MarketProvider>> offers = candidates(providers, maxPrice);
-        Amount limit = maxPrice.orElseGet(() -> offers.get(0).getValue().offer().price().share(DEFAULT_PRICE_FACTOR, 1));
+        Amount limit = maxPrice.orElseGet(
+                () -> offers.get(0).getValue().offer().price().share(DEFAULT_PRICE_FACTOR, 1));
         Map<Hash, RefusedException> failures = new LinkedHashMap<>();
         List<RuntimeException> limits = new ArrayList<>();
-        for (Map.Entry<Hash, MarketProvider> row : offers.stream().sorted(avoided.last(market)).toList()) {
+        for (Map.Entry<Hash, MarketProvider> row :
+                offers.stream().sorted(avoided.last(market)).toList()) {
             MarketOffer offer = row.getValue().offer();
             if (!limit.covers(offer.price())) {
                 limits.add(new UserError(
@@ -76,7 +78,9 @@ public record AgentPurchase(PaidRequest request, MarketClient market, AvoidedPro
         }
         // More money would not help a faulty request.
         boolean outage = failures.values().stream().allMatch(why -> OUTAGES.contains(why.code()));
-        throw outage && !limits.isEmpty() ? limits.get(0) : failures.values().iterator().next();
+        throw outage && !limits.isEmpty()
+                ? limits.get(0)
+                : failures.values().iterator().next();
     }
 
     /** At least one offer of the best round, by price, with convicted providers last. */
@@ -84,12 +88,16 @@ public record AgentPurchase(PaidRequest request, MarketClient market, AvoidedPro
         int round = market.servedRound(providers);
         List<Map.Entry<Hash, MarketProvider>> offers = market.offers(providers).stream()
                 .filter(row -> row.getValue().offer().round() == round
-                        && maxPrice.map(most -> most.covers(row.getValue().offer().price())).orElse(true))
+                        && maxPrice.map(most ->
+                                        most.covers(row.getValue().offer().price()))
+                                .orElse(true))
                 .sorted(Comparator.comparing(row -> row.getValue().history().convicted() > 0))
                 .toList();
         if (offers.isEmpty()) {
             throw new UserError(
-                    "NO_PROVIDER", "no provider offers the model at this price", "compare max_price with the market's offers");
+                    "NO_PROVIDER",
+                    "no provider offers the model at this price",
+                    "compare max_price with the market's offers");
         }
         return offers;
     }
@@ -97,10 +105,14 @@ public record AgentPurchase(PaidRequest request, MarketClient market, AvoidedPro
     /** The request's record carries a refused message's nonce over to the next provider. */
     private Optional<PaidAnswer> ask(
             Hash provider, MarketOffer offer, Bytes question, int units, Map<Hash, RefusedException> failures) {
-        var buyer = new MarketBuyer(market, request.agent().key(), tabWith(offer.price().share(units, 1)));
+        var buyer = new MarketBuyer(
+                market, request.agent().key(), tabWith(offer.price().share(units, 1)));
         try {
             return request.recording(
-                    ASK, market.id(), () -> buyer.attempt(provider, offer, question, units, new Intent(), why -> failures.put(provider, why)));
+                    ASK,
+                    market.id(),
+                    () -> buyer.attempt(
+                            provider, offer, question, units, new Intent(), why -> failures.put(provider, why)));
         } catch (RefusedException e) {
             if (e.code().equals("ANSWER_INVALID")) {
                 avoided.add(market, provider);
@@ -123,7 +135,8 @@ public record AgentPurchase(PaidRequest request, MarketClient market, AvoidedPro
         long now = agent.session().nowMillis();
         long neededUntil = now + state.terms().orElseThrow().lockMillis();
         Optional<Map.Entry<Long, MarketTab>> tab = state.tabs().entrySet().stream()
-                .filter(row -> !row.getValue().closing() && row.getValue().buyer().equals(agent.address()))
+                .filter(row ->
+                        !row.getValue().closing() && row.getValue().buyer().equals(agent.address()))
                 .max(Comparator.comparing(row -> row.getValue().available()));
         var payments = new AgentPayments(request);
         if (tab.isPresent()) {
@@ -136,8 +149,11 @@ public record AgentPurchase(PaidRequest request, MarketClient market, AvoidedPro
             awaitRefund(request.submit(CLOSE, market.id(), () -> new MarketCommand.CloseTab(number)));
         }
         payments.cover(cost);
-        return awaitTab(from, account, request.submit(
-                OPEN, account, () -> MarketCommand.OpenTab.lock(market.id(), cost, agent.address(), now)));
+        return awaitTab(
+                from,
+                account,
+                request.submit(
+                        OPEN, account, () -> MarketCommand.OpenTab.lock(market.id(), cost, agent.address(), now)));
     }
 
     private void awaitRefund(Draft closing) {

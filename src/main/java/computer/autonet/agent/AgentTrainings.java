@@ -61,9 +61,11 @@ public final class AgentTrainings implements AutoCloseable {
     /** Identifies a training by the call's arguments, and by the content of the files that they name. */
     public record Order(Hash arguments, Hash inputs) {
         public static Order of(Hash arguments, List<Path> inputs) {
-            return new Order(arguments, Hash.digest(inputs.stream()
-                    .flatMap(path -> DataDigest.of(path).values().stream())
-                    .collect(Collectors.joining(" "))));
+            return new Order(
+                    arguments,
+                    Hash.digest(inputs.stream()
+                            .flatMap(path -> DataDigest.of(path).values().stream())
+                            .collect(Collectors.joining(" "))));
         }
 
         private void requireInputs(String earlier) {
@@ -86,8 +88,10 @@ public final class AgentTrainings implements AutoCloseable {
             }
             throw new UserError("BUSY", root.nameOf(latest.out) + " is still training", "wait for it, or stop it");
         }
-        Optional<JsonNode> done =
-                saved(out).filter(result -> result.path("arguments").asText().equals(order.arguments().toHex()));
+        Optional<JsonNode> done = saved(out)
+                .filter(result -> result.path("arguments")
+                        .asText()
+                        .equals(order.arguments().toHex()));
         if (done.isPresent()) {
             done.map(result -> result.get("inputs")).map(JsonNode::asText).ifPresent(order::requireInputs);
             return;
@@ -114,7 +118,8 @@ public final class AgentTrainings implements AutoCloseable {
             }
             // The balance may pay without a draw, so first save which arguments and inputs the request's id stands for.
             request.forget();
-            WholeFile.replacePrivate(ordered, StandardCharsets.UTF_8.encode(order.inputs().toHex()));
+            WholeFile.replacePrivate(
+                    ordered, StandardCharsets.UTF_8.encode(order.inputs().toHex()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -157,7 +162,9 @@ public final class AgentTrainings implements AutoCloseable {
                         "repeat start_training, which continues an interrupted one"));
         ObjectNode status = JSON.createObjectNode().put("state", "done");
         if (!done.has("inputs")) {
-            status.put("note", "an earlier release started this training; if its files have changed since, train with another out");
+            status.put(
+                    "note",
+                    "an earlier release started this training; if its files have changed since, train with another out");
         }
         return status.set("result", done.get("result"));
     }
@@ -174,7 +181,9 @@ public final class AgentTrainings implements AutoCloseable {
 
     private Optional<JsonNode> saved(Path out) throws IOException {
         Path file = resultFile(out);
-        return Files.exists(out) && Files.exists(file) ? Optional.of(JSON.readTree(Files.readAllBytes(file))) : Optional.empty();
+        return Files.exists(out) && Files.exists(file)
+                ? Optional.of(JSON.readTree(Files.readAllBytes(file)))
+                : Optional.empty();
     }
 
     private Path resultFile(Path out) throws IOException {
@@ -206,15 +215,16 @@ public final class AgentTrainings implements AutoCloseable {
             this.out = out;
             this.order = order;
             String name = order.arguments().brief();
-            ObjectNode done = JSON.createObjectNode().put("arguments", order.arguments().toHex());
+            ObjectNode done =
+                    JSON.createObjectNode().put("arguments", order.arguments().toHex());
             // Release 0.4 named a journal by the arguments alone, and did not record its inputs.
             if (Files.notExists(root.state("trainings").resolve(name))) {
                 name += "-" + order.inputs().brief();
                 done.put("inputs", order.inputs().toHex());
             }
             Path journal = root.state("trainings/" + name);
-            task = new FutureTask<>(
-                    () -> save(done, work.train(options -> options.out(out).dataDir(journal), this::report)));
+            task = new FutureTask<>(() ->
+                    save(done, work.train(options -> options.out(out).dataDir(journal), this::report)));
             thread = DaemonThreads.start("agent-training", task);
         }
 

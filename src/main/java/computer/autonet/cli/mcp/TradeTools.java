@@ -38,8 +38,8 @@ record TradeTools(AgentRoot root, AgentConnection network, AvoidedProviders avoi
     private static final ToolParameter TEXTS = ToolParameter.list("texts", "string", "Texts to classify.");
     private static final ToolParameter PROVIDER = ToolParameter.matching(
             "provider", "^[0-9a-f]{64}$", "The only provider to ask, by address. Default: the cheapest.");
-    private static final ToolParameter MAX_PRICE =
-            ToolParameter.amount("max_price", "The most to pay per row, text or token. Default: ten times the lowest price.");
+    private static final ToolParameter MAX_PRICE = ToolParameter.amount(
+            "max_price", "The most to pay per row, text or token. Default: ten times the lowest price.");
     private static final ToolParameter TO = text("to", "The payee's Auto ID or address.");
     private static final ToolParameter AMOUNT = ToolParameter.amount("amount", "The amount.");
     private static final ToolParameter SCOPE =
@@ -128,13 +128,10 @@ record TradeTools(AgentRoot root, AgentConnection network, AvoidedProviders avoi
                     .put("request", paid.request())
                     .put("provider", paid.provider().toHex())
                     .put("cost", paid.cost().toString())
-                    .set(
-                            "answer",
-                            MarketRequests.answer(paid)
-                                    .orElseThrow(() -> {
-avoided.add(market, paid.provider());
-return market.malformed(paid.provider(), paid.request());
-}));
+                    .set("answer", MarketRequests.answer(paid).orElseThrow(() -> {
+                        avoided.add(market, paid.provider());
+                        return market.malformed(paid.provider(), paid.request());
+                    }));
         });
     }
 

@@ -148,7 +148,7 @@ record TrainingTools(AgentRoot root, AgentTrainings trainings, Optional<AgentCon
         var order = AgentTrainings.Order.of(arguments.hash(), inputs);
         trainings.start(
                 arguments.text(OUT),
-order,
+                order,
                 arguments.json(BUDGET).isPresent()
                         ? onNetwork(order, options, arguments)
                         : (placed, listener) -> Autonet.train(placed.apply(options), listener));
@@ -164,7 +164,8 @@ order,
                     (session, request) -> JSON.createObjectNode()
                             .put(
                                     "project",
-                                    trainings.fund(request, order, connection.withKey(placed.apply(options)), listener)));
+                                    trainings.fund(
+                                            request, order, connection.withKey(placed.apply(options)), listener)));
             TrainOptions follow =
                     TrainOptions.withoutData().resume(funded.required("project").asText());
             return Autonet.train(placed.apply(connection.withGateway(withTest(follow, arguments))), listener);

@@ -53,7 +53,8 @@ public final class BlobPruner {
         long pruned = 0;
         for (var due = queue.next(Optional.empty(), nowMillis); due.isPresent(); due = queue.next(due, nowMillis)) {
             // RETAIN-12: otherwise the project stays in the queue, and keeps holding its blobs.
-            if (await(blobs.hasExpired(createdMillis(due.get().project()), due.get().settledMillis()))) {
+            if (await(blobs.hasExpired(
+                    createdMillis(due.get().project()), due.get().settledMillis()))) {
                 pruned += prune(due.get());
             }
         }

@@ -20,10 +20,10 @@ final class ExpiryQueue {
     record Expiry(ProcessId project, long settledMillis, long dueMillis) {
         private String key() {
             return DUE + position();
-}
+        }
 
-private String position() {
-return RetentionTimes.sortable(dueMillis) + "/" + project + "/" + settledMillis;
+        private String position() {
+            return RetentionTimes.sortable(dueMillis) + "/" + project + "/" + settledMillis;
         }
     }
 

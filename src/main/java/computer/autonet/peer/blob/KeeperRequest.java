@@ -36,7 +36,8 @@ sealed interface KeeperRequest {
     record Merged(String uploads) implements WireMessage {}
 
     /** Asks whether such a project has expired by the receiver's retention time and clock; answered with {@link Expired}. */
-    record CheckExpiry(long createdMillis, long settledMillis, ActorRef<Expired> replyTo) implements KeeperRequest, WireMessage {}
+    record CheckExpiry(long createdMillis, long settledMillis, ActorRef<Expired> replyTo)
+            implements KeeperRequest, WireMessage {}
 
     /** Whether the receiver agrees to the deletion. */
     record Expired(boolean expired) implements WireMessage {}

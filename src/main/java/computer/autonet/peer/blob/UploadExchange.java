@@ -59,11 +59,15 @@ record UploadExchange(ActorSystem<?> system, Blobs local, Optional<UploadLedger>
         for (ActorRef<KeeperRequest> node : nodes) {
             all = all.thenCombine(
                     AskPattern.<KeeperRequest, KeeperRequest.Expired>ask(
-                            node, replyTo -> new KeeperRequest.CheckExpiry(createdMillis, settledMillis, replyTo), TIMEOUT, system.scheduler()),
+                            node,
+                            replyTo -> new KeeperRequest.CheckExpiry(createdMillis, settledMillis, replyTo),
+                            TIMEOUT,
+                            system.scheduler()),
                     (others, answer) -> others && answer.expired());
         }
         return all.exceptionallyCompose(silent -> CompletableFuture.failedFuture(new BlobException(
-                BlobException.Reason.UNANSWERED, "nothing is pruned while a member does not answer or runs a release before 0.5")));
+                BlobException.Reason.UNANSWERED,
+                "nothing is pruned while a member does not answer or runs a release before 0.5")));
     }
 
     /** Collects the peers' records, decides, and sends them the result. */

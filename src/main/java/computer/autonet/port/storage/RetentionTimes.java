@@ -24,7 +24,9 @@ public record RetentionTimes(IndexStore rows, Duration current) {
 
     /** In milliseconds; empty for a time before retention was set. */
     public Optional<Long> promisedAt(long millis) {
-        return Optional.ofNullable(settings().floorEntry(sortable(millis))).map(Map.Entry::getValue).map(Long::valueOf);
+        return Optional.ofNullable(settings().floorEntry(sortable(millis)))
+                .map(Map.Entry::getValue)
+                .map(Long::valueOf);
     }
 
     /** The longer of the time promised then and the current one, in milliseconds. */

@@ -54,7 +54,8 @@ final class BlobCatalog implements AutoCloseable {
         this.retentionRows = new RocksIndex(folder.resolve(RETENTION));
         this.inventory = new BlobInventory(disk, inventoryRows, inventoryThread);
         this.ledger = prunes
-                ? Optional.of(new UploadLedger(retentionRows, inventory, retention, InstantSource.system(), ledgerThread))
+                ? Optional.of(
+                        new UploadLedger(retentionRows, inventory, retention, InstantSource.system(), ledgerThread))
                 : Optional.empty();
     }
 

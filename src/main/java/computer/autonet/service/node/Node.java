@@ -188,7 +188,8 @@ public final class Node implements AutoCloseable {
         endpoint.limitSigners(config.getInt("autonet.gateway.messages-per-signer"));
         endpoint.allowFreeInference(config.getBoolean("autonet.gateway.free-inference"));
         Duration retention = config.getDuration("autonet.blobs.retention");
-        endpoint.announceRetention(() -> ClusterView.longestRetention(retention, Cluster.get(system).state().getAllRoles()));
+        endpoint.announceRetention(() -> ClusterView.longestRetention(
+                retention, Cluster.get(system).state().getAllRoles()));
         this.awareness = new Awareness(this::surroundings);
         this.api = new NodeGateway(endpoint, Materializer.createMaterializer(system));
         this.client = new NetworkClient(api);

@@ -82,7 +82,8 @@ public final class SettingsCheck {
      */
     private static Optional<String> bareDuration(Config config, Setting setting) {
         String text = String.valueOf(config.getAnyRef(setting.path())).strip();
-        if (!DURATION.matcher(setting.standardText()).matches() || !MILLISECONDS.matcher(text).matches()) {
+        if (!DURATION.matcher(setting.standardText()).matches()
+                || !MILLISECONDS.matcher(text).matches()) {
             return Optional.empty();
         }
         long number = config.getDuration(setting.path()).toMillis();

@@ -115,7 +115,8 @@ class LocalToolsTest {
                 .filter(tool -> tool.name().equals("start_training"))
                 .findFirst()
                 .orElseThrow();
-        return start.handler().call(new ToolArguments(start.name(), JsonMappers.JSON.readTree(arguments.replace('\'', '"'))));
+        return start.handler()
+                .call(new ToolArguments(start.name(), JsonMappers.JSON.readTree(arguments.replace('\'', '"'))));
     }
 
     @Test
@@ -123,8 +124,10 @@ class LocalToolsTest {
     void aModelOfEarlierFilesIsNeverReportedAsTheNewOne() throws Exception {
         String table = Files.readString(LocalModels.PENGUINS);
         String changed = table.replace("Gentoo", "Papua");
-        List<Path> inputs = List.of(Files.writeString(root.resolve("d.csv"), table), Files.writeString(root.resolve("t.csv"), table));
-        String training = "{'data':'d.csv','test':'t.csv','label':'species','model':'mlp','out':'m','rounds':1,'solvers':1,'wait_seconds':0}";
+        List<Path> inputs = List.of(
+                Files.writeString(root.resolve("d.csv"), table), Files.writeString(root.resolve("t.csv"), table));
+        String training =
+                "{'data':'d.csv','test':'t.csv','label':'species','model':'mlp','out':'m','rounds':1,'solvers':1,'wait_seconds':0}";
         var confined = new AgentRoot(root, new SecretFiles(ProfileStore.ofUser(), List.of()));
         try (var trainings = new AgentTrainings(confined)) {
             var tools = new TrainingTools(confined, trainings, Optional.empty());

@@ -343,14 +343,21 @@ class PaidToolsTest {
                 });
         var listing = new InferenceProvider.Listing(Amount.parseTokens("0.000001"), Amount.ofTokens(1_000), 20, 0);
         try (var models = new PublishedModels((definition, parameters, blobs) -> broken);
-                var cheap = new InferenceProvider(client, LocalMarket.key("rival"), listing, models, ForkJoinPool.commonPool(), line -> {})) {
+                var cheap = new InferenceProvider(
+                        client, LocalMarket.key("rival"), listing, models, ForkJoinPool.commonPool(), line -> {})) {
             cheap.start();
-            assertThat(server(flags).call("buy_answer", purchase("a", AgentMarket.ROW)).toString())
+            assertThat(server(flags)
+                            .call("buy_answer", purchase("a", AgentMarket.ROW))
+                            .toString())
                     .contains("NO_PROVIDER", "0.0001 ATN", "max_price");
             assertThat(spent("patient")).isEqualTo("0.000001");
-            List<JsonNode> replies = server(flags).send(IntStream.range(0, 2)
-                    .mapToObj(id -> McpExchange.request(id, "buy_answer", purchase("b" + id, AgentMarket.ROW).replace("]}", "],'max_price':'0.5'}")))
-                    .toList());
+            List<JsonNode> replies = server(flags)
+                    .send(IntStream.range(0, 2)
+                            .mapToObj(id -> McpExchange.request(
+                                    id,
+                                    "buy_answer",
+                                    purchase("b" + id, AgentMarket.ROW).replace("]}", "],'max_price':'0.5'}")))
+                            .toList());
             assertThat(replies).hasSize(2).allMatch(reply -> reply.toString().contains("Gentoo"));
             assertThat(declined).as("asked once by each server").hasValue(2);
             assertThat(spent("patient")).isEqualTo("0.0002");
@@ -366,38 +373,62 @@ class PaidToolsTest {
         var key = LocalMarket.key("trainer");
         var root = new AgentRoot(market.root, new SecretFiles(ProfileStore.ofUser(), List.of()));
         TrainOptions options = TrainOptions.of(LocalModels.PENGUINS)
-                .label("species").model("mlp").rounds(2).solvers(1).budget("500").publishData(true)
-                .out(folder.resolve("model")).dataDir(folder.resolve("journal"))
-                .gateway(RemoteNetwork.at("127.0.0.1:" + market.network.node().gateway().orElseThrow().getPort()))
-                .keystore(Keyring.open(folder.resolve("keys.p12"), Files.readString(folder.resolve("password")).toCharArray()))
+                .label("species")
+                .model("mlp")
+                .rounds(2)
+                .solvers(1)
+                .budget("500")
+                .publishData(true)
+                .out(folder.resolve("model"))
+                .dataDir(folder.resolve("journal"))
+                .gateway(RemoteNetwork.at("127.0.0.1:"
+                        + market.network.node().gateway().orElseThrow().getPort()))
+                .keystore(Keyring.open(
+                        folder.resolve("keys.p12"),
+                        Files.readString(folder.resolve("password")).toCharArray()))
                 .as("trainer");
         BigDecimal cost = Autonet.estimate(options, event -> {}).cost();
         assertThat(cost).isLessThan(new BigDecimal(500));
         try (var session = new Session(market.network.node().api(), Shell.NOWHERE, Duration.ofMinutes(1), () -> {});
                 var trainings = new AgentTrainings(root)) {
             var agent = ActingAgent.find(session, key, Optional.empty());
-            assertThatThrownBy(() -> fund(root, agent, "a", options.budget("0.000001"))).hasMessageStartingWith("TRAINING_REFUSED");
-            assertThatThrownBy(() -> fund(root, agent, "b", options.publishData(false))).hasMessageContaining("--publish-data");
+            assertThatThrownBy(() -> fund(root, agent, "a", options.budget("0.000001")))
+                    .hasMessageStartingWith("TRAINING_REFUSED");
+            assertThatThrownBy(() -> fund(root, agent, "b", options.publishData(false)))
+                    .hasMessageContaining("--publish-data");
             assertThat(spent("trainer")).isEqualTo("0");
 
             session.submit(LocalMarket.key("buyer"), new AccountCommand.Transfer(agent.address(), Amount.ofTokens(10)));
-            Patience.await("the transfer", 60, () -> !session.await(session.client().account(agent.address())).state().balance().isZero());
+            Patience.await(
+                    "the transfer",
+                    60,
+                    () -> !session.await(session.client().account(agent.address()))
+                            .state()
+                            .balance()
+                            .isZero());
             JsonNode project = fund(root, agent, "a", options);
             assertThat(fund(root, agent, "c", options)).isEqualTo(project);
             assertThat(cost.subtract(BigDecimal.TEN)).isEqualByComparingTo(spent("trainer"));
 
             var changed = new AgentTrainings.Order(Hash.digest("a"), Hash.digest("other files"));
             assertThatThrownBy(() -> trainings.start("m", changed, (placed, listener) -> {
-                throw new AssertionError("started");
-            })).hasMessageStartingWith("INPUT_CHANGED");
+                        throw new AssertionError("started");
+                    }))
+                    .hasMessageStartingWith("INPUT_CHANGED");
         }
     }
 
     private static JsonNode fund(AgentRoot root, ActingAgent agent, String id, TrainOptions options) throws Exception {
         var order = AgentTrainings.Order.of(Hash.digest(id), List.of(LocalModels.PENGUINS));
         try (var trainings = new AgentTrainings(root)) {
-            return PaidRequest.once(root, agent, id, order.arguments(), request -> JsonMappers.JSON.createObjectNode()
-                    .put("project", trainings.fund(request, order, options, event -> {})));
+            return PaidRequest.once(
+                    root,
+                    agent,
+                    id,
+                    order.arguments(),
+                    request -> JsonMappers.JSON
+                            .createObjectNode()
+                            .put("project", trainings.fund(request, order, options, event -> {})));
         }
     }
 }

@@ -115,7 +115,8 @@ class PeerBlobsTest {
             ledger = new UploadLedger(
                     new MemoryIndex(),
                     disk,
-                    Duration.ZERO, () -> InstantSource.system().instant().plus(clockAhead),
+                    Duration.ZERO,
+                    () -> InstantSource.system().instant().plus(clockAhead),
                     system.dispatchers().lookup(DispatcherSelector.blocking()));
             blobs = new PeerBlobs(
                     system,

@@ -23,7 +23,8 @@ class UploadLedgerTest {
     private final HeldBlobs disk = new HeldBlobs();
     private final MemoryIndex rows = new MemoryIndex();
     private long now = 100;
-    private final UploadLedger ledger = new UploadLedger(rows, disk, Duration.ofMillis(30), () -> Instant.ofEpochMilli(now), Runnable::run);
+    private final UploadLedger ledger =
+            new UploadLedger(rows, disk, Duration.ofMillis(30), () -> Instant.ofEpochMilli(now), Runnable::run);
 
     private void upload(Identity uploader) {
         Town.get(ledger.uploading(ID, uploader));

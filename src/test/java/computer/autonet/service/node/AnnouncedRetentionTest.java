@@ -14,8 +14,10 @@ class AnnouncedRetentionTest {
     @ParameterizedTest
     @CsvSource({"0, 0, 0", "0, 30, 30", "1, 30, 30", "30, 1, 30"})
     void retain08AGatewayAnnouncesTheLongestTimeOfAnyMember(int ownDays, int otherDays, int announcedDays) {
-        var other = Settings.load(ConfigFactory.parseString("autonet.blobs.retention = " + otherDays + "d"), Map.of(), Map.of());
-        assertThat(ClusterView.longestRetention(Duration.ofDays(ownDays), Set.copyOf(other.getStringList("pekko.cluster.roles"))))
+        var other = Settings.load(
+                ConfigFactory.parseString("autonet.blobs.retention = " + otherDays + "d"), Map.of(), Map.of());
+        assertThat(ClusterView.longestRetention(
+                        Duration.ofDays(ownDays), Set.copyOf(other.getStringList("pekko.cluster.roles"))))
                 .hasDays(announcedDays);
     }
 }

@@ -154,6 +154,9 @@ class SettingsCheckTest {
     @ParameterizedTest
     @ValueSource(strings = {"blobs.retention = 2592000000", "blobs.retention = 60000", "overlay.sweep-every = 18000"})
     void node21ABareDurationThatMayBeInMillisecondsOnlyGetsAWarning(String line) throws IOException {
-        assertThat(SettingsCheck.ofNode(load("autonet." + line), Map.of())).singleElement().asString().startsWith("CONFIG_AMBIGUOUS");
+        assertThat(SettingsCheck.ofNode(load("autonet." + line), Map.of()))
+                .singleElement()
+                .asString()
+                .startsWith("CONFIG_AMBIGUOUS");
     }
 }
