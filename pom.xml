@@ -647,6 +647,9 @@
                     <name name="*.jar"/>
                   </restrict>
                 </copy>
+                <!-- For src/main/incremental/build. -->
+                <echo file="${project.build.directory}/incremental/main.classpath" encoding="UTF-8" message="${toString:maven.compile.classpath}"/>
+                <echo file="${project.build.directory}/incremental/test.classpath" encoding="UTF-8" message="${toString:maven.test.classpath}"/>
               </target>
             </configuration>
           </execution>

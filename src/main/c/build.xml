@@ -4,7 +4,10 @@
   <property name="native" location="${project.build.directory}/native"/>
   <property name="package" value="computer/autonet/ml/tensor/native"/>
   <uptodate property="current" targetfile="${native}/built.stamp">
-    <srcfiles dir="src/main/c"/>
+    <srcresources>
+      <fileset dir="src/main/c"/>
+      <dirset dir="src/main/c"/>
+    </srcresources>
   </uptodate>
 
   <target name="compile" unless="current">

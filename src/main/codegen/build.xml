@@ -53,8 +53,34 @@
     <touch file="${stamp}" mkdirs="true"/>
   </target>
 
-  <target name="generate" depends="delete-stale-classes">
+  <!-- Maven copies resources, but never deletes the copy of a deleted or moved one. -->
+  <target name="delete-stale-resources">
+    <delete quiet="true">
+      <fileset dir="${project.build.directory}/classes" excludes="**/*.class" erroronmissingdir="false"/>
+      <fileset dir="${project.build.directory}/test-classes" excludes="**/*.class" erroronmissingdir="false">
+        <present targetdir="src/test/resources" present="srconly"/>
+      </fileset>
+    </delete>
+  </target>
+
+  <!-- Folders count, because deleting a file changes only its folder. pom.xml has the generators' versions. -->
+  <macrodef name="current">
+    <attribute name="name"/>
+    <attribute name="inputs"/>
+    <sequential>
+      <uptodate property="@{name}.current" targetfile="${sources}/@{name}/generated.stamp">
+        <srcresources>
+          <fileset dir="." includes="pom.xml,src/main/codegen/*,@{inputs}"/>
+          <dirset dir="." includes="@{inputs}"/>
+        </srcresources>
+      </uptodate>
+    </sequential>
+  </macrodef>
+
+  <target name="generate" depends="delete-stale-classes,delete-stale-resources">
     <delete dir="${work}"/>
+    <!-- Stamps get the time of the start, so that an edit during the build counts for the next one. -->
+    <touch file="${work}/generated.stamp" mkdirs="true"/>
     <copy tofile="${work}/protoc.exe">
       <restrict>
         <path path="${generators}"/>
@@ -68,11 +94,10 @@
         <name name="*.jar"/>
       </restrict>
     </pathconvert>
-    <uptodate property="wrappers.current" targetfile="${sources}/contracts/generated.stamp">
-      <srcfiles dir="contracts" includes="artifacts/*.json,script/WrapperGenerator.java"/>
-    </uptodate>
+    <current name="messages" inputs="src/main/proto/**,src/test/proto/**"/>
+    <current name="contracts" inputs="contracts/artifacts/**,contracts/script/WrapperGenerator.java"/>
     <parallel>
-      <sequential>
+      <sequential unless:set="messages.current">
         <protoc scope="main" protos="src/main/proto"/>
         <protoc scope="test" protos="src/test/proto"/>
         <generator>
@@ -84,18 +109,20 @@
         </generator>
         <update from="${work}/main" to="${sources}/messages"/>
         <update from="${work}/test" to="${project.build.directory}/generated-test-sources/messages"/>
+        <copy file="${work}/generated.stamp" todir="${sources}/messages" overwrite="true" preservelastmodified="true"/>
       </sequential>
       <!-- From contracts/artifacts: neither Node nor a Solidity compiler is needed. -->
-      <sequential unless:set="wrappers.current">
+      <sequential unless:set="contracts.current">
         <generator>
           <arg value="-cp"/>
           <arg path="${generator.jars}:${libraries}"/>
           <arg file="contracts/script/WrapperGenerator.java"/>
           <arg file="contracts/artifacts"/>
-          <arg file="${sources}/contracts"/>
+          <arg file="${work}/contracts"/>
           <arg value="computer.autonet.adapter.chain.contract"/>
         </generator>
-        <touch file="${sources}/contracts/generated.stamp"/>
+        <update from="${work}/contracts" to="${sources}/contracts"/>
+        <copy file="${work}/generated.stamp" todir="${sources}/contracts" overwrite="true" preservelastmodified="true"/>
       </sequential>
     </parallel>
     <!-- The versioned folder of the multi-release jar keeps Autoid.class apart from AutoId.class where file names ignore case. -->

@@ -85,6 +85,7 @@ class TestRunnerTest {
             Files.copy(file, checkout.resolve(file), StandardCopyOption.COPY_ATTRIBUTES);
         }
         script("autonet", "");
+        script("src/main/incremental/build", "[ $1 != update ] || exit 3");
         script("bin/npm", "");
         script("bin/mvn", MAVEN);
         script("bin/sleep", "PATH=${PATH#*:} exec sleep 0.05");
@@ -186,6 +187,28 @@ class TestRunnerTest {
         run(1, "");
         run(1, "--resume");
         assertThat(output()).contains("FAILED: findings of Error Prone;");
+    }
+
+    @Test
+    void onlyNamedClassesRunOnAnIncrementalBuild() throws Exception {
+        script("src/main/incremental/build", "echo $1 >>target/calls");
+        assertThat(run(0, "-Dtest=ATest")).containsExactly("update", "named");
+        assertThat(run(0, "--suite compat")).containsSubsequence("begin", "build", "end").doesNotContain("update");
+        assertThat(run(0, "-Dtest=ATest -Pcoverage")).containsExactly("begin", "build", "named");
+
+        script("src/main/incremental/build", "exit 1");
+        assertThat(run(1, "-Dtest=ATest")).isEmpty();
+    }
+
+    @Test
+    void theContractsAreLeftOutOnAPlatformWithoutForge() throws Exception {
+        script("contracts/check", Files.readString(Path.of("contracts/check")));
+        script("bin/node", "");
+        script("bin/uname", "echo Darwin arm64");
+        write("contracts/package-lock.json", "{}");
+        write("contracts/node_modules/.autonet-lock", "{}");
+        run(0, "--json");
+        assertThat(output()).contains("left out: the contracts' build and tests", "\"contracts\":\"left out\"");
     }
 
     @Test

@@ -50,6 +50,7 @@ class LauncherTest {
         Files.copy(Path.of("deploy/jvm-options"), checkout.resolve("deploy/jvm-options"));
         Files.createDirectories(checkout.resolve("src/main/proto"));
         Files.writeString(checkout.resolve("pom.xml"), "<project/>");
+        script("src/main/incremental/build", "[ \"$1\" != update ] || exit 3");
         script(
                 "bin/mvn",
                 "cd \"$(dirname \"$0\")/..\" && mkdir -p target/lib",
@@ -353,6 +354,41 @@ class LauncherTest {
                         "sh -c 'echo $$' >\"target/run/$(cat target/run/newest)/archiving\"",
                         "./autonet status"))
                 .containsExactly("archived");
+    }
+
+    @Test
+    void aDeletedSourceStartsABuild() throws Exception {
+        script("bin/sleep", QUICK_SLEEP);
+        List<String> builds = shell(
+                "export JAVA_HOME=\"$PWD/jdk\" PATH=\"$PWD/bin:$PATH\"",
+                ": >src/main/proto/old.proto",
+                "./autonet status; ./autonet status",
+                "rm src/main/proto/old.proto",
+                "./autonet status");
+        assertThat(builds.get(1)).isEqualTo(builds.get(0)).isNotEqualTo(builds.get(2));
+    }
+
+    @Test
+    void aSmallEditIsBuiltWithoutMavenAndACompileErrorRunsNothing() throws Exception {
+        Path first = run("status");
+        script("bin/mvn", "exit 1");
+        script("src/main/incremental/build", "echo updated >\"${0%/src/*}/target/autonet.jar\"");
+        assertThat(run("status").resolve("autonet.jar")).hasContent("updated");
+        assertThat(first.resolve("autonet.jar")).content().startsWith("build ");
+
+        script("src/main/incremental/build", "echo 'A.java:1: error' >&2", "exit 1");
+        Process failed = launch("status");
+        assertThat(failed.inputReader().lines()).isEmpty();
+        assertThat(failed.waitFor()).isOne();
+        assertThat(told()).containsExactly("A.java:1: error");
+    }
+
+    @Test
+    void aJavaCommandWithoutARuntimeIsMissingAndNotTooOld() throws Exception {
+        Files.delete(checkout.resolve("jdk/release"));
+        script("jdk/bin/java", "echo 'Unable to locate a Java Runtime.' >&2", "exit 1");
+        assertThat(launch("status").waitFor()).isEqualTo(2);
+        assertThat(checkout.resolve("err")).content().startsWith("JAVA_MISSING: ");
     }
 
     @Test
