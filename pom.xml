@@ -1026,7 +1026,6 @@
                 <palantirJavaFormat>
                   <version>${palantir.version}</version>
                 </palantirJavaFormat>
-                <removeUnusedImports/>
               </java>
             </configuration>
             <executions>
