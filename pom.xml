@@ -1021,6 +1021,7 @@
               <java>
                 <includes>
                   <include>src/main/java/**/*.java</include>
+                  <include>src/main/incremental/*.java</include>
                   <include>src/test/java/**/*.java</include>
                 </includes>
                 <palantirJavaFormat>

@@ -148,6 +148,7 @@ def build(folder: Path, jdk_home: Path | None, with_pytorch: bool) -> None:
     folder.mkdir(parents=True, exist_ok=True)
     require_one_platform(folder, tag)
 
+    subprocess.run([CHECKOUT / "src/main/incremental/build", "discard"], check=True)
     subprocess.run([CHECKOUT / "autonet", "--version"], stdout=subprocess.DEVNULL, check=True)
     newest = CHECKOUT / "target/run" / (CHECKOUT / "target/run/newest").read_text().strip()
     program = newest / "autonet.jar"

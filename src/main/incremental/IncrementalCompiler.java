@@ -66,11 +66,12 @@ public final class IncrementalCompiler {
     private static int run(String[] args) throws IOException {
         Path list = Path.of(args[0]);
         List<Path> sources = Files.readAllLines(list).stream().map(Path::of).toList();
-        if (sources.size() > MAX_FILES) {
+        String classPath = Files.readString(Path.of(args[1])).strip();
+        if (sources.size() > MAX_FILES
+                || Stream.of(classPath.split(File.pathSeparator)).map(Path::of).anyMatch(Files::notExists)) {
             return NEEDS_MAVEN;
         }
-        var compiler = new IncrementalCompiler(
-                sources, Files.readString(Path.of(args[1])).strip(), list.resolveSibling("staging"));
+        var compiler = new IncrementalCompiler(sources, classPath, list.resolveSibling("staging"));
         if (!compiler.compile()) {
             return COMPILE_ERROR;
         }
@@ -82,6 +83,8 @@ public final class IncrementalCompiler {
         if (!args[4].isEmpty()) {
             try (FileSystem jar = FileSystems.newFileSystem(Path.of(args[4]))) {
                 compiler.install(jar.getPath("/"));
+                // For "build discard".
+                Files.writeString(jar.getPath("META-INF/autonet-incremental"), "");
             }
         }
         System.err.println("compiled " + sources.size() + (sources.size() == 1 ? " changed file" : " changed files"));

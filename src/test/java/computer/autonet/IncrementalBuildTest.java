@@ -161,6 +161,28 @@ class IncrementalBuildTest {
     }
 
     @Test
+    void aMovedCheckoutIsLeftToMaven(@TempDir Path elsewhere) throws Exception {
+        checkout = Files.move(checkout, elsewhere.resolve("moved"));
+        build("update", NEEDS_MAVEN);
+    }
+
+    @Test
+    void aMissingLibraryIsLeftToMaven() throws Exception {
+        write("target/incremental/main.classpath", "deleted.jar");
+        edit(LIBRARY, "n = 2", "n = 3");
+        build("update", NEEDS_MAVEN);
+    }
+
+    @Test
+    void aReleaseDiscardsOnlyAnUpdatedJar() throws Exception {
+        build("discard", 0);
+        edit(LIBRARY, "n = 2", "n = 3");
+        build("update", 0);
+        build("discard", 0);
+        build("update", NEEDS_MAVEN);
+    }
+
+    @Test
     void aBuildDuringWhichASourceChangedIsNotBuiltUpon() throws Exception {
         build("begin", 0);
         edit(LIBRARY, "n = 2", "n = 3");
