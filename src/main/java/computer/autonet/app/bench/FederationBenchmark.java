@@ -109,10 +109,7 @@ final class FederationBenchmark implements Benchmark {
     static Path adultFolder(Map<String, String> environment) {
         String remedy = "put the gzipped files of UCI Adult in DIR/data/adult, and set AUTONET_TEST_DATA=DIR";
         String data = environment.getOrDefault("AUTONET_TEST_DATA", "");
-        if (data.isEmpty()) {
-            throw new UserError("DATA_MISSING", "AUTONET_TEST_DATA is not set", remedy);
-        }
-        Path folder = Path.of(data, "data/adult");
+        Path folder = Path.of(data.isEmpty() ? "../shared" : data, "data/adult");
         if (!Files.isRegularFile(folder.resolve("adult.data.gz"))
                 || !Files.isRegularFile(folder.resolve("adult.test.gz"))) {
             throw new UserError("DATA_MISSING", folder + " lacks adult.data.gz or adult.test.gz", remedy);

@@ -12,9 +12,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FederationBenchmarkTest {
     @Test
-    void theDataFolderHasNoDefault() {
-        assertThatThrownBy(() -> FederationBenchmark.adultFolder(Map.of()))
-                .hasMessageContaining("AUTONET_TEST_DATA is not set");
+    void theDefaultFolderIsThatOfTheTests() {
+        Path usual = Path.of("../shared/data/adult");
+        if (Files.exists(usual.resolve("adult.data.gz")) && Files.exists(usual.resolve("adult.test.gz"))) {
+            assertThat(FederationBenchmark.adultFolder(Map.of())).isEqualTo(usual);
+        } else {
+            assertThatThrownBy(() -> FederationBenchmark.adultFolder(Map.of())).hasMessageContaining(usual + " lacks");
+        }
     }
 
     @Test
