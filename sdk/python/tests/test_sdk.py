@@ -5,16 +5,19 @@ import json
 import tempfile
 import unittest
 from concurrent.futures import ThreadPoolExecutor
+from http.server import BaseHTTPRequestHandler, HTTPServer
 from itertools import islice
 from os import environ
 from pathlib import Path
 from random import Random
+from threading import Thread
 from unittest.mock import patch
 
 import grpc
 
 from autonet import AutonetError, Client, Key, Program, Project, Tab, ans104, atn, format_atn, verify_balance
-from autonet.channel import is_exempt
+from autonet.channel import is_exempt, open_channel
+from autonet.gateway import Gateway
 from autonet.signed_keys import is_signed_key
 from autonet.v1 import gateway_pb2 as api
 from autonet.v1.market_pb2 import MarketState
@@ -227,6 +230,29 @@ class Proxy(unittest.TestCase):
             with patch.dict(environ, no_proxy=no_proxy):
                 self.assertEqual(is_exempt(host, "443"), direct == "true", row)
 
+    def test_an_unsupported_proxy_is_ignored_with_a_warning(self):
+        for scheme in ("socks5h", "https"):
+            with patch.dict(environ, https_proxy=f"{scheme}://me:secret@127.0.0.1:1"), self.assertLogs() as logged:
+                open_channel("gateway.test:1", None, []).close()
+            self.assertRegex(logged.output[0], "^(?!.*secret).*HTTPS_PROXY is not used")
+
+    def test_the_password_is_sent_only_if_basic_is_asked_for(self):
+        class Refusing(BaseHTTPRequestHandler):
+            def do_CONNECT(self):
+                self.server.logins.append(self.headers["Proxy-Authorization"])
+                self.send_response_only(407)
+                self.send_header("Proxy-Authenticate", self.server.challenge)
+                self.end_headers()
+
+        for challenge, login in (('Digest realm="a, Basic b"', None), ("NTLM, Basic", "Basic bWU6cHc=")):
+            proxy = self.enterContext(HTTPServer(("127.0.0.1", 0), Refusing))
+            proxy.challenge, proxy.logins = challenge, []
+            Thread(target=proxy.serve_forever, daemon=True).start()
+            self.addCleanup(proxy.shutdown)
+            with patch.dict(environ, https_proxy=f"me:pw@127.0.0.1:{proxy.server_port}"):
+                self.assertRaisesRegex(AutonetError, "^PROXY_REFUSED", Gateway, "gateway.test:1", None, 60, 1)
+            self.assertEqual(list(dict.fromkeys(proxy.logins)), [None, login] if login else [None])
+
     def test_nginx_keeps_a_watch_and_names_its_limit(self):
         with connect(attempts=2) as client:
             self.assertEqual(list(client.gateway.watch(client.account_id("cd" * 32), duration=4)), [])
@@ -235,7 +261,7 @@ class Proxy(unittest.TestCase):
     def test_failures_are_told_apart(self):
         for variables, message in (
             ({"GATEWAY": "https://407.test"}, "^PROXY_REFUSED.*login"),
-            ({"HTTPS_PROXY": "socks5://me:secret@proxy.test"}, "^PROXY_INVALID"),
+            ({"HTTPS_PROXY": "htp://me:secret@proxy.test"}, "^PROXY_INVALID"),
             ({"REQUESTS_CA_BUNDLE": ""}, "issuer"),
             ({"GATEWAY": environ["EXPIRED"]}, "expired"),
         ):

@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { request } from "node:http";
 import type { ClientHttp2Stream } from "node:http2";
 import { BlockList, isIP, type Socket } from "node:net";
-import { env } from "node:process";
+import { emitWarning, env } from "node:process";
 import { unescape } from "node:querystring";
 import tls, { type SecureContextOptions } from "node:tls";
 import { Code, ConnectError } from "@connectrpc/connect";
@@ -22,7 +22,8 @@ const NO_TUNNEL = new ConnectError("the tunnel through the proxy has closed; ret
 interface HttpProxy {
   host: string;
   port: number;
-  headers: Record<string, string>;
+  /** The value of the Proxy-Authorization header. */
+  login?: string;
 }
 
 const variable = (name: string): string => (env[name.toLowerCase()]?.trim() || env[name]?.trim() || "").replace(/^"|"$/g, "");
@@ -51,7 +52,7 @@ function parseProxy(value: string): HttpProxy {
     throw new AutonetError("PROXY_INVALID", "HTTPS_PROXY is not an HTTP proxy; write http://[USER:PASSWORD@]HOST:PORT");
   }
   const encoded = login && Buffer.from(unescape(login.includes(":") ? login : `${login}:`)).toString("base64");
-  return { host: unbracketed(host), port: Number(port), headers: encoded ? { "Proxy-Authorization": `Basic ${encoded}` } : {} };
+  return { host: unbracketed(host), port: Number(port), login: encoded && `Basic ${encoded}` };
 }
 
 function certificatesIn(file: string): string[] {
@@ -71,23 +72,30 @@ function machineCas(): string[] {
 
 function refusal(status: number): ConnectError {
   if (status > 407) return new ConnectError(`the proxy could not connect (HTTP ${status}); check the address`, Code.Unavailable);
-  const remedy = status === 407 ? "check the login in HTTPS_PROXY" : "have the host allowed, or set NO_PROXY";
+  const remedy = status === 407 ? "check the login in HTTPS_PROXY (Basic only)" : "have the host allowed, or set NO_PROXY";
   return new ConnectError(`PROXY_REFUSED: the proxy refused the connection (HTTP ${status}); ${remedy}`, Code.PermissionDenied);
 }
 
-function tunnel(proxy: HttpProxy, target: string): Promise<Socket> {
+/** Some proxies ask for a login without naming its kind, and mean Basic. */
+const allowsBasic = (challenge?: string): boolean => !challenge || /(^|,)\s*basic(\s|,|$)/i.test(challenge.replace(/"(?:[^"\\]|\\.)*"/g, ""));
+
+/** Sends the login only after the proxy has asked for it. */
+function tunnel(proxy: HttpProxy, target: string, login?: string): Promise<Socket> {
   return new Promise((resolve, reject) => {
-    const call = request({ ...proxy, method: "CONNECT", path: target, headers: { ...proxy.headers, Host: target }, agent: false });
+    const headers = { Host: target, ...(login ? { "Proxy-Authorization": login } : {}) };
+    const call = request({ host: proxy.host, port: proxy.port, method: "CONNECT", path: target, headers, agent: false });
     const timer = setTimeout(() => call.destroy(), TUNNEL_TIMEOUT_MS).unref();
     call.on("error", () => reject(new ConnectError(`the proxy ${proxy.host} does not answer; check HTTPS_PROXY`, Code.Unavailable)));
-    call.on("connect", ({ statusCode = 0 }, socket, early) => {
+    call.on("connect", ({ statusCode = 0, headers: answered }, socket, early) => {
       clearTimeout(timer);
       if (statusCode >= 200 && statusCode < 300) {
         socket.unshift(early);
         resolve(socket);
       } else {
         socket.destroy();
-        reject(refusal(statusCode));
+        const asked = statusCode === 407 && allowsBasic(answered["proxy-authenticate"]);
+        if (asked && proxy.login && !login) resolve(tunnel(proxy, target, proxy.login));
+        else reject(refusal(statusCode));
       }
     });
     call.end();
@@ -132,6 +140,10 @@ export function openSession(address: string, given?: SecureContextOptions): Http
   const options = https ? { ...given, ca: given?.ca ?? machineCas() } : given;
   const url = `${options ? "https" : "http"}://${host}:${port}`;
   if (!variable("HTTPS_PROXY") || isExempt(host, port)) return new Http2SessionManager(url, PINGS, options);
+  if (/^(socks\w*|https):\/\//i.test(variable("HTTPS_PROXY"))) {
+    emitWarning(`HTTPS_PROXY is not used, because it names a SOCKS or HTTPS proxy; set it to http://HOST:PORT, or add ${host} to NO_PROXY`);
+    return new Http2SessionManager(url, PINGS, options);
+  }
   const proxy = parseProxy(variable("HTTPS_PROXY"));
   const name = unbracketed(host);
   const server = { host: name, servername: isIP(name) ? undefined : name, ALPNProtocols: ["h2"] };

@@ -1,10 +1,12 @@
 """Opens gRPC channels through the environment's proxy, with the machine's CAs (docs/proxies.md)."""
 
 import base64
+import logging
 import os
 import re
 import ssl
-from contextlib import suppress
+from contextlib import closing, suppress
+from http.client import HTTPConnection, HTTPException
 from ipaddress import ip_address, ip_network
 from pathlib import Path
 from urllib.parse import unquote_to_bytes
@@ -16,6 +18,9 @@ from .errors import AutonetError
 Options = list[tuple[str, int | str]]
 
 HOST_PORT = r"(?P<host>\[[0-9a-fA-F:.]+\]|[\w.-]+)(?::(?P<port>\d+))?"
+TARGET = rf"(?i)(?P<https>https://)?{HOST_PORT}/?"
+PROXY = rf"(?i)(?:http://|(?!\w+://))(?:(?P<login>.*)@)?{HOST_PORT}/*"
+TUNNEL_TIMEOUT_SECONDS = 10
 LOOPBACK = "localhost,127.0.0.0/8,::1,0.0.0.0,::"
 
 
@@ -46,14 +51,40 @@ def _proxy_options(host: str, port: str) -> Options:
     value = _variable("HTTPS_PROXY")
     if not value or "grpc_proxy" in os.environ:
         return []
-    proxy = re.fullmatch(rf"(?i)(?:http://|(?!\w+://))(?:(?P<login>.*)@)?{HOST_PORT}/*", value)
+    if re.match(r"(?i)(socks\w*|https)://", value):
+        logging.getLogger("autonet").warning(
+            "HTTPS_PROXY is not used, because it names a SOCKS or HTTPS proxy; "
+            "set it to http://HOST:PORT, or add %s to NO_PROXY",
+            host,
+        )
+        # Without the lower-case variable, gRPC falls back on http_proxy.
+        return [("grpc.enable_http_proxy", 0)] if "https_proxy" in os.environ else []
+    proxy = re.fullmatch(PROXY, value)
     if not proxy:
         raise AutonetError("PROXY_INVALID", "HTTPS_PROXY is not an HTTP proxy; write http://[USER:PASSWORD@]HOST:PORT")
-    options: Options = [("grpc.http_proxy", f"http://{proxy['host']}:{proxy['port'] or 80}")]
-    if login := proxy["login"]:
-        encoded = base64.b64encode(unquote_to_bytes(login if ":" in login else login + ":")).decode()
-        options.append(("grpc.http_connect_headers", f"Proxy-Authorization: Basic {encoded}"))
-    return options
+    return [("grpc.http_proxy", f"http://{proxy['host']}:{proxy['port'] or 80}")]
+
+
+def _asks_for_basic(proxy: str, target: str) -> bool:
+    """gRPC does not report the proxy's challenge, so this requests a tunnel itself. No scheme means Basic."""
+    with suppress(OSError, HTTPException), closing(HTTPConnection(proxy, timeout=TUNNEL_TIMEOUT_SECONDS)) as connection:
+        connection.request("CONNECT", target, headers={"Host": target})
+        with connection.getresponse() as response:
+            offered = re.sub(r'"(?:[^"\\]|\\.)*"', "", response.getheader("Proxy-Authenticate") or "Basic")
+            return response.status == 407 and bool(re.search(r"(?i)(^|,)\s*basic(\s|,|$)", offered))
+    return False
+
+
+def requested_login(address: str) -> Options:
+    """The options that send the login in HTTPS_PROXY; empty unless that proxy asks for Basic authentication."""
+    target, proxy = re.fullmatch(TARGET, address), re.fullmatch(PROXY, _variable("HTTPS_PROXY"))
+    if not target or not proxy or not proxy["login"] or "grpc_proxy" in os.environ:
+        return []
+    host, port, login = target["host"], target["port"] or "443", proxy["login"]
+    if is_exempt(host, port) or not _asks_for_basic(f"{proxy['host']}:{proxy['port'] or 80}", f"{host}:{port}"):
+        return []
+    encoded = base64.b64encode(unquote_to_bytes(login if ":" in login else login + ":")).decode()
+    return [("grpc.http_connect_headers", f"Proxy-Authorization: Basic {encoded}")]
 
 
 def _machine_cas() -> bytes:
@@ -72,7 +103,7 @@ def _machine_cas() -> bytes:
 
 def open_channel(address: str, credentials: grpc.ChannelCredentials | None, options: Options) -> grpc.Channel:
     """Takes HOST:PORT, https://HOST[:PORT], or any other target of gRPC."""
-    if target := re.fullmatch(rf"(?i)(?P<https>https://)?{HOST_PORT}/?", address):
+    if target := re.fullmatch(TARGET, address):
         host, port = target["host"], target["port"] or "443"
         address, options = f"{host}:{port}", options + _proxy_options(host, port)
         if target["https"] and not credentials:
@@ -87,7 +118,8 @@ def open_channel(address: str, credentials: grpc.ChannelCredentials | None, opti
 def proxy_error(text: str) -> AutonetError | None:
     """The final refusal of a proxy, which gRPC reports only as text."""
     if refusal := re.search(r"HTTP proxy returned response code (40[0-7])", text):
-        remedy = "check the login in HTTPS_PROXY" if refusal[1] == "407" else "have the host allowed, or set NO_PROXY"
+        login = "check the login in HTTPS_PROXY (Basic only)"
+        remedy = login if refusal[1] == "407" else "have the host allowed, or set NO_PROXY"
         return AutonetError("PROXY_REFUSED", f"the proxy refused the connection (HTTP {refusal[1]}); {remedy}")
     if "http2 header with status: 413" in text:
         return AutonetError(

@@ -1,6 +1,7 @@
 """The connection to a node's gRPC gateway."""
 
 import random
+import threading
 import time
 from collections.abc import Callable, Generator, Iterator
 from contextlib import closing
@@ -10,7 +11,7 @@ from typing import TypeVar
 import grpc
 from google.protobuf.message import Message
 
-from .channel import open_channel, proxy_error
+from .channel import Options, open_channel, proxy_error, requested_login
 from .errors import AutonetError, parse_error
 from .ids import parse_hash
 from .v1 import gateway_pb2 as api
@@ -21,6 +22,7 @@ M = TypeVar("M", bound=Message)
 T = TypeVar("T")
 
 MAX_RESPONSE_BYTES = 64 << 20
+OPTIONS: Options = [("grpc.max_receive_message_length", MAX_RESPONSE_BYTES), ("grpc.max_reconnect_backoff_ms", 2_000)]
 # A stream that is reset sooner has not met a proxy's idle timeout.
 MIN_IDLE_SECONDS = 0.5
 TRANSIENT_STATUSES = {
@@ -64,8 +66,9 @@ class Gateway:
     def __init__(
         self, address: str, credentials: grpc.ChannelCredentials | None, timeout: float, attempts: int
     ) -> None:
-        options = [("grpc.max_receive_message_length", MAX_RESPONSE_BYTES), ("grpc.max_reconnect_backoff_ms", 2_000)]
-        self._channel = open_channel(address, credentials, [*options])
+        self._address, self._credentials = address, credentials
+        self._channel = open_channel(address, credentials, OPTIONS)
+        self._has_login, self._login_lock = False, threading.Lock()
         self.timeout = timeout
         self._attempts = attempts
         try:
@@ -93,7 +96,20 @@ class Gateway:
                 return ProcessId(kind=kind.number, hash=parse_hash(digits))
         raise AutonetError("ID_INVALID", f"{process!r} is not a process id on this network; write kind:hex")
 
+    def _log_in(self) -> bool:
+        """Reopens the channel with the proxy's login, once, if the proxy asks for it."""
+        if self._has_login:
+            return False
+        with self._login_lock:
+            if not self._has_login and (login := requested_login(self._address)):
+                with self._channel:
+                    self._channel = open_channel(self._address, self._credentials, OPTIONS + login)
+                self._has_login = True
+            return self._has_login
+
     def _back_off(self, error: AutonetError, failures: int) -> None:
+        if error.code == "PROXY_REFUSED" and self._log_in():
+            return
         if not error.transient or failures >= self._attempts:
             raise error
         time.sleep(min(5, 0.1 * 2**failures) * random.uniform(0.5, 1))

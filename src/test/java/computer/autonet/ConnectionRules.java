@@ -26,7 +26,7 @@ final class ConnectionRules {
 
     private static final Map<String, Set<String>> ALLOWED = Map.of(
             "it follows Egress",
-            Set.of("EgressHttp", "ChainConnection", "GrpcConnector", "RemoteGateway", "Redialling"),
+            Set.of("EgressHttp", "JdkDownload", "ChainConnection", "GrpcConnector", "RemoteGateway", "Redialling"),
             "it stays on this machine",
             Set.of("CassandraServer", "JsonRpc", "Listeners", "LocalCloud", "RemoteOperator", "ServerProcess"),
             "it stays in the cluster, which has its own routes and CAs",

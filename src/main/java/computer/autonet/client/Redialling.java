@@ -33,6 +33,12 @@ final class Redialling extends SocketFactory {
     }
 
     private Socket connect(InetSocketAddress to, @Nullable InetSocketAddress from) throws IOException {
+        return tunnel == null
+                ? dial(to, from)
+                : tunnel.proxy().tunnel(() -> dial(to, from), tunnel.gateway(), TUNNEL_TIMEOUT);
+    }
+
+    private Socket dial(InetSocketAddress to, @Nullable InetSocketAddress from) throws IOException {
         for (int tried = 1; ; tried++) {
             var socket = new Socket();
             try {
@@ -40,16 +46,11 @@ final class Redialling extends SocketFactory {
                     socket.bind(from);
                 }
                 socket.connect(to, tried * firstMillis);
-                if (tunnel != null) {
-                    tunnel.proxy().tunnel(socket, tunnel.gateway(), TUNNEL_TIMEOUT);
-                }
                 return socket;
             } catch (IOException e) {
                 socket.close();
                 if (tried == TRIES || !(e instanceof SocketTimeoutException)) {
-                    throw tunnel == null || socket.isConnected()
-                            ? e
-                            : tunnel.proxy().unreachable(e);
+                    throw e;
                 }
             }
         }

@@ -65,28 +65,25 @@ public final class GrpcConnector implements Connector {
         }
     }
 
-    private static void dial(Socket socket, HostPort to, int millis) throws IOException {
-        socket.connect(new InetSocketAddress(InetAddress.getByName(to.host()), to.port()), millis);
-    }
-
-    private static void tunnel(Socket socket, HttpProxy proxy, HostPort to, int millis) throws ConnectionProblem {
+    private static Socket dial(HostPort to, int millis) throws IOException {
+        var socket = new Socket();
         try {
-            dial(socket, proxy.address(), millis);
+            socket.connect(new InetSocketAddress(InetAddress.getByName(to.host()), to.port()), millis);
+            return socket;
         } catch (IOException e) {
-            throw proxy.unreachable(e);
+            socket.close();
+            throw e;
         }
-        proxy.tunnel(socket, to, Duration.ofMillis(millis));
     }
 
     /** Tried first, because a channel would retry instead of reporting why it cannot connect. */
     private static void tryToConnect(HostPort address, Egress routes, int millis) {
-        try (var socket = new Socket()) {
+        try {
             Optional<HttpProxy> proxy = routes.proxyFor(address);
-            if (proxy.isPresent()) {
-                tunnel(socket, proxy.get(), address, millis);
-            } else {
-                dial(socket, address, millis);
-            }
+            Socket socket = proxy.isPresent()
+                    ? proxy.get().tunnel(() -> dial(proxy.get().address(), millis), address, Duration.ofMillis(millis))
+                    : dial(address, millis);
+            socket.close();
         } catch (ConnectionProblem e) {
             throw ConnectionErrors.of(e, address.toString());
         } catch (UnknownHostException e) {

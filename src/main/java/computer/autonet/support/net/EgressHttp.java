@@ -1,9 +1,9 @@
 package computer.autonet.support.net;
 
+import computer.autonet.base.HostPort;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
-import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.Proxy;
 import java.net.ProxySelector;
@@ -13,6 +13,8 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import okhttp3.HttpUrl;
@@ -26,10 +28,14 @@ import okhttp3.Response;
  * the JDK's clients send a password for a tunnel only if a system property was set before their first use.
  */
 public final class EgressHttp {
-    /** OkHttp reports this status only as text. */
-    private static final Pattern REFUSED_TUNNEL = Pattern.compile("Unexpected response code for CONNECT: (\\d{3})");
+    /** OkHttp and the JDK report this status only as text. */
+    private static final Pattern REFUSED_TUNNEL =
+            Pattern.compile("(?:Unexpected response code for CONNECT:|Unable to tunnel .*?HTTP/\\S+) +(\\d{3})");
 
     private final Egress egress;
+
+    /** The configured proxies that have asked for a Basic login. Only they get the password (NET-01). */
+    private final Set<HostPort> askedForBasic = ConcurrentHashMap.newKeySet();
 
     public EgressHttp(Egress egress) {
         this.egress = egress;
@@ -40,26 +46,35 @@ public final class EgressHttp {
                 .sslSocketFactory(egress.tls().getSocketFactory(), egress.trust())
                 .proxySelector(new Routes())
                 .proxyAuthenticator((route, challenge) -> logIn(challenge))
+                .addInterceptor(this::repeatWithLogin)
                 .addInterceptor(this::explainFailure)
                 .addNetworkInterceptor(this::exchange);
     }
 
-    public Optional<HttpProxy> proxyFor(HttpUrl url) throws ConnectionProblem {
+    Optional<HttpProxy> proxyFor(HttpUrl url) throws ConnectionProblem {
         return egress.proxyFor(url.scheme(), url.host(), url.port());
     }
 
-    /** OkHttp asks with a challenge of its own before each CONNECT. A real one means that the proxy has refused. */
+    /**
+     * OkHttp asks with a challenge of its own before each CONNECT. A real one ends the attempt, because OkHttp would answer it on a
+     * connection that many proxies close without notice.
+     */
     private Request logIn(Response challenge) throws IOException {
         if (!"OkHttp-Preemptive".equals(challenge.header("Proxy-Authenticate"))
                 || challenge.sentRequestAtMillis() >= 0) {
-            HttpUrl url = challenge.request().url();
-            throw proxyFor(url).orElseThrow().refusal(challenge.code(), url.host());
+            HttpProxy proxy = proxyFor(challenge.request().url()).orElseThrow();
+            var offered = ProxyChallenge.of(challenge.headers("Proxy-Authenticate"));
+            if (offered.allowsBasic() && proxy.authorization().isPresent()) {
+                askedForBasic.add(proxy.address());
+            }
+            throw proxy.refusal(offered);
         }
         return withLogin(challenge.request());
     }
 
     private Request withLogin(Request request) throws ConnectionProblem {
         return proxyFor(request.url())
+                .filter(proxy -> askedForBasic.contains(proxy.address()))
                 .flatMap(HttpProxy::authorization)
                 .map(value -> request.newBuilder()
                         .header("Proxy-Authorization", value)
@@ -78,6 +93,20 @@ public final class EgressHttp {
                 : response;
     }
 
+    /** A rejected login is not repeated, because that can lock the account. */
+    private Response repeatWithLogin(Interceptor.Chain chain) throws IOException {
+        while (true) {
+            int known = askedForBasic.size();
+            try {
+                return chain.proceed(chain.request());
+            } catch (ConnectionProblem e) {
+                if (e.reason() != ConnectionProblem.Reason.PROXY_REFUSED || askedForBasic.size() == known) {
+                    throw e;
+                }
+            }
+        }
+    }
+
     private Response explainFailure(Interceptor.Chain chain) throws IOException {
         HttpUrl url = chain.request().url();
         Optional<HttpProxy> proxy = proxyFor(url);
@@ -86,16 +115,21 @@ public final class EgressHttp {
         } catch (UncheckedIOException e) {
             throw Objects.requireNonNull(e.getCause());
         } catch (IOException e) {
-            Optional<ConnectionProblem> problem =
-                    ConnectionProblem.behind(e).or(() -> proxy.flatMap(used -> blame(used, url, e)));
-            throw problem.isPresent() ? problem.get() : e;
+            throw explain(e, url, proxy);
         }
+    }
+
+    /** The failure as a {@link ConnectionProblem}, if it is one. */
+    static IOException explain(IOException failure, HttpUrl url, Optional<HttpProxy> proxy) {
+        Optional<ConnectionProblem> problem =
+                ConnectionProblem.behind(failure).or(() -> proxy.flatMap(used -> blame(used, url, failure)));
+        return problem.isPresent() ? problem.get() : failure;
     }
 
     private static Optional<ConnectionProblem> blame(HttpProxy proxy, HttpUrl url, IOException failure) {
         String text = String.valueOf(failure.getMessage());
         Matcher refused = REFUSED_TUNNEL.matcher(text);
-        if (refused.matches()) {
+        if (refused.lookingAt()) {
             return Optional.of(proxy.refusal(Integer.parseInt(refused.group(1)), url.host() + ":" + url.port()));
         }
         boolean unreachable = failure instanceof ConnectException
@@ -113,10 +147,7 @@ public final class EgressHttp {
                 return List.of(Proxy.NO_PROXY);
             }
             try {
-                return List.of(proxyFor(url)
-                        .map(HttpProxy::address)
-                        .map(at -> new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(at.host(), at.port())))
-                        .orElseGet(() -> HttpProxy.javaRoute(target)));
+                return List.of(proxyFor(url).map(HttpProxy::route).orElseGet(() -> HttpProxy.javaRoute(target)));
             } catch (ConnectionProblem e) {
                 throw new UncheckedIOException(e);
             }

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.Authenticator;
 import java.net.InetSocketAddress;
+import java.net.PasswordAuthentication;
 import java.net.ProtocolException;
 import java.net.Proxy;
 import java.net.ProxySelector;
@@ -32,16 +33,24 @@ public final class HttpProxy {
 
     private static final Pattern ESCAPE = Pattern.compile("%(\\p{XDigit}{2})");
     private static final Pattern STATUS = Pattern.compile("HTTP/1\\.\\d +(\\d{3})");
+    private static final Pattern CHALLENGE = Pattern.compile("(?im)^Proxy-Authenticate:(.*)");
     private static final int MAX_HEAD_BYTES = 32 << 10;
+
+    /** Opens a new connection to the proxy. */
+    public interface Dialer {
+        Socket dial() throws IOException;
+    }
+
+    private record Reply(int status, ProxyChallenge challenge) {}
 
     private final String setting;
     private final HostPort address;
-    private final Optional<String> authorization;
+    private final Optional<byte[]> login;
 
     private HttpProxy(String setting, HostPort address, Optional<byte[]> login) {
         this.setting = setting;
         this.address = address;
-        this.authorization = login.map(bytes -> "Basic " + Base64.getEncoder().encodeToString(bytes));
+        this.login = login;
     }
 
     static HttpProxy parse(String variable, String value) throws ConnectionProblem {
@@ -58,7 +67,7 @@ public final class HttpProxy {
         }
     }
 
-    private static ConnectionProblem invalid(String variable) {
+    static ConnectionProblem invalid(String variable) {
         return new ConnectionProblem(
                 Reason.PROXY_INVALID,
                 variable + " is not the address of an HTTP proxy",
@@ -109,37 +118,77 @@ public final class HttpProxy {
         return address;
     }
 
-    /** The value of the {@code Proxy-Authorization} header. */
-    Optional<String> authorization() {
-        return authorization;
+    Proxy route() {
+        return new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(address.host(), address.port()));
     }
 
-    /** Turns a connection to this proxy into a tunnel (RFC 9110, section 9.3.6). The proxy resolves the target's name. */
-    public void tunnel(Socket socket, HostPort target, Duration timeout) throws ConnectionProblem {
-        String to = target.authority();
+    /** The value of the {@code Proxy-Authorization} header, for a proxy that has asked for Basic. */
+    Optional<String> authorization() {
+        return login.map(bytes -> "Basic " + Base64.getEncoder().encodeToString(bytes));
+    }
+
+    /** The login in the variable. Under Java's settings, the program's {@link Authenticator} may have one for each scheme. */
+    Optional<PasswordAuthentication> credentials() {
+        return login.filter(bytes -> isFromVariable())
+                .map(bytes -> new String(bytes, UTF_8).split(":", 2))
+                .map(parts -> new PasswordAuthentication(parts[0], parts[1].toCharArray()));
+    }
+
+    private boolean isFromVariable() {
+        return !setting.contains(".");
+    }
+
+    /** Opens a tunnel (RFC 9110, section 9.3.6), and logs in if the proxy asks. The proxy resolves the target's name. */
+    public Socket tunnel(Dialer dialer, HostPort target, Duration timeout) throws IOException {
+        Optional<String> sent = Optional.empty();
+        while (true) {
+            Socket socket = dial(dialer);
+            Reply reply = connect(socket, target.authority(), sent, timeout);
+            if (reply.status() / 100 == 2) {
+                return socket;
+            }
+            socket.close();
+            if (reply.status() != 407 || sent.isPresent()) {
+                throw refusal(reply.status(), target.authority());
+            }
+            if (login.isEmpty() || !reply.challenge().allowsBasic()) {
+                throw refusal(reply.challenge());
+            }
+            sent = authorization();
+        }
+    }
+
+    private Socket dial(Dialer dialer) throws ConnectionProblem {
+        try {
+            return dialer.dial();
+        } catch (IOException e) {
+            throw unreachable(e);
+        }
+    }
+
+    private Reply connect(Socket socket, String to, Optional<String> authorization, Duration timeout)
+            throws IOException {
         String request = "CONNECT " + to + " HTTP/1.1\r\nHost: " + to + "\r\nUser-Agent: autonet\r\n"
                 + authorization
                         .map(value -> "Proxy-Authorization: " + value + "\r\n")
                         .orElse("") + "\r\n";
-        int status;
         try {
             socket.getOutputStream().write(request.getBytes(ISO_8859_1));
-            status = readStatus(socket, System.nanoTime() + timeout.toNanos());
+            Reply reply = readReply(socket, System.nanoTime() + timeout.toNanos());
             socket.setSoTimeout(0);
+            return reply;
         } catch (IOException e) {
+            socket.close();
             throw new ConnectionProblem(
                     Reason.PROXY_UNAVAILABLE,
                     this + (e instanceof SocketTimeoutException ? " timed out on " : " gave no HTTP response to ")
                             + "a request to connect to " + to,
                     "check that the server is up, and that " + setting + " names an HTTP proxy");
         }
-        if (status / 100 != 2) {
-            throw refusal(status, to);
-        }
     }
 
     /** Reads byte by byte, because what follows the headers belongs to the tunnel. */
-    private static int readStatus(Socket socket, long deadlineNanos) throws IOException {
+    private static Reply readReply(Socket socket, long deadlineNanos) throws IOException {
         InputStream in = socket.getInputStream();
         var head = new StringBuilder();
         for (int count = 0; count < MAX_HEAD_BYTES; count++) {
@@ -154,7 +203,12 @@ public final class HttpProxy {
             if (head.indexOf("\n\n", head.length() - 2) >= 0) {
                 Matcher status = STATUS.matcher(head);
                 if (status.lookingAt()) {
-                    return Integer.parseInt(status.group(1));
+                    List<String> challenges = CHALLENGE
+                            .matcher(head)
+                            .results()
+                            .map(found -> found.group(1))
+                            .toList();
+                    return new Reply(Integer.parseInt(status.group(1)), ProxyChallenge.of(challenges));
                 }
                 break;
             }
@@ -162,15 +216,32 @@ public final class HttpProxy {
         throw new ProtocolException();
     }
 
-    ConnectionProblem refusal(int status, String target) {
-        String http = " (HTTP " + status + ")";
-        if (status == 407 || status == 401) {
-            return new ConnectionProblem(
-                    Reason.PROXY_REFUSED,
-                    this + (authorization.isPresent() ? " rejected the login" : " requires a login") + http,
-                    "set " + (setting.contains(".") ? "HTTPS_PROXY" : setting)
-                            + " to http://USER:PASSWORD@HOST:PORT with percent-encoding (Basic authentication only)");
+    /** Explains a challenge that a Basic login did not or cannot meet. */
+    ConnectionProblem refusal(ProxyChallenge challenge) {
+        if (challenge.allowsBasic()) {
+            return loginRefusal(407);
         }
+        String kinds =
+                challenge.jdkSchemes().isEmpty() ? "an unknown scheme" : String.join(" or ", challenge.jdkSchemes());
+        return new ConnectionProblem(
+                Reason.PROXY_REFUSED,
+                this + " requires a login by " + kinds + " (HTTP 407), which this connection does not support",
+                "point " + setting + " at a local HTTP relay that logs in, or add an internal host to NO_PROXY");
+    }
+
+    private ConnectionProblem loginRefusal(int status) {
+        return new ConnectionProblem(
+                Reason.PROXY_REFUSED,
+                this + (login.isPresent() ? " rejected the login" : " requires a login") + " (HTTP " + status + ")",
+                "set " + (isFromVariable() ? setting : "HTTPS_PROXY")
+                        + " to http://USER:PASSWORD@HOST:PORT with percent-encoding");
+    }
+
+    ConnectionProblem refusal(int status, String target) {
+        if (status == 407 || status == 401) {
+            return loginRefusal(status);
+        }
+        String http = " (HTTP " + status + ")";
         return status >= 500 || status == 408 || status == 429
                 ? new ConnectionProblem(
                         Reason.PROXY_UNAVAILABLE,
@@ -183,7 +254,7 @@ public final class HttpProxy {
     }
 
     /** Explains a failure to connect to the proxy itself. */
-    public ConnectionProblem unreachable(IOException failure) {
+    ConnectionProblem unreachable(IOException failure) {
         return new ConnectionProblem(
                 Reason.PROXY_UNAVAILABLE,
                 this + (failure instanceof UnknownHostException ? " has an unknown host name" : " does not answer"),

@@ -18,9 +18,11 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import okhttp3.HttpUrl;
 import okhttp3.Request;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -104,20 +106,33 @@ class EgressTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "socks5://me:secret@p:1",
-                "https://me:secret@p",
-                "me:secret",
-                "me:secret@p:99999",
-                "p/secret.pac",
-                "p:1@secret!"
-            })
+    @ValueSource(strings = {"htp://me:secret@p:1", "me:secret", "me:secret@p:99999", "p/secret.pac", "p:1@secret!"})
     void net03AnInvalidProxyIsNotQuoted(String value) {
         assertThatThrownBy(() -> new Egress(Map.of("HTTPS_PROXY", value)).proxyFor(GATEWAY))
                 .hasMessageStartingWith("HTTPS_PROXY is not the address")
                 .hasMessageNotContaining("secret")
                 .hasNoCause();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"socks5://me:secret@p:1", "SOCKS5H://p", "socks://p:1/", "https://me:secret@p"})
+    void net01AnUnsupportedProxyIsIgnoredWithOneWarningExceptByDownloads(String value) throws IOException {
+        List<String> warnings = new ArrayList<>();
+        var egress = new Egress(Map.of("HTTPS_PROXY", value), warnings::add);
+        HttpUrl url = HttpUrl.get("https://hub.test");
+
+        assertThatThrownBy(() -> new Downloader(egress, Duration.ZERO, Duration.ZERO).proxyFor(url))
+                .hasMessageStartingWith("HTTPS_PROXY is not the address");
+        assertThat(egress.proxyFor(new HostPort("localhost", 1))).isEmpty();
+        assertThat(warnings).isEmpty();
+
+        assertThat(egress.proxyFor(GATEWAY)).isEmpty();
+        assertThat(new EgressHttp(egress).proxyFor(url)).isEmpty();
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .contains("HTTPS_PROXY is not used")
+                .doesNotContain("secret");
     }
 
     @Test
@@ -176,7 +191,7 @@ class EgressTest {
         "hub.test,expired,ca.crt,me,certificate expired on",
         "other.test,valid,ca.crt,me,for another host name"
     })
-    void net03EachFailureHasItsOwnMessageAfterOneRequest(
+    void net03EachFailureHasItsOwnMessageAfterOneLogin(
             String host, String certificate, String bundle, String user, String message) throws IOException {
         try (var proxy = new TunnelProxy()) {
             var environment = Map.of(

@@ -2,26 +2,20 @@ package computer.autonet.ml.data.hub;
 
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.DataException;
-import computer.autonet.support.net.EgressHttp;
+import computer.autonet.support.net.Download;
+import computer.autonet.support.net.Downloader;
 import computer.autonet.support.net.HttpProxy;
 import java.io.IOException;
 import java.net.ProtocolException;
 import java.net.URI;
 import java.time.Duration;
-import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
-import okhttp3.Call;
+import java.util.concurrent.CompletableFuture;
 import okhttp3.HttpUrl;
-import okhttp3.OkHttpClient;
-import okhttp3.Protocol;
 import okhttp3.Request;
-import okhttp3.Response;
-import okhttp3.ResponseBody;
-import org.jspecify.annotations.Nullable;
 
 /** Requests files from the Hugging Face Hub, and follows its redirects. The token goes only to the endpoint's own origin (DATA-11). */
 final class HubClient {
@@ -35,9 +29,9 @@ final class HubClient {
      *
      * @param commit as the endpoint named it, in this answer or in a redirect
      */
-    record Answer(Call call, Response response, Optional<String> commit) implements AutoCloseable {
+    record Answer(Download response, Optional<String> commit) implements AutoCloseable {
         int status() {
-            return response.code();
+            return response.status();
         }
 
         String header(String name) {
@@ -46,36 +40,23 @@ final class HubClient {
 
         /** Negative if unknown. */
         long length() {
-            return body().contentLength();
-        }
-
-        private ResponseBody body() {
-            return Objects.requireNonNull(response.body());
+            return response.length();
         }
 
         /** Reads a part of the body; -1 at its end. */
-        synchronized int read(byte[] buffer) throws IOException {
-            try {
-                return body().byteStream().read(buffer);
-            } catch (ProtocolException truncated) {
-                throw new IOException("the connection closed before the end of the file", truncated);
-            }
+        int read(byte[] buffer) throws IOException {
+            return response.read(buffer);
         }
 
-        /** Cancels first, which ends a read that an interrupted download has left behind. */
         @Override
         public void close() {
-            call.cancel();
-            synchronized (this) {
-                response.close();
-            }
+            response.close();
         }
     }
 
     private final URI endpoint;
     private final Optional<String> token;
-    private final EgressHttp routes;
-    private final OkHttpClient http;
+    private final Downloader http;
     private Optional<HttpProxy> proxy = Optional.empty();
     private URI latest;
     private boolean reached;
@@ -87,13 +68,7 @@ final class HubClient {
                         "HF_ENDPOINT is not an http or https URL",
                         "correct or unset it"));
         this.token = environment.token();
-        this.routes = new EgressHttp(environment.egress());
-        this.http = routes.builder()
-                .protocols(List.of(Protocol.HTTP_1_1))
-                .followRedirects(false)
-                .connectTimeout(CONNECT_TIMEOUT)
-                .readTimeout(READ_TIMEOUT)
-                .build();
+        this.http = new Downloader(environment.egress(), CONNECT_TIMEOUT, READ_TIMEOUT);
         this.latest = endpoint;
     }
 
@@ -135,33 +110,36 @@ final class HubClient {
         latest = endpoint.resolve(model + "/resolve/" + revision + "/" + file);
         Optional<String> commit = Optional.empty();
         for (int hop = 0; hop <= MAX_REDIRECTS; hop++) {
-            Call call = http.newCall(request(latest, from));
-            Response response = execute(call);
+            Download response = execute(request(latest, from));
             reached = true;
             if (commit.isEmpty() && origin(latest).equals(origin())) {
-                commit = Optional.ofNullable(response.header("X-Repo-Commit")).filter(HubCache::isCommit);
+                commit = response.headers("X-Repo-Commit").stream().findFirst().filter(HubCache::isCommit);
             }
-            if (!REDIRECTS.contains(response.code())) {
-                return new Answer(call, response, commit);
+            if (!REDIRECTS.contains(response.status())) {
+                return new Answer(response, commit);
             }
-            response.close();
-            latest = redirect(latest, response.header("Location"));
+            try (response) {
+                latest = redirect(latest, response.headers("Location").stream().findFirst());
+            }
         }
         throw new ProtocolException("more than " + MAX_REDIRECTS + " redirects");
     }
 
-    private static Response execute(Call call) throws IOException {
+    private Download execute(Request request) throws IOException {
+        var cancelled = new CompletableFuture<Boolean>();
         try {
-            return Cancellation.await(call::execute);
+            return Cancellation.await(() -> http.get(request, cancel -> {
+                var unused = cancelled.thenRun(cancel);
+            }));
         } catch (CancellationException e) {
-            call.cancel();
+            cancelled.complete(true);
             throw e;
         }
     }
 
     private Request request(URI uri, long from) throws IOException {
         HttpUrl url = HttpUrl.get(uri.toString());
-        proxy = routes.proxyFor(url);
+        proxy = http.proxyFor(url);
         var request = new Request.Builder()
                 .url(url)
                 .header("User-Agent", "autonet")
@@ -177,9 +155,8 @@ final class HubClient {
         return request.build();
     }
 
-    private static URI redirect(URI from, @Nullable String location) throws ProtocolException {
-        return Optional.ofNullable(location)
-                .flatMap(reference -> webAddress(from, reference))
+    private static URI redirect(URI from, Optional<String> location) throws ProtocolException {
+        return location.flatMap(reference -> webAddress(from, reference))
                 .filter(to -> isSecure(to) || !isSecure(from))
                 .orElseThrow(() -> new ProtocolException("redirect to an invalid or insecure address"));
     }
