@@ -1,6 +1,5 @@
 package computer.autonet.engine.work;
 
-import computer.autonet.base.Hash;
 import computer.autonet.client.RefusedException;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.engine.work.training.DatasetSize;
@@ -13,6 +12,7 @@ import computer.autonet.engine.work.training.TraceStore;
 import computer.autonet.engine.work.training.TrainingSource;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.BoostedFamily;
+import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.MemoryAllowance;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
@@ -36,12 +36,12 @@ import java.util.function.Function;
 /**
  * Checks, before a participant stakes, that it may do a project's work and has the memory and speed for it.
  *
- * @param data root of a solver's data set
+ * @param data a solver's data set
  * @param speed empty where deadlines do not matter
  */
 record CapabilityCheck(
         ParticipantContext context,
-        Optional<Hash> data,
+        Optional<Examples> data,
         Function<ProjectTerms, Optional<RefusedException>> objection,
         Optional<SpeedCheck> speed) {
     /** WORK-21: whoever stakes is charged for what it cannot do, so it has the model first that the next round starts from. */

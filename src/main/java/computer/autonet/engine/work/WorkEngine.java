@@ -1,6 +1,5 @@
 package computer.autonet.engine.work;
 
-import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -134,13 +133,7 @@ public final class WorkEngine implements AutoCloseable {
     public Participant solver(SigningKey key, ProcessId project, Stake stake, Examples data, Duties duties) {
         Examples set = data.canonical();
         return start(
-                key,
-                Role.SOLVER,
-                project,
-                stake,
-                Optional.of(set.root()),
-                duties,
-                context -> duties.solver(context, set));
+                key, Role.SOLVER, project, stake, Optional.of(set), duties, context -> duties.solver(context, set));
     }
 
     /** Begins to train on the data that the project's owner supplies. */
@@ -185,7 +178,7 @@ public final class WorkEngine implements AutoCloseable {
             Role role,
             ProcessId project,
             Stake stake,
-            Optional<Hash> data,
+            Optional<Examples> data,
             Duties duties,
             Function<ParticipantContext, Duty> maker) {
         var open = new AtomicBoolean(true);

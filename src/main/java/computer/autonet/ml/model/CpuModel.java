@@ -27,6 +27,8 @@ import java.util.stream.IntStream;
 public record CpuModel(
         NeuralNetwork network, Objective objective, ClassWeights classWeights, float penalty, Backend backend)
         implements TrainableModel, BackendSwitchable<TrainableModel> {
+    private static final float SMALL_WEIGHT = 1e-4f;
+
     private interface OutputVisitor {
         void visit(int index, float[] output, float loss);
     }
@@ -44,6 +46,16 @@ public record CpuModel(
     @Override
     public float[] initial(long seed) {
         return network.initial(seed);
+    }
+
+    /** None is zero, because {@link NeuralNetwork#infer} may skip the layers below zero weights. */
+    @Override
+    public float[] timingParameters() {
+        float[] parameters = initial(0);
+        for (int i = 0; i < parameters.length; i++) {
+            parameters[i] = parameters[i] == 0 ? SMALL_WEIGHT : parameters[i];
+        }
+        return parameters;
     }
 
     @Override

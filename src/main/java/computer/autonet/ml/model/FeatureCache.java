@@ -24,12 +24,26 @@ public final class FeatureCache {
     private record Key(Class<?> backend, BlobId example) {}
 
     private final Map<Key, float[]> features = new HashMap<>();
-    private long bytesLeft = Runtime.getRuntime().maxMemory() / 10;
+    private long bytesLeft = maxBytes();
 
     /** Hashing an image takes longer than a head's training step on it, so the ids of the latest set are kept. */
     private WeakReference<EncodedExamples> latest = new WeakReference<>(null);
 
     private final Map<Integer, BlobId> latestIds = new HashMap<>();
+
+    public static long maxBytes() {
+        return Runtime.getRuntime().maxMemory() / 10;
+    }
+
+    /** The size of an entry with this many four-byte values. */
+    public static long entryBytes(int values) {
+        return ENTRY_OVERHEAD + (long) Float.BYTES * values;
+    }
+
+    /** How many such entries fit. */
+    public static long capacity(int values) {
+        return maxBytes() / entryBytes(values);
+    }
 
     /** The features of each index. {@code compute} gets the distinct examples that are not cached, if there are any. */
     public List<float[]> get(
@@ -67,7 +81,7 @@ public final class FeatureCache {
     }
 
     private void remember(Key key, float[] row) {
-        long bytes = ENTRY_OVERHEAD + (long) Float.BYTES * row.length;
+        long bytes = entryBytes(row.length);
         if (bytes <= bytesLeft) {
             features.put(key, row);
             bytesLeft -= bytes;

@@ -84,7 +84,7 @@ record TracedTraining(TrainableModel model, TrainingPlan plan, EncodedExamples e
     /** The fastest of several single steps on a batch of made-up examples. */
     private static Duration timeStep(TrainableModel model, TrainingPlan plan, LongSupplier clock) {
         var oneStep = new TracedTraining(model, plan.withSteps(1), batch(plan));
-        TrainingPoint start = TrainingPoint.start(model.initial(0));
+        TrainingPoint start = TrainingPoint.start(model.timingParameters());
         long fastest = Long.MAX_VALUE;
         long total = 0;
         try (var meter = ProgressMeter.start("timing", MIN_TIMED_STEPS, "steps")) {

@@ -24,6 +24,7 @@ final class ValidationTimer {
 
     private static final int MIN_EXAMPLES = 2;
     private static final int MAX_EXAMPLES = 64;
+    private static final int MIN_DISTINCT_TEXTS = 100 * MAX_RUNS * MAX_EXAMPLES;
 
     private final ModelManifest manifest;
     private final int textLength;
@@ -54,15 +55,21 @@ final class ValidationTimer {
     /** The length that the declared cost stands for. A language model needs two tokens to predict one. */
     private static int declaredLength(ModelManifest manifest, ExampleSchema.Tokens text) {
         IntToLongFunction cost = ModelFamily.named(manifest.family()).costByLength(manifest);
-        return IntStream.range(2, text.maxLength())
+        return IntStream.range(Math.max(2, uncachedLength(manifest, text)), text.maxLength())
                 .filter(length -> cost.applyAsLong(length) >= manifest.costPerExample())
                 .findFirst()
                 .orElse(text.maxLength());
     }
 
-    private Duration fastest(TrainableModel model, LongSupplier clock) {
+    /** Shorter random texts would repeat, and be found in the model's cache. */
+    private static int uncachedLength(ModelManifest manifest, ExampleSchema.Tokens text) {
+        return ModelFamily.named(manifest.family()).cachesEmbeddings(manifest)
+                ? (int) Math.ceil(Math.log(MIN_DISTINCT_TEXTS) / Math.log(text.vocabulary()))
+                : 0;
+    }
 
-        float[] parameters = model.initial(0);
+    private Duration fastest(TrainableModel model, LongSupplier clock) {
+        float[] parameters = model.timingParameters();
         long fastest = Long.MAX_VALUE;
         long total = 0;
         try (var meter = ProgressMeter.start("timing", MIN_RUNS, "validations")) {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.ServiceLoader;
 import java.util.function.IntToLongFunction;
 
@@ -137,6 +138,14 @@ public interface ModelFamily {
     /** Whether the model trains a head on a frozen encoder, whose output is computed only once for each example. */
     default boolean cachesEmbeddings(ModelManifest manifest) {
         return false;
+    }
+
+    /**
+     * For how many typical examples this JVM can cache the output of the model's frozen layers (OWNED-13). Empty if the model has no
+     * such cache, so that a timed step includes all layers. By default, frozen weights imply a cache that holds every example.
+     */
+    default OptionalLong cacheCapacity(ModelManifest manifest) {
+        return manifest.frozen().isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.MAX_VALUE);
     }
 
     /** The memory that the model needs on an OpenCL device; empty if it runs only on the CPU. */

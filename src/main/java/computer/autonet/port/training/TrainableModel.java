@@ -26,6 +26,11 @@ public interface TrainableModel {
     /** Seeded initial parameters. */
     float[] initial(long seed);
 
+    /** Parameters for timing (WORK-25). Override this if the model skips work while its parameters are the initial ones. */
+    default float[] timingParameters() {
+        return initial(0);
+    }
+
     /** Throws PARAMETERS_MISMATCH if a vector of the right size is no model, such as trees with a cycle. */
     default void validate(Parameters parameters) {}
 

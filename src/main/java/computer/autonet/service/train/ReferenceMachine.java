@@ -48,12 +48,14 @@ final class ReferenceMachine {
     /** Only texts differ in cost, so other shards are not read. */
     private DatasetSize size(TrainingJob job) {
         ModelManifest model = job.initial().manifest();
+        int validation = job.data().validation().count();
         return model.schema().input().textPart().isPresent()
                 ? textSizes.computeIfAbsent(
                         model,
                         absent -> DatasetSize.of(
                                 model, job.data().shards(), job.data().validation()))
-                : new DatasetSize(job.shardSize(), job.data().validation().count(), 1);
+                : new DatasetSize(
+                        job.shardSize(), validation, (double) job.data().trainingCount() + validation, 1);
     }
 
     String describe(TrainingJob job) {

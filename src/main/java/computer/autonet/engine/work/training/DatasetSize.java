@@ -13,15 +13,16 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The size of an owner's data set, from which a participant estimates its work (OWNED-13). The unit is an example of the cost that
+ * The size of a data set, from which a participant estimates its work (OWNED-13). The unit is an example of the cost that
  * the manifest declares, so a long text counts as several.
  *
  * @param shard the largest shard
  * @param validation the validation shard
+ * @param total all shards and the validation shard
  * @param stepFactor how many times longer than a timed step a step on the costliest shard takes; at least 1
  */
-public record DatasetSize(double shard, double validation, double stepFactor) {
-    public static final DatasetSize NONE = new DatasetSize(0, 0, 1);
+public record DatasetSize(double shard, double validation, double total, double stepFactor) {
+    public static final DatasetSize NONE = new DatasetSize(0, 0, 0, 1);
 
     /**
      * The costs of a shard's examples.
@@ -35,11 +36,17 @@ public record DatasetSize(double shard, double validation, double stepFactor) {
         return of(shards.stream().map(shard -> costs(model, shard)).toList(), costs(model, validation), false);
     }
 
+    /** The size of one training set, without validation. */
+    static DatasetSize ofShard(ModelDefinition model, Examples shard) {
+        return of(List.of(costs(model, shard)), new Costs(0, 0, 0), false);
+    }
+
     /** @param ownerChoosesSeed if so, it can arrange that the longest texts are drawn */
     static DatasetSize of(List<Costs> shards, Costs validation, boolean ownerChoosesSeed) {
         return new DatasetSize(
                 shards.stream().mapToDouble(Costs::sum).max().orElseThrow(),
                 validation.sum(),
+                shards.stream().mapToDouble(Costs::sum).sum() + validation.sum(),
                 shards.stream()
                         .mapToDouble(costs -> ownerChoosesSeed ? costs.max() : costs.drawn())
                         .reduce(1, Math::max));

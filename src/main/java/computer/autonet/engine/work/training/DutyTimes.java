@@ -2,6 +2,7 @@ package computer.autonet.engine.work.training;
 
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ModelTiming;
 import computer.autonet.port.training.StepTimer;
@@ -13,6 +14,7 @@ import computer.autonet.protocol.task.VerificationPolicy;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -81,12 +83,39 @@ public record DutyTimes(TrainingPlan plan, DatasetSize size, ModelTiming timing,
 
     /** At least 1, because a coarse clock can time a small step as 0. */
     private double timedMillis(long steps) {
-        double embedded = embeds(plan.model()) ? Math.min(size.shard(), size.stepFactor() * steps * plan.batch()) : 0;
         return Math.max(
                 1,
                 millis(timing.step()) * steps * size.stepFactor()
-                        + embedded * millis(timing.example())
+                        + embeddedExamples(steps) * millis(timing.example())
                         + BoostingTime.millis(plan.model(), (long) size.shard(), (int) steps));
+    }
+
+    /** The passes through frozen layers that timed steps leave out. A full cache takes no more entries, so every draw may miss. */
+    private double embeddedExamples(long steps) {
+        if (cacheCapacity().isEmpty()) {
+            return 0;
+        }
+        double drawn = size.stepFactor() * steps * plan.batch();
+        return fitsCache() ? Math.min(size.shard(), drawn) : drawn;
+    }
+
+    private OptionalLong cacheCapacity() {
+        return plan.model() instanceof ModelManifest manifest && embeds(manifest)
+                ? ModelFamily.named(manifest.family()).cacheCapacity(manifest)
+                : OptionalLong.empty();
+    }
+
+    private boolean fitsCache() {
+        return cacheCapacity().stream().anyMatch(capacity -> size.total() <= capacity);
+    }
+
+    /** The time for a further model on the validation set. On cached embeddings, that is at most the time to train the head. */
+    public long repeatedValidationMillis() {
+        boolean cached = fitsCache()
+                && plan.model() instanceof ModelManifest manifest
+                && ModelFamily.named(manifest.family()).cachesEmbeddings(manifest);
+        long head = Math.round(size.validation() * millis(step()) / plan.batch());
+        return cached ? Math.min(head, validationMillis()) : validationMillis();
     }
 
     /** The time for one model on the validation set. */
@@ -102,23 +131,22 @@ public record DutyTimes(TrainingPlan plan, DatasetSize size, ModelTiming timing,
 
     /** A vote if every update is readable and the average does no harm. */
     public long usualVoteMillis(ProjectTerms terms) {
-        return voteMillis(terms, RoundPolicies.verification(terms).scope().replayedSteps(), USUAL_VALIDATIONS);
+        return voteMillis(terms, RoundPolicies.verification(terms).scope().replayedSteps(), 0);
     }
 
     /** A vote with every possible replay, which also validates each group of updates and a second average (OWNED-15). */
     long longestVoteMillis(ProjectTerms terms) {
         VerificationPolicy verification = RoundPolicies.verification(terms);
         return voteMillis(
-                terms,
-                verification.maxReplayedSteps(),
-                USUAL_VALIDATIONS + AverageSelector.groups(verification, terms.solvers()) + 1);
+                terms, verification.maxReplayedSteps(), AverageSelector.groups(verification, terms.solvers()) + 1);
     }
 
-    private long voteMillis(ProjectTerms terms, long stepsPerUpdate, int validations) {
+    private long voteMillis(ProjectTerms terms, long stepsPerUpdate, int furtherValidations) {
         boolean replays =
                 stepsPerUpdate > 0 && RoundPolicies.verification(terms).seatsReplay();
         return (replays ? terms.solvers() * replayMillis(stepsPerUpdate) : 0)
-                + validations * validationMillis()
+                + USUAL_VALIDATIONS * validationMillis()
+                + furtherValidations * repeatedValidationMillis()
                 + terms.taskProposers()
                         .map(proposers -> hiddenTasks(proposers).seatMillis())
                         .orElse(0L);

@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 final class OwnerDataSource extends TrainingSource {
     @Override
     public CompletionStage<DatasetSize> prefetch(
-            ParticipantContext context, ProjectState.Founded project, Optional<Hash> localData) {
+            ParticipantContext context, ProjectState.Founded project, Optional<Examples> localData) {
         return new OwnerDataset(context).prefetch(project);
     }
 

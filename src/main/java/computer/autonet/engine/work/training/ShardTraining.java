@@ -38,7 +38,7 @@ record ShardTraining(ParticipantContext context, TaskTerms terms, Identity solve
     }
 
     static CompletionStage<Duration> duration(StepTimer timer, TrainingPlan plan, Examples shard) {
-        return DutyTimes.ofReplay(timer, plan, DatasetSize.of(plan.model(), List.of(shard), shard))
+        return DutyTimes.ofReplay(timer, plan, DatasetSize.ofShard(plan.model(), shard))
                 .thenApply(times -> Duration.ofMillis(times.trainingMillis()));
     }
 

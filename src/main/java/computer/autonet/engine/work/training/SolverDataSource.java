@@ -4,7 +4,9 @@ import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.client.RefusedException;
+import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.Examples;
+import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.aggregator.AggregationTerms;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.process.Code;
@@ -22,14 +24,25 @@ import java.util.concurrent.CompletionStage;
 abstract sealed class SolverDataSource extends TrainingSource permits PledgedDataSource, PrivateDataSource {
     @Override
     public CompletionStage<DatasetSize> prefetch(
-            ParticipantContext context, ProjectState.Founded project, Optional<Hash> localData) {
+            ParticipantContext context, ProjectState.Founded project, Optional<Examples> localData) {
         if (context.role() == Role.SOLVER && localData.isEmpty()) {
             throw new RefusedException(
                     Code.INVALID_ARGUMENT.name(),
                     "this project's solvers bring their own data, and this one has none",
                     "join another project");
         }
-        return CompletableFuture.completedFuture(DatasetSize.NONE);
+        return CompletableFuture.completedFuture(
+                size(Recipes.toTrainer(project.terms().recipe()), localData));
+    }
+
+    /** WORK-25. A seat does not know the solvers' data yet, so it assumes that no example is drawn twice. */
+    static DatasetSize size(TrainingPlan plan, Optional<Examples> localData) {
+        double drawn = (double) plan.steps() * plan.batch();
+        return localData
+                .filter(own -> own instanceof EncodedExamples encoded
+                        && encoded.schema().equals(plan.model().schema()))
+                .map(own -> DatasetSize.ofShard(plan.model(), own))
+                .orElseGet(() -> new DatasetSize(drawn, 0, drawn, 1));
     }
 
     @Override

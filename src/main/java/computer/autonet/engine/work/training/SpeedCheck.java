@@ -83,7 +83,7 @@ public final class SpeedCheck {
         ParticipantContext timed =
                 TrainingSource.of(terms).usesDevice(context.role()) ? processors.fastest() : processors.cpu();
         boolean evaluates =
-                size.validation() > 0 && (context.role() == Role.COORDINATOR || DutyTimes.embeds(plan.model()));
+                DutyTimes.embeds(plan.model()) || (size.validation() > 0 && context.role() == Role.COORDINATOR);
         CompletionStage<Duration> step =
                 recent(timed.outcomes().stepTimes, run, () -> timed.trainer().stepTime(plan));
         CompletionStage<Duration> example = evaluates

@@ -48,10 +48,10 @@ public abstract sealed class TrainingSource permits OwnerDataSource, SolverDataS
     /**
      * Makes sure that a participant has the data for its role before it stakes.
      *
-     * @param localData the root of the participant's own data set
+     * @param localData the participant's own data set
      */
     public abstract CompletionStage<DatasetSize> prefetch(
-            ParticipantContext context, ProjectState.Founded project, Optional<Hash> localData);
+            ParticipantContext context, ProjectState.Founded project, Optional<Examples> localData);
 
     /**
      * Prepares a participant to join. A machine that is not bit-reproducible must neither train nor replay (TRAIN-08).

@@ -1,6 +1,7 @@
 package computer.autonet.ml.model.bert;
 
 import computer.autonet.ml.model.CpuFamily;
+import computer.autonet.ml.model.FeatureCache;
 import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.KnownAnswer;
 import computer.autonet.ml.model.ModelSettings;
@@ -19,6 +20,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 import java.util.function.IntToLongFunction;
@@ -114,6 +116,17 @@ public final class BertFamily extends CpuFamily {
     @Override
     public boolean cachesEmbeddings(ModelManifest manifest) {
         return "0".equals(manifest.settings().get(LORA_RANK));
+    }
+
+    @Override
+    public OptionalLong cacheCapacity(ModelManifest manifest) {
+        if (!cachesEmbeddings(manifest)) {
+            return OptionalLong.empty();
+        }
+        var settings = new ModelSettings(manifest.settings());
+        int tokens = settings.integer(TYPICAL_TOKENS, 1, ExampleSchema.MAX_TOKENS);
+        return OptionalLong.of(
+                FeatureCache.capacity(tokens + EncoderShape.read(settings).width()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package computer.autonet.ml.model.bert;
 
+import computer.autonet.ml.model.FeatureCache;
 import computer.autonet.ml.model.NeuralNetwork;
 import computer.autonet.ml.model.ParameterLayout;
 import computer.autonet.ml.tensor.FloatMatrix;
@@ -22,8 +23,6 @@ final class BertNetwork implements NeuralNetwork {
     /** A short text counts as this long, which bounds the logits of a micro-batch. */
     static final int MIN_TOKENS = 4;
 
-    private static final int CACHE_ENTRY_OVERHEAD = 128;
-
     private final BertEncoder encoder;
     private final TextHead head;
     private final int typicalTokens;
@@ -31,7 +30,7 @@ final class BertNetwork implements NeuralNetwork {
     private final Map<IntBuffer, float[]> embeddings = new HashMap<>();
 
     /** A full cache keeps what it has: training cycles through its data, where evicting old entries would miss always. */
-    private long cacheBytesLeft = Runtime.getRuntime().maxMemory() / 10;
+    private long cacheBytesLeft = FeatureCache.maxBytes();
 
     BertNetwork(BertEncoder encoder, TextHead head, int typicalTokens, int outputs) {
         this.encoder = encoder;
@@ -110,7 +109,7 @@ final class BertNetwork implements NeuralNetwork {
 
     private void remember(int[] ids, float[] embedding) {
         if (cacheBytesLeft > 0 && embeddings.put(IntBuffer.wrap(ids), embedding) == null) {
-            cacheBytesLeft -= CACHE_ENTRY_OVERHEAD + (long) Float.BYTES * (ids.length + embedding.length);
+            cacheBytesLeft -= FeatureCache.entryBytes(ids.length + embedding.length);
         }
     }
 

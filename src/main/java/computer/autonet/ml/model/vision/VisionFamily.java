@@ -1,6 +1,7 @@
 package computer.autonet.ml.model.vision;
 
 import computer.autonet.ml.model.CpuFamily;
+import computer.autonet.ml.model.FeatureCache;
 import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.KnownAnswer;
 import computer.autonet.ml.model.ModelSettings;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
 
@@ -115,5 +117,11 @@ public final class VisionFamily extends CpuFamily {
     @Override
     public boolean cachesEmbeddings(ModelManifest manifest) {
         return true;
+    }
+
+    @Override
+    public OptionalLong cacheCapacity(ModelManifest manifest) {
+        Backbone backbone = Backbone.read(new ModelSettings(manifest.settings()));
+        return OptionalLong.of(FeatureCache.capacity(backbone.width()));
     }
 }
