@@ -30,8 +30,8 @@
     <pekko.cassandra.version>1.1.0</pekko.cassandra.version>
     <cassandra.driver.version>4.19.3</cassandra.driver.version>
     <protobuf.version>3.25.5</protobuf.version>
-    <!-- Parsers from 3.25 merge a message field that occurs twice differently, which could change how a stored command replays. -->
-    <protoc.version>3.21.6</protoc.version>
+    <!-- Not newer than protobuf.version. codec.ProtoParser keeps the meaning of stored commands across versions. -->
+    <protoc.version>3.25.5</protoc.version>
     <protoc.os>linux</protoc.os>
     <protoc.arch>x86_64</protoc.arch>
     <kryo.version>5.6.2</kryo.version>
@@ -640,6 +640,8 @@
             <configuration>
               <target>
                 <delete dir="${project.build.directory}/lib"/>
+                <zip destfile="${project.build.directory}/lib/program-defaults.jar" basedir="src/main/resources"
+                     includes="*.conf,logback.xml,autonet-defaults.txt" modificationtime="2026-11-01T00:00:00"/>
                 <copy todir="${project.build.directory}/lib" flatten="true">
                   <fileset dir="${project.basedir}" includes="deploy/jvm-options"/>
                   <restrict>

@@ -29,6 +29,18 @@ def connect(**options):
     return Client(environ["GATEWAY"], Key.load(environ["KEY_FILE"]), **options)
 
 
+def refusing(client, code, applies=lambda: True):
+    """The gateway passes messages on while `applies` says so, and reports a refusal for each."""
+    submit = client.signer.submit_item
+
+    def lie(item):
+        if applies():
+            submit(item)
+        raise AutonetError(code, "refused")
+
+    return patch.object(client.signer, "submit_item", lie)
+
+
 class Vectors(unittest.TestCase):
     def test_signed_items_equal_the_vectors(self):
         vectors = json.loads(Path(environ["VECTORS"]).read_text())
@@ -96,6 +108,28 @@ class Network(unittest.TestCase):
                 client.transfer(self.other, atn(1))
         self.assertEqual(self.nonce(), before + 2)
 
+    def test_a_false_refusal_does_not_pay_twice(self):
+        for code in ("NONCE_USED", "NONCE_GAP", "EXPIRED", "EXPIRES_TOO_LATE"):
+            before = self.nonce()
+            with refusing(self.client, code, iter([False, True]).__next__), self.refused("OUTCOME_UNKNOWN"):
+                self.client.transfer(self.other, atn(1))
+            self.assertEqual(self.nonce(), before + 1)
+
+    def test_a_collision_needs_the_other_signed_message(self):
+        before, submit, rivals = self.nonce(), self.client.signer.submit_item, [True, False, True]
+        second = self.enterContext(connect())
+
+        def overtaken(item):
+            if rivals.pop(0):
+                second.transfer(self.other, atn(1))
+            return submit(item)
+
+        with patch.object(self.client.signer, "submit_item", overtaken):
+            self.client.transfer(self.other, atn(1))
+            with patch.object(self.client.gateway, "stream", return_value=[]), self.refused("OUTCOME_UNKNOWN"):
+                self.client.transfer(self.other, atn(1))
+        self.assertEqual(self.nonce(), before + 3)
+
     def test_a_watch_resumes(self):
         stream = self.client.gateway.stream
 
@@ -156,6 +190,10 @@ class Failover(unittest.TestCase):
 
     def test_a_provider_that_declined_is_avoided(self):
         self.assertEqual(self.cost(1) + self.cost(2), 3 * atn(environ["PRICE"]))
+
+    def test_a_false_refusal_does_not_buy_from_the_next_provider(self):
+        with refusing(self.client, "NO_CAPACITY"):
+            self.assertRaisesRegex(AutonetError, "^OUTCOME_UNKNOWN", self.cost, 1)
 
     def test_a_malformed_answer_is_not_bought_again(self):
         self.assertRaisesRegex(AutonetError, "^ANSWER_INVALID", self.cost, 2)

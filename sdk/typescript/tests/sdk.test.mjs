@@ -2,16 +2,17 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { mkdtemp, readFile, rm, stat, writeFile } from "node:fs/promises";
+import { createServer } from "node:http";
 import net from "node:net";
 import { tmpdir } from "node:os";
-import { env } from "node:process";
+import process, { env } from "node:process";
 import { test } from "node:test";
 import { atn, AutonetError, Client, formatAtn, Key, Program, Project, Tab, toHex, verifyBalance } from "autonet-sdk";
 import { encodeTags, itemId, signItem } from "autonet-sdk/ans104";
 import { AccountCommand_TransferSchema } from "autonet-sdk/v1/account";
 import { MarketStateSchema } from "autonet-sdk/v1/market";
 import { fromBinary, toBinary } from "@bufbuild/protobuf";
-import { isExempt } from "./node_modules/autonet-sdk/dist/session.js";
+import { isExempt, openSession } from "./node_modules/autonet-sdk/dist/session.js";
 import { isSignedKey } from "./node_modules/autonet-sdk/dist/signed-keys.js";
 
 const other = "ab".repeat(32);
@@ -259,6 +260,31 @@ test("Proxy: exemptions equal the program's", async (t) => {
     const [noProxy, host, direct] = row.split("\t");
     env.no_proxy = noProxy;
     assert.equal(`${isExempt(host, "443")}`, direct, row);
+  }
+});
+
+test("Proxy: an unsupported one is ignored with a warning", async (t) => {
+  t.after(() => delete env.https_proxy);
+  for (const scheme of ["socks5h", "https"]) {
+    env.https_proxy = `${scheme}://me:secret@127.0.0.1:1`;
+    openSession("gateway.test:1");
+    assert.match((await once(process, "warning"))[0].message, /^(?!.*secret)HTTPS_PROXY is not used/);
+  }
+});
+
+test("Proxy: the password is sent only if Basic is asked for", async (t) => {
+  t.after(() => delete env.https_proxy);
+  for (const [challenge, ...expected] of [['Digest realm="a, Basic b"'], ["NTLM, Basic", "Basic bWU6cHc="]]) {
+    const logins = [];
+    const proxy = createServer().on("connect", ({ headers }, socket) => {
+      logins.push(headers["proxy-authorization"]);
+      socket.end(`HTTP/1.1 407 No\r\nProxy-Authenticate: ${challenge}\r\n\r\n`);
+    });
+    await once(proxy.listen(0, "127.0.0.1"), "listening");
+    t.after(() => proxy.close());
+    env.https_proxy = `me:pw@127.0.0.1:${proxy.address().port}`;
+    await assert.rejects(openSession("gateway.test:1").request("POST", "/", {}, {}), /PROXY_REFUSED/);
+    assert.deepEqual(logins, [undefined, ...expected]);
   }
 });
 

@@ -30,7 +30,9 @@ public final class GrpcConnector implements Connector {
     @Override
     public Session connect(GatewayAddress place, Duration timeout) {
         RemoteGateway gateway = forSession(place, timeout);
-        return new Session(gateway, place.address(), timeout, gateway::close);
+        var session = new Session(gateway, place.address(), timeout, gateway::close);
+        place.checkpoint().ifPresent(session.client()::trustCheckpoint);
+        return session;
     }
 
     /** A gateway for a session with that timeout. */

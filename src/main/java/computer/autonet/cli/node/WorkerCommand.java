@@ -204,6 +204,7 @@ public final class WorkerCommand implements Callable<Integer> {
         try (var outside = RemoteNode.connect(gateway, past.witness());
                 past) {
             var client = outside.client();
+            seen.trusted(certificate, gateway).ifPresent(client::trustCheckpoint);
             compute.checkProject(() -> client.project(target.orElseThrow())
                     .toCompletableFuture()
                     .join()

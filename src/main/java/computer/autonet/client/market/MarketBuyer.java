@@ -25,7 +25,6 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Event;
 import java.security.SecureRandom;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +40,6 @@ import java.util.regex.Pattern;
 /** Buys answers on one tab from the cheapest provider that gives them (MARKET-11). It blocks, and is thread-safe. */
 public final class MarketBuyer implements AutoCloseable {
     private static final long REFRESH_MILLIS = 5_000;
-    private static final long AVOID_MILLIS = 600_000;
 
     /** Only these codes, or a provider could pass its decline off as the market's refusal and never be avoided. */
     private static final Pattern REASON = Pattern.compile(
@@ -60,7 +58,7 @@ public final class MarketBuyer implements AutoCloseable {
     private final Map<Hash, CompletableFuture<Ended>> waiting = new ConcurrentHashMap<>();
 
     private final Map<Long, MarketRequest> pending = new ConcurrentHashMap<>();
-    private final Map<Hash, Long> avoidedUntil = new ConcurrentHashMap<>();
+    private final AvoidedProviders avoided = new AvoidedProviders();
     private final Map<Map.Entry<Hash, MarketOffer>, Bytes> signedKeys =
             Collections.synchronizedMap(new LruMap<>(MarketRules.MAX_PROVIDERS));
     private volatile Set<Hash> providers = Set.of();
@@ -142,21 +140,12 @@ public final class MarketBuyer implements AutoCloseable {
                     intent,
                     why -> failures.put(provider.getKey(), why));
             if (answer.isPresent()) {
-                // The request was valid, so those that declined it are unreliable.
-                failures.forEach((failed, why) -> {
-                    if (!why.is(Code.NO_CAPACITY) && !why.is(Code.INSUFFICIENT_FUNDS)) {
-                        avoid(failed);
-                    }
-                });
+                avoided.answeredAfter(market, failures);
                 return answer.get();
             }
         }
         refreshMillis = 0;
         throw failures.values().stream().findFirst().orElseGet(market::noProvider);
-    }
-
-    private void avoid(Hash provider) {
-        avoidedUntil.put(provider, market.client().timer().millis() + AVOID_MILLIS);
     }
 
     /** A read costs the node more than a request does, so concurrent requests share one. */
@@ -171,7 +160,6 @@ public final class MarketBuyer implements AutoCloseable {
                 refreshMillis = 0;
                 throw e;
             }
-            avoidedUntil.values().removeIf(until -> until < now);
         }
         return cached.orElseThrow();
     }
@@ -192,11 +180,9 @@ public final class MarketBuyer implements AutoCloseable {
                     "raise the budget or the price limit");
         }
         int wanted = round == 0 ? market.bestRound(catalogue.ranking(), affordable) : round;
-        Set<Hash> avoided = Set.copyOf(avoidedUntil.keySet());
         return affordable.stream()
                 .filter(row -> row.getValue().offer().round() == wanted)
-                .sorted(Comparator.comparing(row -> avoided.contains(row.getKey())
-                        || row.getValue().history().convicted() > 0))
+                .sorted(avoided.last(market))
                 .toList();
     }
 
@@ -210,8 +196,8 @@ public final class MarketBuyer implements AutoCloseable {
         return signed;
     }
 
-    /** Reports to {@code unpaid} the failures that cost nothing, and throws all others. */
-    private Optional<PaidAnswer> attempt(
+    /** Asks one provider. Reports to {@code unpaid} the failures that cost nothing, and throws all others. */
+    public Optional<PaidAnswer> attempt(
             Hash provider,
             MarketOffer offer,
             Bytes input,
@@ -273,7 +259,7 @@ public final class MarketBuyer implements AutoCloseable {
 
     /** Avoids a provider whose answer cannot be read, and returns the error that says how to be refunded. */
     public RefusedException reject(Hash provider, long request) {
-        avoid(provider);
+        avoided.add(market, provider);
         return market.malformed(provider, request);
     }
 

@@ -19,6 +19,7 @@ import computer.autonet.engine.work.training.SharedData;
 import computer.autonet.engine.work.training.SpeedCheck;
 import computer.autonet.engine.work.training.TrainingSource;
 import computer.autonet.engine.work.training.WorkEvent;
+import computer.autonet.port.training.Examples;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.KeyUse;
@@ -76,14 +77,14 @@ final class Enrolment {
     private final AtomicBoolean toldOtherData = new AtomicBoolean();
 
     /**
-     * @param data root of a solver's data set
+     * @param data a solver's data set
      * @param seat of a coordinator
      */
     Enrolment(
             ParticipantContext context,
             Duty duty,
             Stake stake,
-            Optional<Hash> data,
+            Optional<Examples> data,
             Declarations declarations,
             PastProjects past,
             Function<ProjectTerms, Optional<RefusedException>> objection,
@@ -93,7 +94,7 @@ final class Enrolment {
         this.context = context;
         this.duty = duty;
         this.stake = stake;
-        this.data = data;
+        this.data = data.map(Examples::root);
         this.declarations = declarations;
         this.past = past;
         this.notice = new StakeNotice(context);

@@ -9,6 +9,7 @@ import com.typesafe.config.ConfigValue;
 import computer.autonet.adapter.journal.CassandraLogIndex;
 import computer.autonet.base.HostPort;
 import computer.autonet.port.file.IoFailure;
+import computer.autonet.support.ProgramDefaults;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Program;
 import computer.autonet.terminal.TextFile;
@@ -161,7 +162,8 @@ public final class Settings {
     }
 
     private static Config resource(String name) {
-        return ConfigFactory.parseResources(name, ConfigParseOptions.defaults().setAllowMissing(false));
+        return ConfigFactory.parseResources(
+                ProgramDefaults.resource(name), ConfigParseOptions.defaults().setAllowMissing(false));
     }
 
     public static Config parseFile(Path file) {

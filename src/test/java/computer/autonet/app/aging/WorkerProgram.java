@@ -26,7 +26,7 @@ import picocli.CommandLine;
 
 /** One run of {@code worker --auto}: the same parts and polling periods, on virtual time. */
 final class WorkerProgram {
-    final MachineClock clock;
+    final AgingClock clock;
     final InstantGateway gateway;
 
     private final WorkEngine engine;
@@ -34,7 +34,7 @@ final class WorkerProgram {
     private boolean leaving;
 
     WorkerProgram(AgingLedger ledger, WorkerMachine machine, Trainer trainer) {
-        clock = new MachineClock(ledger);
+        clock = new AgingClock(ledger);
         gateway = new InstantGateway(ledger, clock);
         var past = new CertifiedPast(machine.trusted(), clock::millis, machine);
         var client = new NetworkClient(gateway.api(), past.witness(), clock);
