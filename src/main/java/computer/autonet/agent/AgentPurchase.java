@@ -78,9 +78,14 @@ public record AgentPurchase(PaidRequest request, MarketClient market, AvoidedPro
         }
         // More money would not help a faulty request.
         boolean outage = failures.values().stream().allMatch(why -> OUTAGES.contains(why.code()));
-        throw outage && !limits.isEmpty()
-                ? limits.get(0)
-                : failures.values().iterator().next();
+        if (outage && !limits.isEmpty()) {
+            throw limits.get(0);
+        }
+        RefusedException first = failures.values().iterator().next();
+        throw limits.isEmpty()
+                ? first
+                : new RefusedException(
+                        first.code(), first.detail(), first.remedy() + ", or reach dearer providers with a higher max_price or allowance");
     }
 
     /** At least one offer of the best round, by price, with convicted providers last. */

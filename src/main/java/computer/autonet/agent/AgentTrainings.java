@@ -36,6 +36,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import computer.autonet.service.train.LowBalanceException;
 import org.jspecify.annotations.Nullable;
 
 /** Runs an agent's trainings in the background, one at a time because each plans with the whole heap. A training is named by its model's folder. */
@@ -126,7 +127,7 @@ public final class AgentTrainings implements AutoCloseable {
         try {
             return Autonet.submit(options, listener).id();
         } catch (AutonetException e) {
-            if (!e.code().equals(Code.INSUFFICIENT_FUNDS.name())) {
+            if (!(e.getCause() instanceof LowBalanceException)) {
                 throw e;
             }
         }

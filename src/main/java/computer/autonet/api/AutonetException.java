@@ -5,6 +5,7 @@ import computer.autonet.port.file.OptionalLibrary;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.ExpectedFailures;
 import java.util.concurrent.Callable;
+import computer.autonet.service.train.LowBalanceException;
 import java.util.concurrent.CompletionException;
 
 /** An expected failure of the library, with the code that the commands print for it. Any other exception is a bug. */
@@ -38,6 +39,9 @@ public final class AutonetException extends CodedException {
     }
 
     private static RuntimeException translate(Exception failure) {
+        if (failure instanceof LowBalanceException unsigned) {
+            return new AutonetException(unsigned);
+        }
         return ExpectedFailures.of(failure)
                 .<RuntimeException>map(AutonetException::new)
                 .orElseGet(() -> failure instanceof RuntimeException bug ? bug : new CompletionException(failure));

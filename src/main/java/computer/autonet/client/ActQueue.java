@@ -184,13 +184,15 @@ final class ActQueue {
                 return CompletableFuture.completedFuture(Receipt.of(target, entry.draft(), entry.hash()));
             }
             CertifiedEntries certified = network.certified;
-            if (intent.includes(id) || (certified == null && failed.contains(id))) {
-                throw unknown("the gateway's log shows an earlier message that got no receipt", null);
-            }
-            return certified == null
-                    ? signAnew()
-                    : orUnknown(CompletableFuture.completedFuture(entry).thenCompose(certified::confirm))
-                            .thenCompose(confirmed -> signAnew());
+            CompletionStage<Boolean> confirmation = certified == null || intent.includes(id)
+                    ? CompletableFuture.completedFuture(false)
+                    : orUnknown(CompletableFuture.completedFuture(entry).thenCompose(certified::confirm));
+            return confirmation.thenCompose(confirmed -> {
+                if (!confirmed && (intent.includes(id) || failed.contains(id))) {
+                    throw unknown("the gateway's log shows an earlier message that got no receipt", null);
+                }
+                return signAnew();
+            });
         }
 
         /** WORK-01: a failed transport is answered with the same bytes, so that nothing is applied twice. */

@@ -26,8 +26,8 @@ final class CertifiedEntries {
         this.trusted = trusted;
     }
 
-    /** Completes when a checkpoint covers the entry, and fails if none does in time. */
-    CompletionStage<Void> confirm(SealedEntry entry) {
+    /** Gives true when a checkpoint covers the entry, and false if its validators have signed off. Fails if none comes in time. */
+    CompletionStage<Boolean> confirm(SealedEntry entry) {
         CheckpointVerifier verifier = ServiceLoader.load(
                         CheckpointVerifier.class, CheckpointVerifier.class.getClassLoader())
                 .findFirst()
@@ -38,7 +38,7 @@ final class CertifiedEntries {
                     waitedUntilMillis = network.timer().millis();
                     waits.decrementAndGet();
                 })
-                .thenCompose(head -> follow(entry, head));
+                .thenCompose(head -> head.isEmpty() ? CompletableFuture.completedFuture(false) : follow(entry, head.get()).thenApply(linked -> true));
     }
 
     boolean waitedWithin(Duration period) {

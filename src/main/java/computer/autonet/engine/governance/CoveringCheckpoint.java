@@ -33,7 +33,7 @@ public final class CoveringCheckpoint implements CheckpointVerifier {
     private static final int PAGE_ENTRIES = 256;
 
     @Override
-    public CompletionStage<LogHead> awaitHead(NetworkClient network, Hash trusted, SealedEntry entry) {
+    public CompletionStage<Optional<LogHead>> awaitHead(NetworkClient network, Hash trusted, SealedEntry entry) {
         return CompletableFuture.supplyAsync(
                 () -> new Search(network, trusted, entry).run(),
                 work -> DaemonThreads.start("autonet-checkpoint", work));
@@ -46,6 +46,7 @@ public final class CoveringCheckpoint implements CheckpointVerifier {
         private final Genesis genesis;
         private final ProcessId committee;
         private final LightClient light;
+        private final DepartedValidators departed;
         private Replica replica;
 
         /** From the first batch that covers the entry. Any trusted checkpoint from then on confirms it through its parents. */
@@ -60,10 +61,11 @@ public final class CoveringCheckpoint implements CheckpointVerifier {
             this.genesis = NetworkLogs.await(network, network.genesis());
             this.committee = ProcessId.committee(genesis.networkId());
             this.light = new LightClient(Optional.of(trusted));
+            this.departed = new DepartedValidators(genesis);
             this.replica = Replica.of(committee, genesis);
         }
 
-        LogHead run() {
+        Optional<LogHead> run() {
             Timer timer = network.timer();
             long deadline = timer.millis() + PATIENCE.toMillis();
             start(Optional.of(trusted)).ifPresent(this::skipTo);
@@ -78,10 +80,13 @@ public final class CoveringCheckpoint implements CheckpointVerifier {
                                 && light.vouchesFor(start.checkpoint()))
                         .ifPresent(this::skipTo);
                 if (!readPage()) {
+                    if (departed.leaveTooFewOf(light.validators())) {
+                        return Optional.empty();
+                    }
                     timer.await(CompletableFuture.runAsync(() -> {}, timer.after(POLL_MILLIS)));
                 }
             }
-            return head.orElseThrow();
+            return head;
         }
 
         /** A batch names only the logs that grew, so a start must not skip the entry's. */
@@ -100,6 +105,7 @@ public final class CoveringCheckpoint implements CheckpointVerifier {
             show();
             for (SealedEntry entry : start.entries()) {
                 replica.take(entry);
+                departed.take(entry);
                 show();
             }
             judge();
@@ -113,6 +119,7 @@ public final class CoveringCheckpoint implements CheckpointVerifier {
             for (Bytes stored : page) {
                 SealedEntry entry = EntryCodec.read(committee, stored);
                 if (!confirmed && replica.take(entry)) {
+                    departed.take(entry);
                     show();
                     if (entry.draft().events().stream().anyMatch(CommitteeEvent.Certified.class::isInstance)) {
                         judge();

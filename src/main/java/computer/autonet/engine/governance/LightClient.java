@@ -96,7 +96,7 @@ final class LightClient {
     private long lastNumber;
     private @Nullable Certificate newestTrusted;
     private @Nullable Stakes trusted;
-    private Set<Bytes> validators = Set.of();
+    private SortedMap<Identity, Member> validators = new TreeMap<>();
     private Optional<Problem> problem = Optional.empty();
 
     /** @param known is trusted; without one, the first recent certificate is */
@@ -115,13 +115,18 @@ final class LightClient {
         return trusted != null && trusted.vouchFor(made);
     }
 
+    /** The validator set that the trusted checkpoints fix; empty before the first. */
+    SortedMap<Identity, Member> validators() {
+        return validators;
+    }
+
     boolean knowsValidators() {
         return trusted != null;
     }
 
     /** Tests whether validators have joined or left since the checkpoint that is trusted now. Absences and stakes do not count. */
     Predicate<CommitteeState> validatorsDiffer() {
-        Set<Bytes> now = validators;
+        Set<Bytes> now = chainKeys(validators);
         return state -> !now.equals(chainKeys(state.members()));
     }
 
@@ -209,7 +214,7 @@ final class LightClient {
             var stakes = Stakes.of(seen.members(), seen.epoch());
             if (!stakes.coming().isEmpty()) {
                 trusted = stakes;
-                validators = chainKeys(seen.members());
+                validators = seen.members();
                 return true;
             }
         }

@@ -155,10 +155,7 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
         Amount budget = quote.offer().budget();
         Amount cost = quote.cost();
         if (!balance.covers(cost)) {
-            throw new UserError(
-                    "INSUFFICIENT_FUNDS",
-                    "balance " + balance.brief() + " ATN, --budget " + budget,
-                    "lower the budget, or receive " + cost.minus(balance).briefUp() + " ATN first");
+            throw new LowBalanceException(balance, budget, cost);
         }
         int samples = quote.draft(quote.order().first()).samples();
         if (samples != quote.order().first().samples()) {

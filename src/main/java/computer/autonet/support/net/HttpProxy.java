@@ -143,7 +143,13 @@ public final class HttpProxy {
         Optional<String> sent = Optional.empty();
         while (true) {
             Socket socket = dial(dialer);
-            Reply reply = connect(socket, target.authority(), sent, timeout);
+            Reply reply;
+            try {
+                reply = connect(socket, target.authority(), sent, timeout);
+            } catch (ConnectionProblem e) {
+                socket.close();
+                throw e;
+            }
             if (reply.status() / 100 == 2) {
                 return socket;
             }
@@ -158,6 +164,14 @@ public final class HttpProxy {
         }
     }
 
+    /** Turns an open connection into a tunnel. It cannot reconnect after a challenge, so it sends a Basic login at once. */
+    public void tunnel(Socket socket, HostPort target, Duration timeout) throws ConnectionProblem {
+        int status = connect(socket, target.authority(), authorization(), timeout).status();
+        if (status / 100 != 2) {
+            throw refusal(status, target.authority());
+        }
+    }
+
     private Socket dial(Dialer dialer) throws ConnectionProblem {
         try {
             return dialer.dial();
@@ -167,7 +181,7 @@ public final class HttpProxy {
     }
 
     private Reply connect(Socket socket, String to, Optional<String> authorization, Duration timeout)
-            throws IOException {
+            throws ConnectionProblem {
         String request = "CONNECT " + to + " HTTP/1.1\r\nHost: " + to + "\r\nUser-Agent: autonet\r\n"
                 + authorization
                         .map(value -> "Proxy-Authorization: " + value + "\r\n")
@@ -178,7 +192,6 @@ public final class HttpProxy {
             socket.setSoTimeout(0);
             return reply;
         } catch (IOException e) {
-            socket.close();
             throw new ConnectionProblem(
                     Reason.PROXY_UNAVAILABLE,
                     this + (e instanceof SocketTimeoutException ? " timed out on " : " gave no HTTP response to ")
@@ -254,7 +267,7 @@ public final class HttpProxy {
     }
 
     /** Explains a failure to connect to the proxy itself. */
-    ConnectionProblem unreachable(IOException failure) {
+    public ConnectionProblem unreachable(IOException failure) {
         return new ConnectionProblem(
                 Reason.PROXY_UNAVAILABLE,
                 this + (failure instanceof UnknownHostException ? " has an unknown host name" : " does not answer"),

@@ -253,6 +253,20 @@ class FalseRefusalTest {
         assertSpent(12);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void whileTheValidatorsAreAwayTheOtherSignedMessageProvesACollision(boolean returned) {
+        client.trustCheckpoint(network.grow(1).id());
+        for (boolean present : returned ? List.of(false, true) : List.of(false)) {
+            CheckpointedNetwork.VALIDATORS.forEach(
+                    key -> network.kernels.submit(key, network.committee, new CommitteeCommand.Attend(present)));
+        }
+        gateway.beforeNextSubmit = this::rivalPays;
+        pay(10);
+        assertThat(gateway.pauses).isEqualTo(returned ? 1 : 0);
+        assertSpent(11);
+    }
+
     @Test
     void aCheckpointExposesASignedMessageThatWasNotApplied() {
         client.trustCheckpoint(network.grow(1).id());
