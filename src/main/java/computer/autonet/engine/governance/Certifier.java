@@ -88,7 +88,6 @@ public final class Certifier implements AutoCloseable {
 
     private final NetworkClient network;
     private final SnapshotStore store;
-    private final CompletableFuture<Void> caughtUp = new CompletableFuture<>();
     private final Supplier<? extends Collection<SigningKey>> members;
     private final BooleanSupplier fresh;
     private final ScheduledExecutorService thread;
@@ -112,9 +111,10 @@ public final class Certifier implements AutoCloseable {
     /** It has read the logs up to this time. */
     private long readUntilMillis;
 
-    /** The trusted checkpoint through which the logs were last replayed, which is tried once (CERT-21). */
+    /** The trusted checkpoint of a replay that has not succeeded, and is therefore not repeated (CERT-21). */
     private Optional<Hash> replayedFrom = Optional.empty();
 
+    private CompletableFuture<Void> caughtUp = new CompletableFuture<>();
     private boolean replaying;
     private long untrustedSinceMillis = Long.MAX_VALUE;
     private long complainedMillis;
@@ -214,7 +214,12 @@ public final class Certifier implements AutoCloseable {
     private boolean mayBuildOn(TrustedParent parent) {
         if (parent.isTrusted()) {
             untrustedSinceMillis = Long.MAX_VALUE;
+            replayedFrom = Optional.empty();
             return true;
+        }
+        if (caughtUp.isDone()) {
+            caughtUp = new CompletableFuture<>();
+            feed.holdSeatsUntil(caughtUp);
         }
         Optional<Hash> start = parent.replayStart();
         if (start.isPresent() && !start.equals(replayedFrom)) {

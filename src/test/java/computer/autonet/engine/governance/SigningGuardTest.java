@@ -21,6 +21,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.codec.BatchCodec;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.SealedEntry;
+import computer.autonet.engine.sync.CommitteeFeed;
 import computer.autonet.port.file.Folders;
 import computer.autonet.port.journal.SnapshotStore;
 import computer.autonet.protocol.account.AccountEvent;
@@ -198,6 +199,33 @@ class SigningGuardTest {
             Certifier worker = worker(network.gateway(), known, strangers, disk);
             network.certifyBy(worker);
             network.certifyBy(worker);
+        }
+    }
+
+    @Test
+    void cert21EveryUntrustedDownloadIsReplayedAndHoldsTheSeats() {
+        Optional<Hash> known = Optional.of(network.grow(2).id());
+        List<SigningKey> strangers = replaceAllValidators();
+        network.grow(8);
+        MeteredGateway gateway = network.gateway(network.disk);
+        kernels.nowMillis++;
+        CertifiedPast past = lightClient(gateway, known);
+        Runnable look = past.begin(gateway.client());
+        look.run();
+        var feed = new CommitteeFeed();
+        try (var worker = new Certifier(
+                        gateway.client(), () -> strangers, () -> true, CheckpointedNetwork.copy(network.disk))
+                .trusting(past, Optional.empty())
+                .sharing(feed)) {
+            network.certifyBy(worker);
+            assertThat(feed.caughtUp()).isDone();
+
+            network.grow(CheckpointedNetwork.LONG_HISTORY);
+            look.run();
+            worker.turn();
+            assertThat(feed.caughtUp()).isNotDone();
+            network.certifyBy(worker);
+            assertThat(feed.caughtUp()).isDone();
         }
     }
 
