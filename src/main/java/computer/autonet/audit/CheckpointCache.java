@@ -3,10 +3,12 @@ package computer.autonet.audit;
 import computer.autonet.base.Hash;
 import computer.autonet.port.file.Folders;
 import java.io.IOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -43,11 +45,21 @@ record CheckpointCache(Path folder, Hash network) {
         }
     }
 
-    /** Also deletes the files of networks that are no longer used. */
-    void save(CheckpointFile exported, End end) {
+    /**
+     * Copies the export's new bytes, and deletes the files of networks that are no longer used.
+     *
+     * @param savedBytes what the last call for this export returned, or 0
+     */
+    long save(CheckpointFile exported, long savedBytes, End end) {
         try {
             Folders.createPrivate(folder);
-            Files.copy(exported.path(), file().path(), StandardCopyOption.REPLACE_EXISTING);
+            long size = Files.size(exported.path());
+            try (var in = Files.newInputStream(exported.path());
+                    var out = FileChannel.open(file().path(), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                in.skipNBytes(savedBytes);
+                in.transferTo(Channels.newOutputStream(out.position(savedBytes)));
+                out.truncate(size);
+            }
             Files.writeString(
                     endFile(),
                     end.checkpoint().toHex() + " " + end.slot() + " "
@@ -60,8 +72,10 @@ record CheckpointCache(Path folder, Hash network) {
                     }
                 }
             }
+            return size;
         } catch (IOException unwritable) {
             // The next export downloads more.
+            return savedBytes;
         }
     }
 }

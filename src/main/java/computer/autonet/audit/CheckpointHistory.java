@@ -10,8 +10,12 @@ import computer.autonet.protocol.committee.Certificate;
 import computer.autonet.protocol.committee.CommitteeEvent;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.support.ProgressMeter;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.function.Supplier;
 
 /**
  * Writes all of a network's checkpoints into a project's export, because its user may have noted any of them (AUDIT-24).
@@ -20,6 +24,11 @@ import java.util.Optional;
  * covers the project as older than the project.
  */
 final class CheckpointHistory {
+    static final int PARALLEL_REQUESTS = 8;
+
+    /** A checkpoint, and where the committee's log completes it. */
+    private record Found(Certificate checkpoint, CheckpointCache.End end) {}
+
     private final LogSource source;
     private final ProcessId committee;
     private final CheckpointFile file;
@@ -36,8 +45,7 @@ final class CheckpointHistory {
         if (cached.isEmpty()) {
             file.clear();
         }
-        readFrom(cached.map(end -> end.slot() + 1).orElse(0L))
-                .ifPresent(end -> cache.ifPresent(found -> found.save(file, end)));
+        readFrom(cached.map(end -> end.slot() + 1).orElse(0L), cache);
     }
 
     /** Returns nothing if the cache is damaged, or is from another history, as after a restore. */
@@ -68,32 +76,50 @@ final class CheckpointHistory {
                 .anyMatch(stored -> Hash.digest(stored.toArray()).equals(end.entry()));
     }
 
-    /** Appends the checkpoints that were proposed from this slot on, and returns the end of the last. */
-    private Optional<CheckpointCache.End> readFrom(long first) {
-        Optional<CheckpointCache.End> end = Optional.empty();
+    /** Appends the checkpoints that were proposed from this slot on, and caches them after each page of the log. */
+    private void readFrom(long first, Optional<CheckpointCache> cache) {
+        long savedBytes = 0;
         Optional<Certificate> open = Optional.empty();
         long slot = first;
-        try (var out = file.append();
-                var meter = ProgressMeter.start("exporting", ProgressMeter.UNKNOWN, "checkpoints")) {
+        try (var meter = ProgressMeter.start("exporting", ProgressMeter.UNKNOWN, "checkpoints")) {
             List<Bytes> page;
             do {
                 page = source.checkpointEntries(committee, slot, CheckpointEntries.MAX_ENTRIES);
+                List<Found> found = new ArrayList<>();
                 for (Bytes stored : page) {
                     for (Event event : events(stored)) {
                         if (event instanceof CommitteeEvent.Proposed proposed) {
                             open = Optional.of(proposed.certificate());
                         } else if (open.isPresent()) {
                             Certificate made = open.get();
-                            out.add(made, source.blob(made.batch()));
-                            end = Optional.of(new CheckpointCache.End(made.id(), slot, Hash.digest(stored.toArray())));
-                            meter.advance(1);
+                            found.add(new Found(
+                                    made, new CheckpointCache.End(made.id(), slot, Hash.digest(stored.toArray()))));
                         }
                     }
                     slot++;
                 }
+                append(found, meter);
+                if (cache.isPresent() && !found.isEmpty()) {
+                    savedBytes = cache.get()
+                            .save(file, savedBytes, found.get(found.size() - 1).end());
+                }
             } while (page.size() == CheckpointEntries.MAX_ENTRIES || LogSource.isFull(page));
         }
-        return end;
+    }
+
+    private void append(List<Found> checkpoints, ProgressMeter meter) {
+        Queue<Supplier<Optional<byte[]>>> requests = new ArrayDeque<>();
+        var unrequested = checkpoints.iterator();
+        try (var out = file.append()) {
+            for (Found found : checkpoints) {
+                while (requests.size() < PARALLEL_REQUESTS && unrequested.hasNext()) {
+                    requests.add(
+                            source.requestBlob(unrequested.next().checkpoint().batch()));
+                }
+                out.add(found.checkpoint(), requests.remove().get());
+                meter.advance(1);
+            }
+        }
     }
 
     private List<Event> events(Bytes stored) {

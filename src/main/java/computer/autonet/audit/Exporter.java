@@ -60,6 +60,9 @@ public final class Exporter {
     private final Set<TimeMark> namedMarks = new HashSet<>();
 
     private Optional<Path> checkpointCache = Optional.empty();
+    private Consumer<RuntimeException> checkpointFailure = failure -> {
+        throw failure;
+    };
     private boolean complete;
     private boolean certified;
     private long messages;
@@ -163,6 +166,23 @@ public final class Exporter {
         }
     }
 
+    /** Reports a failed download of checkpoints, and completes the export with those that it has. */
+    public Exporter onCheckpointFailure(Consumer<RuntimeException> handler) {
+        checkpointFailure = handler;
+        return this;
+    }
+
+    private void writeCheckpoints(ExportFolder out, Genesis genesis) {
+        try {
+            new CheckpointHistory(source, genesis.networkId(), new CheckpointFile(out))
+                    .write(checkpointCache.map(cache -> new CheckpointCache(cache, genesis.networkId())));
+        } catch (ExportException unwritable) {
+            throw unwritable;
+        } catch (RuntimeException e) {
+            checkpointFailure.accept(e);
+        }
+    }
+
     private Exported writeAll(Path folder, List<ProcessId> selected, Consumer<ProcessId> withoutLog) {
         var out = new ExportFolder(folder).create();
         String genesisJson = source.genesisJson();
@@ -180,8 +200,7 @@ public final class Exporter {
             }
         }
         if (!projects.isEmpty()) {
-            new CheckpointHistory(source, genesis.networkId(), new CheckpointFile(out))
-                    .write(checkpointCache.map(cache -> new CheckpointCache(cache, genesis.networkId())));
+            writeCheckpoints(out, genesis);
             // Every log is read after the checkpoints, so that it has all that they cover.
             projects.forEach(project -> readAll(out, genesis, project));
         }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Where an export comes from: a node, by its public queries. Calls block until they are answered. */
 public interface LogSource {
@@ -64,4 +65,9 @@ public interface LogSource {
 
     /** A blob's bytes, if the network still has it. */
     Optional<byte[]> blob(BlobId id);
+
+    /** The same, but only the supplier blocks, so a remote source can fetch several blobs at once. */
+    default Supplier<Optional<byte[]>> requestBlob(BlobId id) {
+        return () -> blob(id);
+    }
 }

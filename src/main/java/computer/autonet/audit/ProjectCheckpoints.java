@@ -9,7 +9,9 @@ import computer.autonet.protocol.committee.Batch;
 import computer.autonet.protocol.committee.Certificate;
 import computer.autonet.protocol.committee.LogHead;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.ProcessState;
+import computer.autonet.protocol.process.RulesFeature;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,6 +37,9 @@ final class ProjectCheckpoints {
     private long gapMillis = Long.MAX_VALUE;
 
     private Optional<String> damage = Optional.empty();
+
+    /** Whether the export shows rules that release 0.4 cannot read. */
+    private boolean mustBeComplete;
 
     ProjectCheckpoints(ExportFolder folder, Genesis genesis, Optional<Hash> known) {
         this.genesis = genesis;
@@ -63,6 +68,11 @@ final class ProjectCheckpoints {
         return !known.equals(Optional.of(checkpoint.id()));
     }
 
+    /** Takes the newest law in the export's genesis or constitution. */
+    void takeLaw(Law newest) {
+        mustBeComplete = RulesFeature.COMPLETE_CHECKPOINTS.isEnacted(newest);
+    }
+
     /** Takes the state after each entry. Thread-safe. */
     void check(ProcessState<?> state) throws Replay.Broken {
         if (state.id().kind().equals(Kind.PROJECT)) {
@@ -89,6 +99,7 @@ final class ProjectCheckpoints {
     /** Exports of release 0.4 have only the checkpoints around their projects. */
     private boolean mayOmitKnown() {
         return known.isPresent()
+                && !mustBeComplete
                 && firstNumber > 1
                 && !last.map(Certificate::id).equals(known);
     }

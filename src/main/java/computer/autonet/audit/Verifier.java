@@ -313,6 +313,7 @@ public final class Verifier {
     private SortedMap<ProcessId, AuditedLog> check(
             Genesis genesis, ExportedCertificates certificates, Scope scope, long entries) {
         ExportedLaws laws = laws(genesis, certificates, scope);
+        scope.ofProjects().ifPresent(own -> own.takeLaw(laws.schedule().latest()));
         try (var meter = ProgressMeter.start("replaying", entries, "entries")) {
             return onAllCores(
                     List.copyOf(scope.logs()),

@@ -12,6 +12,7 @@ import computer.autonet.v1.GetNetworkRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Reads a network's logs through a gateway's public API. */
 public final class GatewayLogSource implements LogSource {
@@ -68,6 +69,12 @@ public final class GatewayLogSource implements LogSource {
 
     @Override
     public Optional<byte[]> blob(BlobId id) {
-        return session.await(session.client().findBlob(id));
+        return requestBlob(id).get();
+    }
+
+    @Override
+    public Supplier<Optional<byte[]>> requestBlob(BlobId id) {
+        var answer = session.client().findBlob(id);
+        return () -> session.await(answer);
     }
 }

@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.CheckpointEntries;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.committee.Certificate;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -158,6 +162,78 @@ class ProjectCheckpointsTest extends GrowingHistory {
                 .hasMessageContainingAll("cannot compare", all.get(0).id().toHex(), "2 to 3");
         Files.delete(folder.log(project));
         assertThat(problem(folder, all.get(0))).contains(project.toString());
+    }
+
+    @Test
+    void audit25AnExportWithNewerRulesCannotPassAsOneOfAnEarlierRelease() throws IOException {
+        var newer = new Scene(Law.FIRST.with(Parameter.RULES_VERSION, 5));
+        var validators = new Certifying(newer);
+        Certificate first = validators.certify();
+        newer.network.nowMillis += 10_000;
+        Certificate second = validators.certify();
+        ExportFolder folder = export(newer.network, newer.project);
+        network.blobs.putAll(newer.network.blobs);
+        replaceCheckpoints(folder, List.of(second));
+        assertThat(problem(folder, first)).contains("it has no checkpoint", "numbers 2 to 2");
+    }
+
+    @Test
+    void audit24ABoundedNumberOfBatchesIsRequestedAtOnce() throws IOException {
+        List<Certificate> all = certifyMany(CheckpointHistory.PARALLEL_REQUESTS + 3);
+        var counting = new RelayedLogs(network) {
+            int open;
+            int most;
+
+            @Override
+            public Supplier<Optional<byte[]>> requestBlob(BlobId id) {
+                most = Math.max(most, ++open);
+                return () -> {
+                    open--;
+                    return blob(id);
+                };
+            }
+        };
+        assertThat(checkpoints(export(counting))).isEqualTo(all);
+        assertThat(counting.most).isEqualTo(CheckpointHistory.PARALLEL_REQUESTS);
+    }
+
+    @Test
+    void audit24AFailedDownloadLeavesAValidExportAndContinuesFromTheCache() throws IOException {
+        List<Certificate> all = certifyMany(3);
+        var outage = new IllegalStateException("no answer");
+        var paged = new RelayedLogs(network) {
+            boolean failing = true;
+
+            @Override
+            public List<Bytes> checkpointEntries(ProcessId process, long fromSlot, int most) {
+                return entries(process, 0).stream()
+                        .flatMap(entry -> Stream.concat(Stream.of(entry), Stream.generate(() -> Bytes.EMPTY))
+                                .limit(CheckpointEntries.MAX_ENTRIES))
+                        .skip(fromSlot)
+                        .limit(most)
+                        .toList();
+            }
+
+            @Override
+            public Optional<byte[]> blob(BlobId id) {
+                if (failing && id.equals(all.get(2).batch())) {
+                    throw outage;
+                }
+                return super.blob(id);
+            }
+        };
+        List<RuntimeException> failures = new ArrayList<>();
+        var partial = new ExportFolder(new Exporter(paged, line -> {})
+                .cachingCheckpointsIn(temp.resolve("cache"))
+                .onCheckpointFailure(failures::add)
+                .writeProjects(temp.resolve("partial"), List.of(scene.project))
+                .path());
+        assertThat(failures).containsExactly(outage);
+        assertThat(against(partial, all.get(1)).problem()).isEmpty();
+
+        paged.failing = false;
+        all.subList(0, 2).forEach(cached -> network.blobs.remove(cached.batch()));
+        assertThat(checkpoints(export(paged))).isEqualTo(all);
     }
 
     @Test

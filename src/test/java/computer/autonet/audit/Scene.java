@@ -38,11 +38,15 @@ final class Scene {
     private final SigningKey owner;
 
     Scene() {
+        this(Law.FIRST);
+    }
+
+    Scene(Law law) {
         for (String name : List.of("owner", "p1", "s1", "s2", "s3", "c1", "c2", "c3", "a1")) {
             keys.add(KernelNetwork.key(name));
         }
         owner = keys.get(0);
-        network = new KernelNetwork(keys);
+        network = new KernelNetwork(keys, law);
         model = blob("initial parameters");
         var recipe = new Recipe("mlp", 8, 8, 10, 7, 10, 8, 3_000, 32);
         var phases = PhaseTimes.each(1_000);

@@ -156,9 +156,15 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
                 model, RecordedRecipe.of(run.terms()), curve, run.result().round(), verifyFlags);
         ModelFolder.write(out, model, card.withReport(text, scores), provenance(run, inputs, text));
         listener.status("the model is saved; exporting the project's logs");
-        new ProjectExport(new GatewayLogSource(session), export).write(exported);
+        new ProjectExport(new GatewayLogSource(session), export, this::warnOfMissingCheckpoints).write(exported);
         listener.endStatus();
         return result;
+    }
+
+    private void warnOfMissingCheckpoints(RuntimeException failure) {
+        listener.warning(
+                "the model is saved, but its export lacks the newest checkpoints (%s); run train with --resume before verify --certificate",
+                String.valueOf(failure.getMessage()));
     }
 
     private Provenance provenance(ProjectFollower.Finished run, LocalInputs inputs, CardText text) {

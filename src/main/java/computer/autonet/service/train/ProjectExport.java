@@ -15,9 +15,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Replaces the export of a training. It reuses the earlier export's blobs, which the network may have pruned since (RETAIN-08). */
-record ProjectExport(LogSource source, Path folder) {
+record ProjectExport(LogSource source, Path folder, Consumer<RuntimeException> checkpointFailure) {
     void write(List<ProcessId> projects) throws IOException {
         if (Files.exists(folder)) {
             // After an interruption, the blobs that were set aside are the complete ones.
@@ -28,6 +29,7 @@ record ProjectExport(LogSource source, Path folder) {
         }
         var unused = new Exporter(source, note -> {}, this::copy)
                 .cachingCheckpointsIn(AccountCache.ofUser().folder().resolveSibling("checkpoints"))
+                .onCheckpointFailure(checkpointFailure)
                 .writeProjects(folder, projects);
         if (Files.exists(earlier())) {
             // A half-deleted folder must not keep that name.
