@@ -57,7 +57,7 @@ final class CommitteeSeat implements AutoCloseable {
     /** Whether it has staked, or was seen to have. A former member enrols again only to renew its stake. */
     private boolean entered;
 
-    private boolean awaitsCertifier;
+    private volatile boolean awaitsCertifier;
     private volatile boolean awaitsRetry;
     private long retryMillis = FIRST_RETRY_MILLIS;
 
@@ -202,7 +202,10 @@ final class CommitteeSeat implements AutoCloseable {
         }
         if (!awaitsCertifier) {
             awaitsCertifier = true;
-            var unused = feed.caughtUp().thenRun(routine::wake);
+            var unused = feed.caughtUp().thenRun(() -> {
+                awaitsCertifier = false;
+                routine.wake();
+            });
         }
         return true;
     }

@@ -16,6 +16,7 @@ public enum RulesFeature {
     BRIDGES(2, "a bridge"),
     CHALLENGES(2, "challenges", Wording.PLURAL_TERMS),
     CHARTER_JUDGES(2, "a charter with judges"),
+    COMPLETE_CHECKPOINTS(5, "a check that an export has all checkpoints"),
     CONFIDENTIAL_PROJECTS(3, "a confidential project"),
     CONFIRMED_CHECKPOINTS(4, "the confirmation of a stale checkpoint"),
     DEPLOYMENTS(2, "a deployment"),
