@@ -118,7 +118,8 @@ public final class IncrementalCompiler {
 
     /** A class that no other file names, such as a test, may change freely. A new class must not hide one that others use. */
     private boolean affectsOtherFiles() throws IOException {
-        List<String> names = sources.stream().map(IncrementalCompiler::internalName).toList();
+        List<String> names =
+                sources.stream().map(IncrementalCompiler::internalName).toList();
         for (String file : stagedFiles()) {
             if (!names.contains(file.replaceFirst("[$.].*", ""))) {
                 return true;
@@ -143,8 +144,7 @@ public final class IncrementalCompiler {
     }
 
     private Elements classesOn(String path) {
-        return ((JavacTask) javac.getTask(null, null, ignored -> {}, options(path), null, null))
-                .getElements();
+        return ((JavacTask) javac.getTask(null, null, ignored -> {}, options(path), null, null)).getElements();
     }
 
     /** Everything about a declaration on which the compilation of another file can depend. */
@@ -198,8 +198,8 @@ public final class IncrementalCompiler {
     private void install(Path root) throws IOException {
         for (Path source : sources) {
             Path type = root.resolve(internalName(source));
-            try (var nested =
-                    Files.newDirectoryStream(Files.createDirectories(type.getParent()), type.getFileName() + "$*.class")) {
+            try (var nested = Files.newDirectoryStream(
+                    Files.createDirectories(type.getParent()), type.getFileName() + "$*.class")) {
                 for (Path stale : nested) {
                     Files.delete(stale);
                 }

@@ -50,7 +50,8 @@ class IncrementalBuildTest {
     }
 
     private String build(String action, int status) throws Exception {
-        var builder = new ProcessBuilder(checkout.resolve("src/main/incremental/build").toString(), action, "main");
+        var builder = new ProcessBuilder(
+                checkout.resolve("src/main/incremental/build").toString(), action, "main");
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         Process process = builder.redirectErrorStream(true).start();
         String output = String.join("\n", process.inputReader().lines().toList());
@@ -60,8 +61,11 @@ class IncrementalBuildTest {
 
     private void assertAnswer(int expected) throws Exception {
         for (String output : List.of("target/classes", "target/autonet.jar")) {
-            try (var loader = new URLClassLoader(new URL[] {checkout.resolve(output).toUri().toURL()}, null)) {
-                assertThat(loader.loadClass("p.Caller").getMethod("answer").invoke(null)).as(output).isEqualTo(expected);
+            try (var loader = new URLClassLoader(
+                    new URL[] {checkout.resolve(output).toUri().toURL()}, null)) {
+                assertThat(loader.loadClass("p.Caller").getMethod("answer").invoke(null))
+                        .as(output)
+                        .isEqualTo(expected);
             }
         }
     }
@@ -115,7 +119,8 @@ class IncrementalBuildTest {
         build("update", 0);
         assertAnswer(49);
         assertThat(checkout.resolve(STATUS + "inputFiles.lst")).isEmptyFile();
-        assertThat(Files.readAllLines(checkout.resolve(STATUS + "createdFiles.lst"))).contains("q/Added.class");
+        assertThat(Files.readAllLines(checkout.resolve(STATUS + "createdFiles.lst")))
+                .contains("q/Added.class");
     }
 
     @ParameterizedTest
@@ -154,9 +159,15 @@ class IncrementalBuildTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"pom.xml", "src/main/resources/a.txt", "src/main/java/p/package-info.java", "target/classes/p/Caller.class"})
+    @CsvSource({
+        "pom.xml",
+        "src/main/resources/a.txt",
+        "src/main/java/p/package-info.java",
+        "target/classes/p/Caller.class"
+    })
     void anotherKindOfInputOrAnotherToolsOutputIsLeftToMaven(String file) throws Exception {
-        Files.setLastModifiedTime(Path.of(write(file, "")), FileTime.from(Instant.now().plusSeconds(60)));
+        Files.setLastModifiedTime(
+                Path.of(write(file, "")), FileTime.from(Instant.now().plusSeconds(60)));
         build("update", NEEDS_MAVEN);
     }
 

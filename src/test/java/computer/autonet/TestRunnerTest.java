@@ -193,7 +193,9 @@ class TestRunnerTest {
     void onlyNamedClassesRunOnAnIncrementalBuild() throws Exception {
         script("src/main/incremental/build", "echo $1 >>target/calls");
         assertThat(run(0, "-Dtest=ATest")).containsExactly("update", "named");
-        assertThat(run(0, "--suite compat")).containsSubsequence("begin", "build", "end").doesNotContain("update");
+        assertThat(run(0, "--suite compat"))
+                .containsSubsequence("begin", "build", "end")
+                .doesNotContain("update");
         assertThat(run(0, "-Dtest=ATest -Pcoverage")).containsExactly("begin", "build", "named");
 
         script("src/main/incremental/build", "exit 1");

@@ -85,7 +85,9 @@ public record AgentPurchase(PaidRequest request, MarketClient market, AvoidedPro
         throw limits.isEmpty()
                 ? first
                 : new RefusedException(
-                        first.code(), first.detail(), first.remedy() + ", or reach dearer providers with a higher max_price or allowance");
+                        first.code(),
+                        first.detail(),
+                        first.remedy() + ", or reach dearer providers with a higher max_price or allowance");
     }
 
     /** At least one offer of the best round, by price, with convicted providers last. */

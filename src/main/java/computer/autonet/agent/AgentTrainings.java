@@ -14,7 +14,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.ml.data.DataDigest;
 import computer.autonet.port.file.WholeFile;
-import computer.autonet.protocol.process.Code;
+import computer.autonet.service.train.LowBalanceException;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.UserError;
 import java.io.IOException;
@@ -36,7 +36,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import computer.autonet.service.train.LowBalanceException;
 import org.jspecify.annotations.Nullable;
 
 /** Runs an agent's trainings in the background, one at a time because each plans with the whole heap. A training is named by its model's folder. */

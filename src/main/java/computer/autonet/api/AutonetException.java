@@ -2,10 +2,10 @@ package computer.autonet.api;
 
 import computer.autonet.base.CodedException;
 import computer.autonet.port.file.OptionalLibrary;
+import computer.autonet.service.train.LowBalanceException;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.ExpectedFailures;
 import java.util.concurrent.Callable;
-import computer.autonet.service.train.LowBalanceException;
 import java.util.concurrent.CompletionException;
 
 /** An expected failure of the library, with the code that the commands print for it. Any other exception is a bug. */

@@ -38,7 +38,9 @@ final class CertifiedEntries {
                     waitedUntilMillis = network.timer().millis();
                     waits.decrementAndGet();
                 })
-                .thenCompose(head -> head.isEmpty() ? CompletableFuture.completedFuture(false) : follow(entry, head.get()).thenApply(linked -> true));
+                .thenCompose(head -> head.isEmpty()
+                        ? CompletableFuture.completedFuture(false)
+                        : follow(entry, head.get()).thenApply(linked -> true));
     }
 
     boolean waitedWithin(Duration period) {
