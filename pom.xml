@@ -90,6 +90,7 @@
     <tests.jvms>2</tests.jvms>
     <!-- 1: the tests' JVMs compile quickly and not thoroughly. -DargLine on the command line does not reach them. -->
     <tests.jit>4</tests.jit>
+    <tests.compiler></tests.compiler>
     <tests.flags></tests.flags>
     <tests.reports>${project.build.directory}/surefire-reports</tests.reports>
     <argLine></argLine>
@@ -762,7 +763,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.6.1</version>
         <configuration>
-          <argLine>@{argLine} --add-exports=java.base/jdk.internal.module=ALL-UNNAMED ${surefire.argLine} ${tests.flags}</argLine>
+          <argLine>@{argLine} --add-exports=java.base/jdk.internal.module=ALL-UNNAMED ${surefire.argLine} ${tests.compiler} ${tests.flags}</argLine>
           <groups>${tests.with}</groups>
           <excludedGroups>${tests.without}</excludedGroups>
           <reportsDirectory>${tests.reports}</reportsDirectory>
