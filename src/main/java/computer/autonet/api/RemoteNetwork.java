@@ -1,6 +1,5 @@
 package computer.autonet.api;
 
-import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.client.RemoteGateway;
 import computer.autonet.support.UserError;
@@ -50,8 +49,8 @@ public interface RemoteNetwork {
     /** The address of the latest connection, for error messages. */
     HostPort address();
 
-    /** A trusted checkpoint's id. With it, a payment is signed with a new nonce only on a checkpoint's evidence. */
-    default Optional<Hash> checkpoint() {
+    /** A trusted checkpoint's id, in hexadecimal. With it, a payment is signed with a new nonce only on a checkpoint's evidence. */
+    default Optional<String> checkpoint() {
         return Optional.empty();
     }
 

@@ -1,5 +1,6 @@
 package computer.autonet.api;
 
+import computer.autonet.base.Hash;
 import computer.autonet.client.RemoteGateway;
 import computer.autonet.ml.data.column.DateOrder;
 import computer.autonet.ml.data.dataset.LearningTask;
@@ -390,7 +391,7 @@ public final class TrainOptions {
         return with(TrainOption.GATEWAY, () -> {
             RemoteGateway gateway = network.connect();
             var session = new Session(gateway, network.address(), network.timeout(), gateway::close);
-            network.checkpoint().ifPresent(session.client()::trustCheckpoint);
+            network.checkpoint().map(Hash::ofHex).ifPresent(session.client()::trustCheckpoint);
             return session;
         });
     }

@@ -48,6 +48,7 @@ import computer.autonet.ml.selection.InitialModel;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.file.NativeLoadFailure;
 import computer.autonet.port.file.OptionalLibrary;
+import computer.autonet.support.net.ProxyWarnings;
 import computer.autonet.terminal.CliContext;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
@@ -91,6 +92,7 @@ public final class Main implements Runnable {
         try {
             LauncherContract.endWithLauncher();
             NameCache.shorten();
+            ProxyWarnings.sendTo(line -> System.err.println(line));
             status = arguments.length > 1 && arguments[0].equals(PipeServer.FLAG)
                     ? PipeServer.serve(arguments[1], Main::report)
                     : run(arguments);

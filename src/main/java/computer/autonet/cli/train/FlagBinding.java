@@ -171,8 +171,8 @@ final class FlagBinding {
         }
 
         @Override
-        public Optional<Hash> checkpoint() {
-            return flags.gateway.checkpoint();
+        public Optional<String> checkpoint() {
+            return flags.gateway.checkpoint().map(Hash::toHex);
         }
 
         @Override

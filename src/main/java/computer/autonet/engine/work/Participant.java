@@ -93,10 +93,6 @@ public final class Participant implements AutoCloseable {
         return context.me();
     }
 
-    public Role role() {
-        return context.role();
-    }
-
     boolean worksFor(ProcessId id) {
         return context.project().equals(id);
     }

@@ -33,7 +33,7 @@ public final class Egress {
     private final Set<String> ignoredVariables = ConcurrentHashMap.newKeySet();
 
     public Egress(Map<String, String> environment) {
-        this(environment, warning -> System.err.println(warning));
+        this(environment, ProxyWarnings::report);
     }
 
     Egress(Map<String, String> environment, Consumer<String> warnings) {
