@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -24,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Format, big-endian: magic {@code AEX2}, the schema, the count (4 bytes), then each example: its target (int32 or float32) and
  * its input (float32 numbers followed by uint16 codes; pixel bytes; or a uint16 length followed by int32 token ids). A row with a text
  * has the first of these and then the last. A task's target is its level less one, and its input is followed by its truth (a uint16
- * length and UTF-8). Unless all weights are 1, the set ends with a float32 weight for each example.
+ * length and UTF-8). Tags are a bit each, from the lowest bit of the first byte on, padded with zeros to a multiple of 4 bytes.
+ * Unless all weights are 1, the set ends with a float32 weight for each example.
  */
 public final class EncodedExamples implements Examples {
     public static final int MAX_COUNT = 1 << 20;
@@ -32,7 +34,6 @@ public final class EncodedExamples implements Examples {
     public static final int MAX_BYTES = 64 << 20;
 
     static final int MAGIC = 0x41455832;
-    private static final int TARGET_BYTES = 4;
     private static final int CHUNK_BYTES = 1 << 18;
 
     /** Weights average 1, and no table has more rows than this. */
@@ -44,6 +45,9 @@ public final class EncodedExamples implements Examples {
     private final ByteBuffer bytes;
     /** Where each example starts, and where the last one ends. */
     private final int[] offsets;
+    /** Where the input starts within an example. */
+    private final int inputOffset;
+
     /** Where the category codes start within an example. */
     private final int codesOffset;
     /** Where the text starts within an example. */
@@ -58,9 +62,10 @@ public final class EncodedExamples implements Examples {
         require(bytes.getInt() == MAGIC, "the bytes do not start with AEX2");
         schema = ExampleSchema.read(bytes);
         Optional<ExampleSchema.Features> row = schema.input().featurePart();
-        codesOffset = TARGET_BYTES
+        inputOffset = targetBytes(schema);
+        codesOffset = inputOffset
                 + Float.BYTES * row.map(ExampleSchema.Features::numeric).orElse(0);
-        textOffset = TARGET_BYTES + row.map(ExampleSchema.Features::maxBytes).orElse(0);
+        textOffset = inputOffset + row.map(ExampleSchema.Features::maxBytes).orElse(0);
         int count = bytes.getInt();
         require(count >= 1 && count <= Math.min(MAX_COUNT, bytes.remaining()), count + " examples are out of range");
         offsets = new int[count + 1];
@@ -81,7 +86,7 @@ public final class EncodedExamples implements Examples {
 
     private void checkWeights() {
         require(
-                schema.target() instanceof ExampleSchema.Classes || schema.target() instanceof ExampleSchema.Regression,
+                schema.hasLabels(),
                 "examples without a label have weights");
         boolean needed = false;
         while (bytes.hasRemaining()) {
@@ -103,8 +108,14 @@ public final class EncodedExamples implements Examples {
         } else if (schema.target() instanceof ExampleSchema.Unlabelled) {
             // Any other value would give a copied example a new hash.
             require(bytes.getInt() == 0, "an unlabelled example has a target");
+        } else if (schema.target() instanceof ExampleSchema.Tags tags) {
+            byte[] bits = new byte[inputOffset];
+            bytes.get(bits);
+            require(BitSet.valueOf(bits).length() <= tags.count(), "a tag is out of range");
         } else {
-            require(Float.isFinite(bytes.getFloat()), "a target is not finite");
+            float target = bytes.getFloat();
+            require(Float.isFinite(target), "a target is not finite");
+            require(target >= 0 || !schema.hasLogLink(), "a count or an amount is negative");
         }
     }
 
@@ -117,9 +128,14 @@ public final class EncodedExamples implements Examples {
                 "a truth is not UTF-8");
     }
 
+    /** The size of an example's encoded target. */
+    public static int targetBytes(ExampleSchema schema) {
+        return schema.target() instanceof ExampleSchema.Tags tags ? tags.bytes() : Integer.BYTES;
+    }
+
     private static int maxExampleBytes(ExampleSchema schema) {
         int truth = schema.hasRewards() ? Short.BYTES + Environment.MAX_TRUTH_BYTES : 0;
-        return TARGET_BYTES + schema.input().maxBytes() + truth;
+        return targetBytes(schema) + schema.input().maxBytes() + truth;
     }
 
     private void checkInput(ExampleSchema.Input input) {
@@ -208,6 +224,14 @@ public final class EncodedExamples implements Examples {
         return bytes.getFloat(offsets[index]);
     }
 
+    public boolean hasTag(int index, int tag) {
+        return ((bytes.get(offsets[index] + tag / Byte.SIZE) >> (tag % Byte.SIZE)) & 1) != 0;
+    }
+
+    public BitSet tags(int index) {
+        return BitSet.valueOf(bytes.slice(offsets[index], inputOffset));
+    }
+
     /** Whether any example has a weight other than 1. */
     public boolean hasWeights() {
         return offsets[count()] < bytes.capacity();
@@ -219,7 +243,7 @@ public final class EncodedExamples implements Examples {
     }
 
     public float numeric(int index, int feature) {
-        return bytes.getFloat(offsets[index] + TARGET_BYTES + Float.BYTES * feature);
+        return bytes.getFloat(offsets[index] + inputOffset + Float.BYTES * feature);
     }
 
     /** The code in a categorical column; these columns are numbered from 0. */
@@ -229,7 +253,7 @@ public final class EncodedExamples implements Examples {
 
     /** Writes an image, each value divided by 255, to {@code target} from {@code offset} on. */
     public void copyImage(int index, float[] target, int offset) {
-        int start = offsets[index] + TARGET_BYTES;
+        int start = offsets[index] + inputOffset;
         for (int at = start; at < offsets[index + 1]; at++) {
             target[offset + at - start] = Byte.toUnsignedInt(bytes.get(at)) / 255f;
         }
@@ -350,12 +374,32 @@ public final class EncodedExamples implements Examples {
         /** Examples beyond its end have weight 1. */
         private float[] weights = {};
 
+        /** Replaces the target of the next example. */
+        private byte @Nullable [] nextTarget;
+
         private int size;
         private int count;
 
         private Builder(ExampleSchema schema) {
             this.schema = schema;
             this.row = new byte[maxExampleBytes(schema)];
+        }
+
+        /** Gives the next example these tags; its {@code target} argument is ignored. */
+        public Builder withTags(BitSet tags) {
+            require(
+                    schema.target() instanceof ExampleSchema.Tags known && tags.length() <= known.count(),
+                    "tags do not match the schema");
+            nextTarget = Arrays.copyOf(tags.toByteArray(), targetBytes(schema));
+            return this;
+        }
+
+        /** Gives the next example the target of another, whatever its kind; its {@code target} argument is ignored. */
+        public Builder withTargetOf(EncodedExamples source, int index) {
+            require(source.schema.target().equals(schema.target()), "the sets have different targets");
+            nextTarget = new byte[source.inputOffset];
+            source.bytes.get(source.offsets[index], nextTarget);
+            return this;
         }
 
         public Builder addFeatures(float[] numeric, int[] codes, float target) {
@@ -453,6 +497,11 @@ public final class EncodedExamples implements Examples {
 
         private ByteBuffer start(float target) {
             ByteBuffer out = ByteBuffer.wrap(row);
+            if (nextTarget != null || schema.hasTags()) {
+                out.put(nextTarget != null ? nextTarget : new byte[targetBytes(schema)]);
+                nextTarget = null;
+                return out;
+            }
             return schema.target() instanceof ExampleSchema.Classes
                             || schema.target() instanceof ExampleSchema.NextToken
                     ? out.putInt((int) target)

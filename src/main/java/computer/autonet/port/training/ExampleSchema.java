@@ -16,6 +16,7 @@ public record ExampleSchema(Input input, Target target) {
     public static final int MAX_TOKENS = 8_192;
     public static final int MAX_VOCABULARY = 1 << 20;
     public static final int MAX_CLASSES = 65_536;
+    public static final int MAX_TAGS = 1_024;
 
     public ExampleSchema {
         if (target instanceof NextToken && !(input instanceof Tokens tokens && tokens.maxLength() > 1)) {
@@ -187,6 +188,23 @@ public record ExampleSchema(Input input, Target target) {
         }
     }
 
+    /** Any subset of {@code count} tags, numbered from 0. A prediction has an independent probability for each. */
+    public record Tags(int count) implements Target {
+        public Tags {
+            requireRange("tags", count, 2, MAX_TAGS);
+        }
+
+        /** The size of an example's tags, at one bit each. */
+        public int bytes() {
+            return Integer.BYTES * ((count + Integer.SIZE - 1) / Integer.SIZE);
+        }
+
+        @Override
+        public String toString() {
+            return count + " tags";
+        }
+    }
+
     /** No target: a self-supervised encoder learns embeddings of its inputs. Examples hold 0. */
     public record Unlabelled() implements Target {
         @Override
@@ -195,19 +213,35 @@ public record ExampleSchema(Input input, Target target) {
         }
     }
 
-    /** A number. Examples hold {@code (value - mean) / scale}; predictions and the RMSE are in the original unit. */
-    public record Regression(double mean, double scale) implements Target {
+    /**
+     * A number. Examples hold {@code (value - mean) / scale}; predictions and the RMSE are in the original unit. Under a log link,
+     * {@code mean} is 0 and {@code scale} is the average label.
+     */
+    public record Regression(double mean, double scale, Distribution distribution) implements Target {
+        public Regression(double mean, double scale) {
+            this(mean, scale, Distribution.NORMAL);
+        }
+
         public Regression {
-            if (!Double.isFinite(mean) || !Double.isFinite(scale) || scale <= 0) {
+            if (!Double.isFinite(mean) || !Double.isFinite(scale) || scale <= 0 || (distribution.hasLogLink() && mean != 0)) {
                 throw TrainingException.recipeInvalid(
                         "the target has mean " + mean + " and scale " + scale,
                         "use finite targets that are not all equal");
             }
         }
 
+        /** The prediction for a model's output, in the original unit. */
+        public double value(double output) {
+            return distribution.inverseLink(output) * scale + mean;
+        }
+
         @Override
         public String toString() {
-            return "a number";
+            return switch (distribution) {
+                case NORMAL -> "a number";
+                case POISSON -> "a count";
+                case TWEEDIE, GAMMA -> "an amount";
+            };
         }
     }
 
@@ -228,10 +262,27 @@ public record ExampleSchema(Input input, Target target) {
         return target instanceof Reward;
     }
 
+    /** Whether each example has a class, a number or tags. */
+    public boolean hasLabels() {
+        return target instanceof Classes || target instanceof Regression || hasTags();
+    }
+
+    public boolean hasTags() {
+        return target instanceof Tags;
+    }
+
+    /** Whether the target is a count or an amount. */
+    public boolean hasLogLink() {
+        return target instanceof Regression number && number.distribution().hasLogLink();
+    }
+
     /** The metric reported for this target. */
     public Metric metric() {
         if (target instanceof Classes) {
             return Metric.ACCURACY;
+        }
+        if (hasTags()) {
+            return Metric.F1;
         }
         if (hasRewards()) {
             return Metric.REWARD;
@@ -273,7 +324,15 @@ public record ExampleSchema(Input input, Target target) {
         } else if (target instanceof Unlabelled) {
             out.put((byte) 'U');
         } else if (target instanceof Regression regression) {
-            out.put((byte) 'R').putDouble(regression.mean()).putDouble(regression.scale());
+            char kind = switch (regression.distribution()) {
+                case NORMAL -> 'R';
+                case POISSON -> 'P';
+                case TWEEDIE -> 'W';
+                case GAMMA -> 'G';
+            };
+            out.put((byte) kind).putDouble(regression.mean()).putDouble(regression.scale());
+        } else if (target instanceof Tags tags) {
+            out.put((byte) 'M').putInt(tags.count());
         }
         return Arrays.copyOf(out.array(), out.position());
     }
@@ -311,6 +370,10 @@ public record ExampleSchema(Input input, Target target) {
             case 'E' -> new Reward(in.getInt());
             case 'U' -> new Unlabelled();
             case 'R' -> new Regression(in.getDouble(), in.getDouble());
+            case 'P' -> new Regression(in.getDouble(), in.getDouble(), Distribution.POISSON);
+            case 'W' -> new Regression(in.getDouble(), in.getDouble(), Distribution.TWEEDIE);
+            case 'G' -> new Regression(in.getDouble(), in.getDouble(), Distribution.GAMMA);
+            case 'M' -> new Tags(in.getInt());
             default -> throw TrainingException.recipeInvalid("unknown kind of target", "upgrade Autonet");
         };
         return new ExampleSchema(input, target);

@@ -14,7 +14,9 @@ public enum Metric {
     /** The mean held-out loss of a model that learns without labels. */
     LOSS,
     /** The mean score that an environment gives a model's greedy answers, from 0 to 1. */
-    REWARD;
+    REWARD,
+    /** The mean over examples of the F1 score of their predicted tags, from 0 to 1. */
+    F1;
 
     /** The key in JSON and the heading in tables. */
     public String label() {
@@ -28,7 +30,7 @@ public enum Metric {
 
     /** Formats a value of the metric with that label, which may be unknown to this version. */
     public static String format(String label, double value) {
-        if (label.equals(REWARD.label())) {
+        if (label.equals(REWARD.label()) || label.equals(F1.label())) {
             return String.format(Locale.ROOT, "%.3f", value);
         }
         return label.equals(ACCURACY.label())

@@ -17,6 +17,7 @@ import computer.autonet.ml.data.image.PixelGrid;
 import computer.autonet.ml.data.image.Resampling;
 import computer.autonet.ml.data.image.SampleRange;
 import computer.autonet.ml.data.table.Cells;
+import computer.autonet.port.training.Distribution;
 import computer.autonet.port.training.ExampleSchema;
 import java.nio.ByteBuffer;
 import java.util.Collection;
@@ -375,7 +376,8 @@ public record Preprocessing(
         @JsonSubTypes.Type(value = ClassTarget.class, name = "classification"),
         @JsonSubTypes.Type(value = NextTokenTarget.class, name = "generation"),
         @JsonSubTypes.Type(value = NoTarget.class, name = "embedding"),
-        @JsonSubTypes.Type(value = NumberTarget.class, name = "regression")
+        @JsonSubTypes.Type(value = NumberTarget.class, name = "regression", names = PreprocessingJson.LOG_REGRESSION),
+        @JsonSubTypes.Type(value = TagTarget.class, name = "tags")
     })
     public sealed interface TargetEncoding {
         /** The label column; {@code class} for images. */
@@ -448,19 +450,41 @@ public record Preprocessing(
         }
     }
 
-    /** Gives {@code (value - mean) / scale}. */
+    /**
+     * Which of {@code tags} a cell lists.
+     *
+     * @param tags the most frequent first
+     * @param separator what stood between them in the training table
+     */
+    public record TagTarget(String column, List<String> tags, String separator) implements TargetEncoding {
+        @Override
+        public ExampleSchema.Tags schema() {
+            return new ExampleSchema.Tags(tags.size());
+        }
+    }
+
+    /**
+     * Gives {@code (value - mean) / scale}.
+     *
+     * @param distribution that of a count or an amount; otherwise null
+     */
     public record NumberTarget(
             String column,
             double mean,
             double scale,
-            @OmittedIfNull @Nullable ValueAdjustment adjustment) implements TargetEncoding {
+            @OmittedIfNull @Nullable ValueAdjustment adjustment,
+            @OmittedIfNull @Nullable Distribution distribution) implements TargetEncoding {
+        public NumberTarget(String column, double mean, double scale, @Nullable ValueAdjustment adjustment) {
+            this(column, mean, scale, adjustment, null);
+        }
+
         NumericColumn asColumn() {
             return new NumericColumn(column, mean, scale, false, adjustment, null);
         }
 
         @Override
         public ExampleSchema.Regression schema() {
-            return new ExampleSchema.Regression(mean, scale);
+            return new ExampleSchema.Regression(mean, scale, Objects.requireNonNullElse(distribution, Distribution.NORMAL));
         }
     }
 
@@ -468,7 +492,11 @@ public record Preprocessing(
         return new ExampleSchema(input.schema(), target.schema());
     }
 
+    /** Counts and amounts are regressions here. */
     public LearningTask task() {
+        if (target instanceof TagTarget) {
+            return LearningTask.TAGS;
+        }
         if (target instanceof NextTokenTarget) {
             return LearningTask.GENERATION;
         }
@@ -478,9 +506,14 @@ public record Preprocessing(
         return target instanceof ClassTarget ? LearningTask.CLASSIFICATION : LearningTask.REGRESSION;
     }
 
-    /** The class names in the order of the model's outputs; empty for regression. */
+    /** The class names in the order of the model's outputs; empty for any other target. */
     public List<String> labels() {
         return target instanceof ClassTarget classes ? classes.labels() : List.of();
+    }
+
+    /** The names of the classes or tags, in the order of the model's outputs. */
+    public List<String> outputNames() {
+        return target instanceof TagTarget tags ? tags.tags() : labels();
     }
 
     Preprocessing withInput(InputEncoding other) {

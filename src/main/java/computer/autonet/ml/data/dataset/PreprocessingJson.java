@@ -36,6 +36,9 @@ final class PreprocessingJson {
     /** Likewise for images that are resized as a pretrained model expects. */
     static final String RESAMPLED_IMAGE = "resampled-image";
 
+    /** The target type of a count or an amount, whose output needs an exponential. */
+    static final String LOG_REGRESSION = "log-regression";
+
     /** Jackson's own double writer is used because {@code Double.toString} differs between JDK 17 and later ones. */
     private static final ObjectMapper JSON = JsonMapper.builder()
             .enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
@@ -64,6 +67,9 @@ final class PreprocessingJson {
             json.withObjectProperty("input").withObjectProperty("table").put("type", EXTENDED_TABLE);
         } else if (input instanceof ImageInput image) {
             json.withObjectProperty("input").put("type", type(image));
+        }
+        if (preprocessing.target() instanceof Preprocessing.NumberTarget number && number.distribution() != null) {
+            json.withObjectProperty("target").put("type", LOG_REGRESSION);
         }
         return json;
     }
