@@ -7,9 +7,16 @@ public enum ReaderRevision {
     /** Release d98cdfe3. */
     SECOND,
     /** Adds durations, time zones, infinities, merged cells and totals. */
-    THIRD;
+    THIRD,
+    /** Release 0.5. It reads cells as the third does, and differs in how a training splits them and infers its label. */
+    FOURTH;
 
+    public boolean isAtLeast(ReaderRevision other) {
+        return compareTo(other) >= 0;
+    }
+
+    /** Whether it reads cells as the latest revision does. */
     public boolean isCurrent() {
-        return this == THIRD;
+        return isAtLeast(THIRD);
     }
 }

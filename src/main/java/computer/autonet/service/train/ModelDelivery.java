@@ -43,6 +43,7 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
      * @param validation empty if this machine cannot read it
      * @param cipher of the published models
      * @param source empty if this machine does not know how the data was read
+     * @param read empty unless this command has read the training data
      */
     record LocalInputs(
             SavedModel initial,
@@ -51,7 +52,19 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
             List<EncodedExamples> validation,
             Optional<EncoderMonitor> encoder,
             BlobCipher cipher,
-            Optional<Source> source) {
+            Optional<Source> source,
+            Optional<TrainingInputs> read) {
+        LocalInputs(
+                SavedModel initial,
+                List<String> data,
+                List<EncodedExamples> test,
+                List<EncodedExamples> validation,
+                Optional<EncoderMonitor> encoder,
+                BlobCipher cipher,
+                Optional<Source> source) {
+            this(initial, data, test, validation, encoder, cipher, source, Optional.empty());
+        }
+
         /** The data on which the result is measured. */
         List<EncodedExamples> heldOut() {
             return test.isEmpty() ? validation : test;
@@ -68,15 +81,15 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
         }
 
         LocalInputs startingFrom(SavedModel model) {
-            return new LocalInputs(model, data, test, validation, encoder, cipher, source);
+            return new LocalInputs(model, data, test, validation, encoder, cipher, source, read);
         }
 
         LocalInputs with(BlobCipher models) {
-            return new LocalInputs(initial, data, test, validation, encoder, models, source);
+            return new LocalInputs(initial, data, test, validation, encoder, models, source, read);
         }
 
         LocalInputs with(Source known) {
-            return new LocalInputs(initial, data, test, validation, encoder, cipher, Optional.of(known));
+            return new LocalInputs(initial, data, test, validation, encoder, cipher, Optional.of(known), read);
         }
     }
 

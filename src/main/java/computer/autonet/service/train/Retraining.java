@@ -21,6 +21,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import computer.autonet.ml.data.ReaderRevision;
+import computer.autonet.ml.data.dataset.ReadOptions;
 import java.util.stream.Stream;
 
 /** Derives a model folder again from its inputs, and throws {@link ModelMismatch} at the first difference (PROV-03, PROV-04). */
@@ -47,7 +49,9 @@ final class Retraining {
     RoundReport run(int threads) {
         TrainSettings settings = supplied.settings(folder.path());
         DispatchingTrainer trainer = DispatchingTrainer.withProgress(threads);
-        try (var importer = new DataImporter(settings.reading(), settings.splitting(), listener::relay)) {
+        ReaderRevision reader = record.data().reader();
+        ReadOptions reading = reader.isCurrent() ? settings.reading().atMost(reader) : settings.reading();
+        try (var importer = new DataImporter(reading, settings.splitting(), listener::relay)) {
             return run(
                     new TrainWorkflow(
                             statusOnly(), recordedReader(importer), trainer, TrainWorkflow.Locations.of(settings)),
@@ -90,7 +94,7 @@ final class Retraining {
                         Preprocessing.from(folder.model().preprocessing()).toBytes());
             }
             case SECOND -> current.previous();
-            case THIRD -> current;
+            case THIRD, FOURTH -> current;
         };
     }
 
