@@ -522,7 +522,7 @@ public record Preprocessing(
 
     /** Records the revision that read the training table. */
     public Preprocessing readBy(ReaderRevision revision) {
-        return new Preprocessing(input, target, conventions, encoding, revision.isCurrent() ? revision : null);
+        return new Preprocessing(input, target, conventions, encoding, revision.isCurrent() ? ReaderRevision.THIRD : null);
     }
 
     ReaderRevision revision() {
