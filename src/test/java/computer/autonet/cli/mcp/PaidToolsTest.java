@@ -56,6 +56,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import java.util.concurrent.atomic.AtomicBoolean;
+import computer.autonet.client.RemoteGateway;
+import computer.autonet.base.HostPort;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Payments and purchases on a real node, through servers that are cut off and started again. */
@@ -372,6 +375,8 @@ class PaidToolsTest {
         var unused = market.issue("trainer", "1000");
         var key = LocalMarket.key("trainer");
         var root = new AgentRoot(market.root, new SecretFiles(ProfileStore.ofUser(), List.of()));
+        RemoteNetwork honest = RemoteNetwork.at(
+                "127.0.0.1:" + market.network.node().gateway().orElseThrow().getPort());
         TrainOptions options = TrainOptions.of(LocalModels.PENGUINS)
                 .label("species")
                 .model("mlp")
@@ -381,8 +386,7 @@ class PaidToolsTest {
                 .publishData(true)
                 .out(folder.resolve("model"))
                 .dataDir(folder.resolve("journal"))
-                .gateway(RemoteNetwork.at("127.0.0.1:"
-                        + market.network.node().gateway().orElseThrow().getPort()))
+                .gateway(honest)
                 .keystore(Keyring.open(
                         folder.resolve("keys.p12"),
                         Files.readString(folder.resolve("password")).toCharArray()))
@@ -396,6 +400,9 @@ class PaidToolsTest {
                     .hasMessageStartingWith("TRAINING_REFUSED");
             assertThatThrownBy(() -> fund(root, agent, "b", options.publishData(false)))
                     .hasMessageContaining("--publish-data");
+            assertThatThrownBy(() -> fund(root, agent, "d", options.gateway(new RefusingLaunch(honest))))
+                    .hasMessageStartingWith("INSUFFICIENT_FUNDS: the gateway says so")
+                    .hasStackTraceContaining("Autonet.submit");
             assertThat(spent("trainer")).isEqualTo("0");
 
             session.submit(LocalMarket.key("buyer"), new AccountCommand.Transfer(agent.address(), Amount.ofTokens(10)));
@@ -415,6 +422,26 @@ class PaidToolsTest {
                         throw new AssertionError("started");
                     }))
                     .hasMessageStartingWith("INPUT_CHANGED");
+        }
+    }
+
+    /** Answers an estimate, and then refuses with the code of a low balance. */
+    private record RefusingLaunch(RemoteNetwork real, AtomicBoolean estimated) implements RemoteNetwork {
+        RefusingLaunch(RemoteNetwork real) {
+            this(real, new AtomicBoolean());
+        }
+
+        @Override
+        public RemoteGateway connect() {
+            if (estimated.getAndSet(true)) {
+                throw new RefusedException("INSUFFICIENT_FUNDS", "the gateway says so", "pay again");
+            }
+            return real.connect();
+        }
+
+        @Override
+        public HostPort address() {
+            return real.address();
         }
     }
 

@@ -40,6 +40,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import computer.autonet.protocol.committee.CommitteeState;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** WORK-01: a payment is made once whatever the gateway says, and programs can still share a key. */
@@ -265,6 +266,31 @@ class FalseRefusalTest {
         pay(10);
         assertThat(gateway.pauses).isEqualTo(returned ? 1 : 0);
         assertSpent(11);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nothing", "network", "target", "signature"})
+    void aDepartureWithSomethingWrongDoesNotCount(String wrong) {
+        network.grow(1);
+        Bytes template = gateway.entry(account, pay(1).slot()).orElseThrow();
+        var departed = new DepartedValidators(network.kernels.genesis);
+        for (SigningKey validator : CheckpointedNetwork.VALIDATORS) {
+            byte[] raw = MessageCodec.sign(
+                            validator,
+                            wrong.equals("network") ? Hash.digest("other") : network.kernels.genesis.networkId(),
+                            wrong.equals("target") ? ProcessId.committee(Hash.digest("other")) : network.committee,
+                            new CommitteeCommand.Attend(false),
+                            1,
+                            gateway.millis() + 60_000)
+                    .raw()
+                    .toArray();
+            if (wrong.equals("signature")) {
+                raw[10] ^= 1;
+            }
+            departed.take(EntryCodec.read(account, forge(template, Bytes.of(raw))));
+        }
+        assertThat(departed.leaveTooFewOf(network.kernels.state(network.committee, CommitteeState.class).members()))
+                .isEqualTo(wrong.equals("nothing"));
     }
 
     @Test

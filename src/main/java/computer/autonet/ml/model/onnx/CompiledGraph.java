@@ -20,7 +20,7 @@ public final class CompiledGraph {
     private static final int MAX_MICRO_BATCH = 128;
 
     /** Features are worth caching if each value took this many operations. */
-    private static final int MIN_COST_PER_FEATURE = 100;
+    static final int MIN_COST_PER_FEATURE = 100;
 
     private final int examplesPerCall;
     private final List<GraphStep> inputs;
