@@ -1,5 +1,13 @@
 package computer.autonet.ml.inference;
 
+import computer.autonet.port.market.Pieces;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -19,6 +27,13 @@ import java.util.function.Predicate;
 /** Answers requests for text. A unit is one token of the prompt or the completion. */
 record MarketGenerator(TextGenerator generator) implements MarketModel {
     private static final int DEFAULT_MAX_TOKENS = 128;
+    private static final int MAX_ROW_BYTES = 1 << 20;
+    private static final int BYTES_PER_TOKEN = 16;
+
+    /** Errors that lie in a row. Any other is a limit of this machine or release, and declines the whole piece. */
+    private static final Set<String> ROW_FAULTS = Set.of("INPUT_INVALID", "PROMPT_INVALID", "SETTINGS_INVALID", "CONTEXT_EXCEEDED");
+
+    private record Call(TextGenerator.Prompt prompt, boolean listsTokens) {}
 
     @Override
     public boolean batches() {
@@ -31,37 +46,14 @@ record MarketGenerator(TextGenerator generator) implements MarketModel {
     }
 
     @Override
-    public Output answer(Bytes json, int maxUnits, BooleanSupplier cancelled) {
-        JsonNode request = MarketJson.requireObject(
-                MarketJson.read(json),
-                "the request",
-                "prompt",
-                "messages",
-                "max_tokens",
-                "temperature",
-                "top_p",
-                "seed",
-                "stop",
-                "logprobs");
+    public Output answer(Bytes request, int maxUnits, BooleanSupplier cancelled) {
         try {
-            GenerationSettings settings = settings(request);
-            int[] prompt = prompt(request);
-            MarketJson.requireUnits(
-                    Math.min(generator.contextLength(), (long) prompt.length + settings.maxTokens()), maxUnits);
-            GeneratedText result = generator.generate(prompt, settings, cancelled, token -> {});
-            if (result.finish() == GeneratedText.Finish.CANCELLED) {
-                throw new CancellationException("the generation took too long");
+            if (Pieces.isPiece(request)) {
+                return answerPiece(Pieces.rows(request, Pieces.MAX_PROMPTS), maxUnits, cancelled);
             }
-            ObjectNode answer = MarketJson.object()
-                    .put("text", result.text())
-                    .put("finish", result.finish().name().toLowerCase(Locale.ROOT))
-                    .put("prompt_tokens", prompt.length)
-                    .put("completion_tokens", result.tokens().size());
-            if (request.has("logprobs")) {
-                addTokens(result, answer.putArray("tokens"));
-            }
-            return new Output(
-                    MarketJson.write(answer), prompt.length + result.tokens().size());
+            Call call = parse(request);
+            Pieces.requireUnits(maxUnits(call), maxUnits);
+            return generate(List.of(call), cancelled).next();
         } catch (GenerationException e) {
             if (e.reason() == GenerationException.Reason.CACHE_FULL) {
                 // A limit of this machine, which says nothing about the request.
@@ -69,6 +61,77 @@ record MarketGenerator(TextGenerator generator) implements MarketModel {
             }
             throw new InvalidRequestException(e.code(), e.problem(), e.remedy());
         }
+    }
+
+    /** FUNC-03: a row is a request of its own. An invalid one costs a unit. */
+    private Output answerPiece(List<Bytes> rows, int maxUnits, BooleanSupplier cancelled) {
+        List<Call> calls = new ArrayList<>();
+        Map<Integer, String> errors = new HashMap<>();
+        for (int i = 0; i < rows.size(); i++) {
+            try {
+                MarketJson.require(rows.get(i).size() <= MAX_ROW_BYTES, "the row is too long", "shorten it");
+                Call call = parse(rows.get(i));
+                generator.check(call.prompt());
+                calls.add(call);
+            } catch (GenerationException | InvalidRequestException e) {
+                if (!ROW_FAULTS.contains(e.code())) {
+                    throw e;
+                }
+                errors.put(i, e.code());
+            }
+        }
+        Pieces.requireUnits(errors.size() + calls.stream().mapToLong(this::maxUnits).sum(), maxUnits);
+        Pieces.requireFits(calls.stream().mapToLong(this::reservedBytes).sum());
+        Iterator<Output> outputs = generate(calls, cancelled);
+        List<Pieces.Row> results = new ArrayList<>();
+        int units = errors.size();
+        for (int i = 0; i < rows.size(); i++) {
+            if (errors.containsKey(i)) {
+                results.add(Pieces.Row.error(errors.get(i)));
+            } else {
+                Output output = outputs.next();
+                results.add(Pieces.Row.of(output.bytes()));
+                units += output.units();
+            }
+        }
+        return new Output(Pieces.answer(results), units);
+    }
+
+    private Call parse(Bytes json) {
+        JsonNode request = MarketJson.requireObject(
+                MarketJson.read(json), "the request", "prompt", "messages", "max_tokens", "temperature", "top_p", "seed", "stop", "logprobs");
+        GenerationSettings settings = settings(request);
+        return new Call(new TextGenerator.Prompt(prompt(request), settings), request.has("logprobs"));
+    }
+
+    private long maxUnits(Call call) {
+        return Math.min(generator.contextLength(), (long) call.prompt().tokens().length + call.prompt().settings().maxTokens());
+    }
+
+    /** Bounds the tokens and candidates that a piece holds in memory. */
+    private long reservedBytes(Call call) {
+        return (maxUnits(call) - call.prompt().tokens().length) * (1 + call.prompt().settings().topLogprobs()) * BYTES_PER_TOKEN;
+    }
+
+    private Iterator<Output> generate(List<Call> calls, BooleanSupplier cancelled) {
+        List<GeneratedText> texts = generator.generateAll(calls.stream().map(Call::prompt).toList(), cancelled);
+        return IntStream.range(0, calls.size()).mapToObj(i -> output(calls.get(i), texts.get(i))).iterator();
+    }
+
+    private Output output(Call call, GeneratedText result) {
+        if (result.finish() == GeneratedText.Finish.CANCELLED) {
+            throw new CancellationException("the generation took too long");
+        }
+        int promptTokens = call.prompt().tokens().length;
+        ObjectNode answer = MarketJson.object()
+                .put("text", result.text())
+                .put("finish", result.finish().name().toLowerCase(Locale.ROOT))
+                .put("prompt_tokens", promptTokens)
+                .put("completion_tokens", result.tokens().size());
+        if (call.listsTokens()) {
+            addTokens(result, answer.putArray("tokens"));
+        }
+        return new Output(MarketJson.write(answer), promptTokens + result.tokens().size());
     }
 
     private int[] prompt(JsonNode request) {

@@ -90,8 +90,4 @@ public final class MarketJson {
     static MarketModel.InvalidRequestException invalid(String problem, String remedy) {
         return new MarketModel.InvalidRequestException("INPUT_INVALID", problem, remedy);
     }
-
-    static void requireUnits(long needed, int paid) {
-        require(needed <= paid, "the request needs up to " + needed + " units and pays for " + paid, "pay for more");
-    }
 }

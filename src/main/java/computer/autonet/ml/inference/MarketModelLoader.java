@@ -21,10 +21,17 @@ public record MarketModelLoader(ModelPredictor builtIn, int threads) implements 
             builtIn.warmUp().toCompletableFuture().join();
             return builtIn(spec, parameters.toArray());
         }
-        var manifest = (ModelManifest) definition;
-        return LanguageModels.generatesText(manifest)
-                ? languageModel(manifest, parameters, blobs, threads)
-                : new MarketPredictor(download(manifest, parameters, blobs), threads);
+        return open((ModelManifest) definition, parameters, blobs, threads);
+    }
+
+    /** Opens a model of any family, which needs no other engine. */
+    public static MarketModel open(ModelManifest manifest, Parameters parameters, BlobSource blobs, int threads) {
+        return open(download(manifest, parameters, blobs), threads);
+    }
+
+    /** The same for a model on this machine. */
+    public static MarketModel open(SavedModel model, int threads) {
+        return LanguageModels.generatesText(model.manifest()) ? new MarketGenerator(LanguageModels.open(model, threads)) : new MarketPredictor(model, threads);
     }
 
     /** Opens a model that {@link LanguageModels#generatesText}, which needs no other engine. */

@@ -1,5 +1,8 @@
 package computer.autonet.ml.inference;
 
+import computer.autonet.port.training.TagSets;
+import computer.autonet.port.market.Pieces;
+import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -44,7 +47,7 @@ final class MarketPredictor implements MarketModel {
     MarketPredictor(SavedModel saved, int threads) {
         schema = saved.manifest().schema();
         preprocessing = saved.preprocessing();
-        labels = preprocessing.isEmpty() ? List.of() : new LocalModelFiles().labels(saved.manifest(), preprocessing);
+        labels = !preprocessing.containsKey(Preprocessing.FILE) ? List.of() : new LocalModelFiles().labels(saved.manifest(), preprocessing);
         model = saved.open(threads);
         parameters = saved.parameters().toArray();
         encoder = SentenceEncoder.of(model, parameters);
@@ -52,6 +55,11 @@ final class MarketPredictor implements MarketModel {
 
     @Override
     public Output answer(Bytes json, int maxUnits, BooleanSupplier cancelled) {
+        if (Pieces.isPiece(json)) {
+            Optional<Supplier<SentenceTokenizer>> reader = encoder.filter(present -> preprocessing.containsKey(ModelHub.TOKENIZER))
+                    .map(sentences -> () -> sentenceTokenizer(sentences.maxTokens()));
+            return new PredictedPieces(schema, model, parameters, reader).answer(json, maxUnits, cancelled);
+        }
         String raw = schema.input() instanceof ExampleSchema.Pixels
                 ? "images"
                 : schema.input() instanceof ExampleSchema.Tokens ? "texts" : "rows";
@@ -75,6 +83,7 @@ final class MarketPredictor implements MarketModel {
                     "give texts to a text encoder");
             answer = embed(encoder.orElseThrow(), inputs);
         } else if (request.has("texts")) {
+            MarketJson.require(preprocessing.containsKey(Preprocessing.FILE), "the model has no classes", "set embed to true");
             answer = classify(inputs);
         } else if (request.has(raw)) {
             answer = predictRaw(RequestInputs.raw(inputs, schema, preprocessing));
@@ -182,6 +191,9 @@ final class MarketPredictor implements MarketModel {
                         .put("class", best)
                         .put("label", labels.isEmpty() ? Integer.toString(best) : labels.get(best))
                         .putPOJO("probabilities", output);
+            } else if (target instanceof ExampleSchema.Tags) {
+                List<String> names = labels.isEmpty() ? IntStream.range(0, output.length).mapToObj(Integer::toString).toList() : labels;
+                prediction.putPOJO("tags", TagSets.chosen(output, TagSets.THRESHOLD, names)).putPOJO("probabilities", output);
             } else if (target instanceof ExampleSchema.Regression) {
                 prediction.put("value", output[0]);
             } else {

@@ -1,5 +1,6 @@
 package computer.autonet.ml.inference;
 
+import computer.autonet.port.market.Pieces;
 import static computer.autonet.ml.inference.MarketJson.items;
 import static computer.autonet.ml.inference.MarketJson.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -46,7 +47,7 @@ final class RequestInputs {
 
     static List<JsonNode> batch(JsonNode list, int maxUnits) {
         List<JsonNode> inputs = items(list, "the batch", 1, InputBatch.MAX_INPUTS);
-        MarketJson.requireUnits(inputs.size(), maxUnits);
+        Pieces.requireUnits(inputs.size(), maxUnits);
         return inputs;
     }
 

@@ -50,12 +50,7 @@ final class BatchRunner implements AutoCloseable {
             return false;
         }
         int promptTokens = task.tokens().length;
-        lock.lock();
-        try {
-            arrivals.add(task);
-        } finally {
-            lock.unlock();
-        }
+        submit(List.of(task));
         try {
             if (!readPrompt(task, promptTokens, cancelled)) {
                 return false;
@@ -74,6 +69,36 @@ final class BatchRunner implements AutoCloseable {
             return true;
         } finally {
             task.end();
+        }
+    }
+
+    /** Runs tasks to their ends and leaves their results in them. Returns false if it was cancelled before. */
+    boolean runAll(List<? extends DecodingTask> tasks, BooleanSupplier cancelled) {
+        submit(tasks);
+        try {
+            for (DecodingTask task : tasks) {
+                while (!task.hasEnded()) {
+                    if (cancelled.getAsBoolean()) {
+                        return false;
+                    }
+                    if (takeTurnUnless(task::hasEnded)) {
+                        step();
+                    }
+                }
+                task.throwIfFailed();
+            }
+            return true;
+        } finally {
+            tasks.forEach(DecodingTask::end);
+        }
+    }
+
+    private void submit(List<? extends DecodingTask> tasks) {
+        lock.lock();
+        try {
+            arrivals.addAll(tasks);
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -96,12 +121,16 @@ final class BatchRunner implements AutoCloseable {
         return true;
     }
 
+    private boolean takeTurn(DecodingTask task) {
+        return takeTurnUnless(() -> task.hasResult() || task.hasEnded());
+    }
+
     /** Returns true if this thread must compute the next step. Otherwise the task may have advanced. */
     @SuppressWarnings("WaitNotInLoop") // the loop is in run, which also polls for cancellation
-    private boolean takeTurn(DecodingTask task) {
+    private boolean takeTurnUnless(BooleanSupplier ready) {
         lock.lock();
         try {
-            if (task.hasResult() || task.hasEnded()) {
+            if (ready.getAsBoolean()) {
                 return false;
             }
             if (stepping) {

@@ -153,17 +153,41 @@ record LlamaGenerator(
             tokens.add(token);
             listener.accept(token);
         });
+        return result(task, tokens, complete);
+    }
+
+    @Override
+    public List<GeneratedText> generateAll(List<Prompt> prompts, BooleanSupplier cancelled) {
+        List<CompletionTask> tasks = prompts.stream().map(prompt -> completion(prompt.tokens(), prompt.settings())).toList();
+        boolean complete = batch.runAll(tasks, cancelled);
+        List<GeneratedText> results = new ArrayList<>();
+        for (CompletionTask task : tasks) {
+            List<GeneratedToken> tokens = new ArrayList<>();
+            while (task.hasResult()) {
+                tokens.add(task.takeResult());
+            }
+            results.add(result(task, tokens, complete));
+        }
+        return results;
+    }
+
+    private static GeneratedText result(CompletionTask task, List<GeneratedToken> tokens, boolean complete) {
         return new GeneratedText(
                 tokens.stream().map(GeneratedToken::text).collect(Collectors.joining()),
                 tokens,
                 complete ? task.finish() : Finish.CANCELLED);
     }
 
-    CompletionTask completion(int[] prompt, GenerationSettings settings) {
-        check(prompt, contextLength() - 1);
-        if (!settings.adjustments().bias().keySet().stream().allMatch(this::isToken)) {
+    @Override
+    public void check(Prompt prompt) {
+        requireTokens(prompt.tokens(), contextLength() - 1);
+        if (!prompt.settings().adjustments().bias().keySet().stream().allMatch(this::isToken)) {
             throw outOfRange(Reason.SETTINGS_INVALID, "a token id of the logit bias");
         }
+        }
+
+    CompletionTask completion(int[] prompt, GenerationSettings settings) {
+        check(new Prompt(prompt, settings));
         return new CompletionTask(
                 prompt,
                 cacheOwner,
@@ -176,7 +200,7 @@ record LlamaGenerator(
 
     @Override
     public List<GeneratedToken> score(int[] prompt, int topLogprobs, BooleanSupplier cancelled) {
-        check(prompt, contextLength());
+        requireTokens(prompt, contextLength());
         List<GeneratedToken> tokens = new ArrayList<>();
         if (prompt.length > 1) {
             batch.run(new ScoringTask(prompt, cacheOwner, topLogprobs), cancelled, tokens::add);
@@ -184,7 +208,7 @@ record LlamaGenerator(
         return tokens;
     }
 
-    private void check(int[] prompt, int maxLength) {
+    private void requireTokens(int[] prompt, int maxLength) {
         if (prompt.length == 0) {
             throw new GenerationException(Reason.PROMPT_INVALID, "the prompt is empty", "give some text to continue");
         }

@@ -59,6 +59,16 @@ public interface TextGenerator extends AutoCloseable {
         return generate(prompt, settings, () -> false, token -> {});
     }
 
+    /** One prompt of a batch. */
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    record Prompt(int[] tokens, GenerationSettings settings) {}
+
+    /** Throws what {@link #generate} would throw for this prompt on any machine. */
+    void check(Prompt prompt);
+
+    /** Continues all prompts as one batch on the calling thread, each with the result of {@link #generate}. */
+    List<GeneratedText> generateAll(List<Prompt> prompts, BooleanSupplier cancelled);
+
     /**
      * The log probability of each token of a prompt but the first, given the tokens before it. The prompt may fill the
      * context. The results have no text, and are incomplete if the call was cancelled.

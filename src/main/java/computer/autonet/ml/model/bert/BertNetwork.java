@@ -1,5 +1,6 @@
 package computer.autonet.ml.model.bert;
 
+import computer.autonet.ml.model.FrozenEncoder;
 import computer.autonet.ml.model.FeatureCache;
 import computer.autonet.ml.model.NeuralNetwork;
 import computer.autonet.ml.model.ParameterLayout;
@@ -17,7 +18,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** A {@link TextHead} on a {@link BertEncoder}. Without LoRA the embeddings never change, so they are cached. */
-final class BertNetwork implements NeuralNetwork {
+final class BertNetwork implements NeuralNetwork, FrozenEncoder {
     static final int MICRO_BATCH_TOKENS = 512;
 
     /** A short text counts as this long, which bounds the logits of a micro-batch. */
@@ -82,6 +83,31 @@ final class BertNetwork implements NeuralNetwork {
         }
         T zeros = ops.constant(FloatMatrix.zeros(indices.length, encoder.shape().width()));
         return head.apply(ops, parameters, zeros, examples, indices);
+    }
+
+    @Override
+    public boolean isFrozen() {
+        return encoder.loraRank() == 0;
+    }
+
+    @Override
+    public List<float[]> features(Ops<?> ops, EncodedExamples examples, int[] indices) {
+        int width = encoder.shape().width();
+        List<float[]> rows = new ArrayList<>();
+        for (int[] part : microBatches(examples, indices)) {
+            float[] values = pass(ops, Arrays.stream(part).mapToObj(examples::tokens).toList());
+            for (int start = 0; start < values.length; start += width) {
+                rows.add(Arrays.copyOfRange(values, start, start + width));
+            }
+        }
+        return rows;
+    }
+
+    private <T> float[] pass(Ops<T> ops, List<int[]> sequences) {
+        Function<String, T> noAdapters = name -> {
+            throw new IllegalStateException("a frozen encoder has no adapter " + name);
+        };
+        return ops.values(encoder.encode(ops, noAdapters, sequences));
     }
 
     private FloatMatrix cached(List<int[]> sequences, Function<List<int[]>, float[]> compute) {

@@ -31,13 +31,7 @@ public final class SentenceEncoder {
 
     /** Reads a Hugging Face folder, with the pooling that it declares. */
     public static SentenceEncoder pretrained(Path folder, int threads) {
-        SentenceModules modules = SentenceModules.read(folder);
-        if (modules.unsupported().isPresent()) {
-            throw new TrainingException(
-                    TrainingException.Reason.RECIPE_INVALID,
-                    "the model's embeddings need " + modules.unsupported().get() + ", which is not supported",
-                    "use a model with mean or CLS pooling and no further layers, such as sentence-transformers/all-MiniLM-L6-v2");
-        }
+        Pooling pooling = declaredPooling(folder);
         var source = new PretrainedEncoder(folder);
         BertFamily.requireFits(
                 source.shape(),
@@ -49,11 +43,23 @@ public final class SentenceEncoder {
         frozen.declare(source.shape().tensors());
         frozen.load();
         return new SentenceEncoder(
-                new BertEncoder(source.shape(), frozen, 0, modules.pooling()),
+                new BertEncoder(source.shape(), frozen, 0, pooling),
                 name -> {
                     throw new IllegalStateException("a pretrained encoder has no adapter " + name);
                 },
                 Backend.cpu(threads));
+    }
+
+    /** Refuses a folder whose embeddings need further layers. */
+    static Pooling declaredPooling(Path folder) {
+        SentenceModules modules = SentenceModules.read(folder);
+        if (modules.unsupported().isPresent()) {
+            throw new TrainingException(
+                    TrainingException.Reason.RECIPE_INVALID,
+                    "the model's embeddings need " + modules.unsupported().get() + ", which is not supported",
+                    "use a model with mean or CLS pooling and no further layers, such as sentence-transformers/all-MiniLM-L6-v2");
+        }
+        return modules.pooling();
     }
 
     /** The encoder of a trained text model, including its LoRA adapter; empty for other models. The two share their weights. */

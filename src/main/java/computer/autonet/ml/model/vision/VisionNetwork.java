@@ -1,5 +1,6 @@
 package computer.autonet.ml.model.vision;
 
+import computer.autonet.ml.model.FrozenEncoder;
 import computer.autonet.ml.model.FeatureCache;
 import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.NeuralNetwork;
@@ -22,7 +23,7 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /** A linear head on the cached features of a frozen backbone (VISION-01, VISION-04, VISION-05). */
-final class VisionNetwork implements NeuralNetwork {
+final class VisionNetwork implements NeuralNetwork, FrozenEncoder {
     /** The frozen bias of the features' layer normalization. */
     static final String CENTERING = "centering.bias";
 
@@ -124,8 +125,13 @@ final class VisionNetwork implements NeuralNetwork {
         return ops.layerNorm(ops.constant(features), ops.constant(ones), ops.constant(weights.row(CENTERING)), EPSILON);
     }
 
-    /** Runs the backbone, without the cache. */
-    List<float[]> features(Ops<?> ops, EncodedExamples examples, int[] indices) {
+    @Override
+    public boolean isFrozen() {
+        return true;
+    }
+
+    @Override
+    public List<float[]> features(Ops<?> ops, EncodedExamples examples, int[] indices) {
         List<float[]> rows = new ArrayList<>();
         for (int[] part : NeuralNetwork.split(indices, index -> 1, imagesPerPass)) {
             float[] values = pass(ops, examples, part);

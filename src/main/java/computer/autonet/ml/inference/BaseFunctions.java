@@ -1,0 +1,58 @@
+package computer.autonet.ml.inference;
+
+import computer.autonet.ml.data.hub.PretrainedDecoder;
+import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.data.hub.PretrainedModel;
+import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.ml.model.ConfigFile;
+import computer.autonet.ml.model.bert.BaseEncoder;
+import computer.autonet.ml.model.bert.BertConfig;
+import computer.autonet.port.file.PathNames;
+import computer.autonet.port.market.LocalFunction;
+import computer.autonet.port.market.MarketFunction;
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.SavedModel;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+/** Describes pretrained models as functions. The same files give the same description on every machine (FUNC-01). */
+public final class BaseFunctions {
+    private BaseFunctions() {}
+
+    /** A language model or a text encoder, by its Hugging Face name or folder. It is downloaded if necessary. */
+    public static LocalFunction of(String nameOrFolder, Consumer<String> progress) {
+        if (PathNames.existing(nameOrFolder).filter(ModelFolder::holdsModel).isPresent()) {
+            throw new DataException(
+                    DataException.Reason.MODEL_UNSUPPORTED,
+                    nameOrFolder + " holds a trained model, not a pretrained base",
+                    "name its project, or a Hugging Face model");
+        }
+        Path config = new ModelHub(System.getenv(), progress).file(nameOrFolder, ModelHub.CONFIG);
+        if (!BertConfig.isEncoder(ConfigFile.read(config).path("model_type").asText())) {
+            // Loading the folder keeps the name, of which there are several spellings, out of the description.
+            Path folder = PretrainedDecoder.fetch(nameOrFolder, progress).folder();
+            SavedModel decoder = LanguageModels.load(folder.toString(), progress);
+            return local(decoder.manifest(), decoder.frozen(), decoder.preprocessing());
+        }
+        var pretrained = new PretrainedModel(PretrainedModel.fetch(nameOrFolder, progress));
+        Map<String, byte[]> files = pretrained.textFiles();
+        Map<String, BlobRef> names = new TreeMap<>();
+        files.forEach((name, content) -> names.put(name, BlobRef.of(content)));
+        ModelFamily.Design encoder = BaseEncoder.read(pretrained.folder(), names);
+        return local(encoder.manifest(), encoder.frozen(), files);
+    }
+
+    private static LocalFunction local(ModelManifest manifest, Map<String, byte[]> frozen, Map<String, byte[]> files) {
+        BlobSource weights = BlobSource.of(manifest.frozen(), frozen);
+        BlobSource others = BlobSource.of(manifest.preprocessing(), files);
+        return new LocalFunction(
+                new MarketFunction.Model(manifest),
+                blob -> (manifest.frozen().containsValue(blob) ? weights : others).read(blob));
+    }
+}

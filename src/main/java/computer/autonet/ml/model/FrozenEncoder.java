@@ -1,0 +1,26 @@
+package computer.autonet.ml.model;
+
+import computer.autonet.ml.tensor.Ops;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.TrainableModel;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+/** A network whose head reads the output of pretrained layers. */
+public interface FrozenEncoder {
+    /** Whether training leaves those layers unchanged. */
+    boolean isFrozen();
+
+    /** Runs the frozen layers, without a cache. An example's features do not depend on the others. */
+    List<float[]> features(Ops<?> ops, EncodedExamples examples, int[] indices);
+
+    /** Computes the features of a set; empty unless the model has a frozen encoder. */
+    static Optional<Function<EncodedExamples, List<float[]>>> of(TrainableModel model) {
+        if (model instanceof CpuModel cpu && cpu.network() instanceof FrozenEncoder encoder && encoder.isFrozen()) {
+            return Optional.of(examples -> cpu.backend()
+                    .run(ops -> encoder.features(ops, examples, IntStream.range(0, examples.count()).toArray())));
+        }
+        return Optional.empty();
+    }
+}

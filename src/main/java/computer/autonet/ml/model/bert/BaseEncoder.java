@@ -1,0 +1,48 @@
+package computer.autonet.ml.model.bert;
+
+import computer.autonet.ml.model.FrozenWeights;
+import computer.autonet.ml.model.ModelSettings;
+import computer.autonet.ml.model.NeuralNetwork;
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.ModelManifest;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+/** Describes a text encoder independently of any data set, as a model with an unused head of two classes (FUNC-01). */
+public final class BaseEncoder {
+    private static final int TYPICAL_TOKENS = 64;
+    private static final int CLASSES = 2;
+
+    private BaseEncoder() {}
+
+    /** Reads a Hugging Face folder. The weights are cut into the same blobs as for a training. */
+    public static ModelFamily.Design read(Path folder, Map<String, BlobRef> textFiles) {
+        Pooling pooling = SentenceEncoder.declaredPooling(folder);
+        var source = new PretrainedEncoder(folder);
+        Map<String, byte[]> frozen = FrozenWeights.encode(source.shape().tensors(), source::read);
+        Map<String, BlobRef> blobs = new TreeMap<>();
+        frozen.forEach((name, content) -> blobs.put(name, BlobRef.of(content)));
+        return new ModelFamily.Design(manifest(source.shape(), pooling, 0).withFiles(blobs, textFiles), frozen);
+    }
+
+    /** The encoder under a model's head, without anything that was learned from the data. */
+    public static ModelManifest of(ModelManifest model) {
+        var settings = new ModelSettings(model.settings());
+        int length = model.schema().input().textPart().orElseThrow().maxLength();
+        return manifest(EncoderShape.read(settings), Pooling.read(settings), length).withFiles(model.frozen(), Map.of());
+    }
+
+    private static ModelManifest manifest(EncoderShape shape, Pooling pooling, int minLength) {
+        int length = Math.max(minLength, Math.min(shape.positions(), BertNetwork.MICRO_BATCH_TOKENS));
+        int typical = Math.min(length, TYPICAL_TOKENS);
+        Map<String, String> settings = new TreeMap<>(
+                Map.of("lora_rank", "0", "typical_tokens", Integer.toString(typical), "l2", Float.toHexString(0)));
+        shape.toSettings().forEach((name, value) -> settings.put(name, value.toString()));
+        pooling.toSettings().forEach((name, value) -> settings.put(name, value.toString()));
+        var schema = new ExampleSchema(new ExampleSchema.Tokens(shape.vocabulary(), length), new ExampleSchema.Classes(CLASSES));
+        NeuralNetwork network = new BertFamily().network(schema, new ModelSettings(settings), new FrozenWeights(Map.of()));
+        return new ModelManifest("bert", schema, settings, Map.of(), Map.of(), network.layout().size(), network.costPerExample());
+    }
+}

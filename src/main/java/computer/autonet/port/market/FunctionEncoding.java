@@ -1,0 +1,75 @@
+package computer.autonet.port.market;
+
+import java.util.Optional;
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.TrainingException;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.List;
+/** The bytes of a {@link MarketFunction}: {@code AFN1}, a letter for its kind, and its components (FUNC-01). */
+final class FunctionEncoding {
+    private static final int MAGIC = 0x41464e31;
+
+    private FunctionEncoding() {}
+
+    static byte[] write(MarketFunction function) {
+        ByteBuffer out = ByteBuffer.allocate(MarketFunction.MAX_BYTES).putInt(MAGIC);
+        if (function instanceof MarketFunction.Model model) {
+            model.trained().ifPresentOrElse(id -> out.put((byte) 'T').put(id.hash().toArray()), () -> out.put((byte) 'M'));
+            out.put(model.manifest().toBytes());
+        } else if (function instanceof MarketFunction.RowProgram program) {
+            out.put((byte) 'P');
+            for (BlobRef blob : List.of(program.module(), program.script())) {
+                out.put(blob.id().hash().toArray()).putInt(blob.size());
+            }
+            out.putInt(program.gas());
+        } else {
+            out.put((byte) 'L');
+        }
+        return Arrays.copyOf(out.array(), out.position());
+    }
+
+    static MarketFunction read(byte[] description) {
+        ByteBuffer in = ByteBuffer.wrap(description);
+        try {
+            if (description.length > MarketFunction.MAX_BYTES || in.getInt() != MAGIC) {
+                throw unknown();
+            }
+            MarketFunction function = switch (in.get()) {
+                case 'M' -> new MarketFunction.Model(ModelManifest.parse(take(in, in.remaining())));
+                case 'T' -> {
+                    var parameters = new BlobId(Hash.of(take(in, Hash.SIZE)));
+                    yield new MarketFunction.Model(ModelManifest.parse(take(in, in.remaining())), Optional.of(parameters));
+                }
+                case 'P' -> new MarketFunction.RowProgram(blob(in), blob(in), in.getInt());
+                case 'L' -> new MarketFunction.LogResolution();
+                default -> throw unknown();
+            };
+            if (in.hasRemaining()) {
+                throw unknown();
+            }
+            return function;
+        } catch (BufferUnderflowException | IllegalArgumentException | TrainingException e) {
+            throw unknown();
+        }
+    }
+
+    private static BlobRef blob(ByteBuffer in) {
+        return new BlobRef(new BlobId(Hash.of(take(in, Hash.SIZE))), in.getInt());
+    }
+
+    private static byte[] take(ByteBuffer in, int length) {
+        byte[] bytes = new byte[length];
+        in.get(bytes);
+        return bytes;
+    }
+
+    private static MarketModel.InvalidRequestException unknown() {
+        return new MarketModel.InvalidRequestException(
+                "MODEL_UNSUPPORTED", "the blob describes no function that this release knows", "check its id, or upgrade Autonet");
+    }
+}

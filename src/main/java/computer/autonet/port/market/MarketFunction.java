@@ -1,0 +1,154 @@
+package computer.autonet.port.market;
+
+import computer.autonet.port.training.BlobSource;
+import java.util.ArrayList;
+import java.util.Optional;
+import computer.autonet.base.BlobId;
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.MemoryAllowance;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.protocol.project.DeclaredModel;
+import java.util.List;
+import java.util.stream.Stream;
+import computer.autonet.protocol.learning.Parameters;
+
+/**
+ * A function that a market can sell without a project (FUNC-01). It is identified by the hash of its description, so other
+ * arithmetic, such as quantized weights, needs another manifest or kind.
+ */
+public sealed interface MarketFunction {
+    /** The largest description. */
+    int MAX_BYTES = DeclaredModel.MAX_BYTES + 64;
+
+    int GAS_PER_UNIT = 1_000_000;
+
+    /** The blobs that a provider must fetch, without the description. */
+    List<BlobRef> blobs();
+
+    /** An estimate of the heap that a provider needs. */
+    long heapBytes();
+
+    /** The work of a typical unit, in multiply-adds or their equivalent in time. */
+    long costPerUnit();
+
+    /** The canonical description. */
+    default byte[] toBytes() {
+        return FunctionEncoding.write(this);
+    }
+
+    default BlobId id() {
+        return BlobId.of(toBytes());
+    }
+
+    /**
+     * Reads a description.
+     *
+     * @throws MarketModel.InvalidRequestException MODEL_UNSUPPORTED for any other bytes, which a later release may understand
+     */
+    static MarketFunction parse(byte[] description) {
+        return FunctionEncoding.read(description);
+    }
+
+    /** The units that pay for this much gas; at least one. */
+    static int unitsOfGas(long gas) {
+        return Math.toIntExact(Math.max(1, (gas + GAS_PER_UNIT - 1) / GAS_PER_UNIT));
+    }
+
+    /**
+     * A model. A unit is a token if it generates, and otherwise an input.
+     *
+     * @param trained the blob of its parameters; empty for a pretrained base, whose trainable parameters are zero
+     */
+    record Model(ModelManifest manifest, Optional<BlobId> trained) implements MarketFunction {
+        public Model(ModelManifest base) {
+            this(base, Optional.empty());
+        }
+
+        public boolean generates() {
+            return manifest.schema().target() instanceof ExampleSchema.NextToken;
+        }
+
+        /** Waits for {@code source} if the model is trained. */
+        public Parameters parameters(BlobSource source) {
+            return parameterBlob()
+                    .map(blob -> Parameters.decode(source.read(blob).toCompletableFuture().join()))
+                    .orElseGet(() -> Parameters.of(new float[manifest.parameterCount()]));
+        }
+
+        private Optional<BlobRef> parameterBlob() {
+            return trained.map(id -> new BlobRef(id, Math.toIntExact(Parameters.size(manifest.parameterCount()))));
+        }
+
+        @Override
+        public List<BlobRef> blobs() {
+            List<BlobRef> blobs = new ArrayList<>(manifest.frozen().values());
+            blobs.addAll(manifest.preprocessing().values());
+            parameterBlob().ifPresent(blobs::add);
+            return blobs;
+        }
+
+        /** A decoder keeps its weights as they are stored, while an encoder also decodes and packs them. */
+        @Override
+        public long heapBytes() {
+            long weights = BlobRef.totalSize(manifest.frozen());
+            return (generates() ? weights + weights / 2 : 4 * weights)
+                    + 8 * BlobRef.totalSize(manifest.preprocessing())
+                    + MemoryAllowance.forWeights(manifest.parameterCount(), 0)
+                    + 4L * Pieces.MAX_BYTES;
+        }
+
+        @Override
+        public long costPerUnit() {
+            int tokens = manifest.schema().input().textPart().map(ExampleSchema.Tokens::maxLength).orElse(1);
+            return Math.max(1, manifest.costPerExample() / (generates() ? tokens : 1));
+        }
+    }
+
+    /** A function on the WebAssembly runtime. A unit is a million gas. */
+    sealed interface Metered extends MarketFunction {
+        /** A program's 64 MiB twice, its compiled code, and a piece with its answer. */
+        @Override
+        default long heapBytes() {
+            return 256L << 20;
+        }
+
+        /** The vector kernels do tens of multiply-adds in the time of one metered instruction. */
+        @Override
+        default long costPerUnit() {
+            return 32L * GAS_PER_UNIT;
+        }
+    }
+
+    /**
+     * A module that maps each row to an output (FUNC-04).
+     *
+     * @param script the source that the module evaluates at its start; of size 0 if there is none
+     * @param gas the limit for one row
+     */
+    record RowProgram(BlobRef module, BlobRef script, int gas) implements Metered {
+        public static final int MAX_GAS = 500_000_000;
+        private static final int MAX_MODULE_BYTES = 32 << 20;
+        private static final int MAX_SCRIPT_BYTES = 8 << 20;
+
+        public RowProgram {
+            if (gas < GAS_PER_UNIT || gas > MAX_GAS || module.size() < 1 || module.size() > MAX_MODULE_BYTES
+                    || script.size() < 0 || script.size() > MAX_SCRIPT_BYTES) {
+                throw new IllegalArgumentException("a program's gas or size is out of range");
+            }
+        }
+
+        @Override
+        public List<BlobRef> blobs() {
+            return script.size() == 0 ? List.of(module) : List.of(module, script);
+        }
+    }
+
+    /** Recomputes any program's reply and memory from its log (FUNC-05). */
+    record LogResolution() implements Metered {
+        @Override
+        public List<BlobRef> blobs() {
+            return List.of();
+        }
+    }
+}
