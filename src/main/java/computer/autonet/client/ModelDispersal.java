@@ -1,5 +1,7 @@
 package computer.autonet.client;
 
+import computer.autonet.codec.StorageCodec;
+import computer.autonet.v1.ProlongBlobRequest;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
@@ -32,6 +34,9 @@ public final class ModelDispersal {
     /** Smaller blobs are not worth erasure coding (STOR-18). */
     private static final long MIN_BYTES = 1 << 20;
 
+    /** A smaller blob is sent at once, which saves a round trip if the network lacks it. */
+    private static final long MIN_CLAIMED_BYTES = 256 << 10;
+
     private final NetworkClient client;
     private final GatewayApi gateway;
     private final Duration term;
@@ -44,6 +49,34 @@ public final class ModelDispersal {
         this.term = term;
         this.client = client;
         this.gateway = gateway;
+    }
+
+    /**
+     * Stores a blob whole, like {@link NetworkClient#putBlob}, but sends its bytes only if the network lacks them (BLOB-18).
+     *
+     * @param account as in {@link #spread}
+     */
+    public CompletionStage<BlobId> keep(SigningKey signer, Hash account, byte[] content) {
+        return claimOrUpload(signer, Wish.of(content).forAccount(account), content);
+    }
+
+    /** After any failure of the claim, such as an earlier release's refusal, the upload either succeeds or reports the cause. */
+    private CompletionStage<BlobId> claimOrUpload(SigningKey signer, Wish wish, byte[] content) {
+        if (content.length < MIN_CLAIMED_BYTES) {
+            return client.putBlob(signer, wish, content);
+        }
+        return client.network()
+                .thenCompose(info -> {
+                    var claim = ProlongBlobRequest.newBuilder()
+                            .setKeep(Ids.bytes(StorageCodec.sign(signer, info.id(), wish, info.nowMillis())))
+                            .build();
+                    return client.timer()
+                            .within(
+                                    Retries.sending(content.length).patienceMillis(),
+                                    gateway.prolongBlob(claim).toCompletableFuture().copy());
+                })
+                .thenApply(claimed -> wish.blob())
+                .exceptionallyCompose(failure -> client.putBlob(signer, wish, content));
     }
 
     /** RETAIN-09: the same for intermediate models, whose fragments last only for the network's retention time. */
@@ -147,7 +180,7 @@ public final class ModelDispersal {
                         .thenCompose(policy -> policy.isCopies()
                                 ? CompletableFuture.completedFuture(id)
                                 : cuts.get()
-                                        .thenCompose(offsets -> client.putBlob(
+                                        .thenCompose(offsets -> claimOrUpload(
                                                 signer,
                                                 Wish.spread(
                                                                 id,

@@ -1,5 +1,7 @@
 package computer.autonet.gateway;
 
+import computer.autonet.v1.ProlongBlobRequest;
+import computer.autonet.v1.ProlongBlobResponse;
 import computer.autonet.codec.Ids;
 import computer.autonet.port.storage.BlobAccess;
 import computer.autonet.protocol.process.Code;
@@ -87,6 +89,27 @@ final class BlobIntake {
                             }
                             return response.build();
                         });
+    }
+
+    /** Adds a claim to a stored blob, whether spread or whole. */
+    CompletionStage<ProlongBlobResponse> prolong(ProlongBlobRequest request) {
+        Claim claim = spread.claim(request.getKeep());
+        return claim.policy().isPresent() ? spread.prolong(claim) : keepWhole(claim);
+    }
+
+    /** BLOB-18: a claim prevents pruning as an upload does, so it takes the same quota. A damaged copy fails it. */
+    private CompletionStage<ProlongBlobResponse> keepWhole(Claim claim) {
+        var stored = new BlobTransfer(access.blobs());
+        return stored.header(claim.blob())
+                .thenCompose(header -> {
+                    if (header.size() != claim.size()) {
+                        throw notAsSigned("there are " + header.size());
+                    }
+                    return access.quotas().take(claim, claim.size());
+                })
+                .thenCompose(taken -> access.blobs().keep(claim.owner(), claim.blob()))
+                .thenCompose(id -> stored.get(id, 0, 0).runWith(Sink.ignore(), materializer))
+                .thenApply(verified -> ProlongBlobResponse.getDefaultInstance());
     }
 
     private static Problem notAsSigned(String found) {

@@ -610,7 +610,7 @@ public final class GatewayEndpoint implements GatewayService {
 
     @Override
     public CompletionStage<ProlongBlobResponse> prolongBlob(ProlongBlobRequest request) {
-        return Problems.told(spread.prolong(request));
+        return Problems.told(intake.prolong(request));
     }
 
     @Override

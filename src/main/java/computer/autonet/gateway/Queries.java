@@ -1,5 +1,6 @@
 package computer.autonet.gateway;
 
+import computer.autonet.protocol.court.NetworkCourt;
 import com.google.protobuf.Message;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -92,7 +93,7 @@ public final class Queries {
 
     private CompletionStage<ProcessView> view(ProcessId id, Question question) {
         return log.query(id, question).thenApply(view -> {
-            if (KindCodec.of(id.kind()).existence() instanceof Existence.CreatedBy && view.nextSlot() == 0) {
+            if (KindCodec.of(id.kind()).existence() instanceof Existence.CreatedBy && view.nextSlot() == 0 && !id.equals(NetworkCourt.id(network))) {
                 throw notCreated(id);
             }
             return view;

@@ -96,11 +96,7 @@ final class SpreadBlobs {
                         .build());
     }
 
-    CompletionStage<ProlongBlobResponse> prolong(ProlongBlobRequest request) {
-        Claim claim = claim(request.getKeep());
-        if (claim.policy().isEmpty()) {
-            throw Problem.of(Code.INVALID_ARGUMENT, "the KeepBlob names no policy", "give the stored blob's policy");
-        }
+    CompletionStage<ProlongBlobResponse> prolong(Claim claim) {
         return storage.prolong(claim)
                 .thenApply(blob ->
                         ProlongBlobResponse.newBuilder().setBlob(toProto(blob)).build());

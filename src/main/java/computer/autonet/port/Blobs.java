@@ -1,5 +1,6 @@
 package computer.autonet.port;
 
+import java.util.concurrent.CompletableFuture;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
 import java.io.InputStream;
@@ -22,6 +23,17 @@ public interface Blobs {
     /** The same for a signed upload. A store that prunes records who needs the blob (RETAIN-04); the caller compares the ids. */
     default CompletionStage<BlobId> put(Identity uploader, BlobId expected, Flow.Publisher<byte[]> chunks) {
         return put(chunks);
+    }
+
+    /**
+     * Counts a whole blob as uploaded again, without its bytes (BLOB-18). Fails as absent if no node has it. The caller then reads
+     * the blob, to check it.
+     */
+    default CompletionStage<BlobId> keep(Identity uploader, BlobId id) {
+        return has(id).thenCompose(here -> here
+                ? CompletableFuture.completedFuture(id)
+                : CompletableFuture.failedFuture(
+                        new BlobException(BlobException.Reason.ABSENT, "blob " + id + " is not stored whole")));
     }
 
     /** Opens a blob. The caller closes it. */

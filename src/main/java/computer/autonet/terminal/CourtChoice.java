@@ -13,6 +13,11 @@ import java.util.function.Consumer;
 /** A project's {@code --court} and {@code --challenge-window}. */
 public record CourtChoice(Optional<String> court, Optional<Duration> window) {
 
+    /** A court to trust with a stake, or {@code none}. Only a full id will do, because anyone can choose a new court's prefix. */
+    public static Optional<ProcessId> trusted(String text) {
+        return text.isEmpty() || text.equals("none") ? Optional.empty() : Optional.of(Parse.process(Kind.COURT, text));
+    }
+
     /** The challenge terms, after checking that the court can try challenges. */
     public Optional<ChallengeTerms> terms(Session session, boolean openData, Consumer<String> warnings) {
         if (court.isEmpty()) {

@@ -98,6 +98,11 @@ public final class GatewayAddress {
         return profile.filter(saved -> saved.gateways().contains(address())).flatMap(Profile::checkpoint);
     }
 
+    /** The profile's court, under the same condition. */
+    public Optional<ProcessId> court() {
+        return profile.filter(saved -> saved.gateways().contains(address())).flatMap(Profile::court);
+    }
+
     /** The file of CA certificates; empty without TLS. */
     public Optional<Path> authorityFile() {
         return authority.isEmpty() ? Optional.empty() : Optional.of(Path.of(authority));

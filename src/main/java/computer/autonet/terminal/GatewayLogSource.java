@@ -75,6 +75,6 @@ public final class GatewayLogSource implements LogSource {
     @Override
     public Supplier<Optional<byte[]>> requestBlob(BlobId id) {
         var answer = session.client().findBlob(id);
-        return () -> session.await(answer);
+        return () -> session.awaitTransfer(answer);
     }
 }

@@ -1,5 +1,6 @@
 package computer.autonet.terminal;
 
+import computer.autonet.base.ProcessId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import java.nio.file.Path;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param identity the keystore name of the signer
  * @param checkpoint trusted by a worker that has not yet seen a newer one
  * @param workDir a worker's folder
+ * @param court the court at which this machine buys, sells and judges computation
  */
 public record Profile(
         String name,
@@ -24,9 +26,15 @@ public record Profile(
         Optional<Path> passwordFile,
         Optional<String> identity,
         Optional<Hash> checkpoint,
-        Optional<Path> workDir) {
+        Optional<Path> workDir,
+ Optional<ProcessId> court) {
     public Profile {
         gateways = List.copyOf(gateways);
+    }
+
+    /** Without a court. */
+    public Profile(String name, List<HostPort> gateways, Optional<Path> authority, Optional<Path> clientCertificate, Optional<Path> keystore, Optional<Path> passwordFile, Optional<String> identity, Optional<Hash> checkpoint, Optional<Path> workDir) {
+        this(name, gateways, authority, clientCertificate, keystore, passwordFile, identity, checkpoint, workDir, Optional.empty());
     }
 
     public Profile withCheckpoint(Hash id) {
@@ -39,6 +47,6 @@ public record Profile(
                 passwordFile,
                 identity,
                 Optional.of(id),
-                workDir);
+                workDir, court);
     }
 }

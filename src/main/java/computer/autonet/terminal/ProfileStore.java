@@ -1,5 +1,7 @@
 package computer.autonet.terminal;
 
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
 import static computer.autonet.support.JsonMappers.JSON;
 import static computer.autonet.support.JsonMappers.PRETTY_JSON;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -103,11 +105,12 @@ public record ProfileStore(Path root) {
                     text(json, "passwordFile").map(folder::resolve),
                     text(json, "identity"),
                     text(json, "checkpoint").map(Hash::ofHex),
-                    text(json, "workDir").map(folder::resolve));
+                    text(json, "workDir").map(folder::resolve),
+ text(json, "court").map(hex -> new ProcessId(Kind.COURT, Hash.ofHex(hex))));
         } catch (JsonProcessingException e) {
             throw damaged(file, "it is not valid JSON");
         } catch (IllegalArgumentException e) {
-            throw damaged(file, "it has an invalid path or checkpoint id");
+            throw damaged(file, "it has an invalid path or id");
         } catch (CliException e) {
             throw e.code().equals("GATEWAY_INVALID") ? damaged(file, e.problem()) : e;
         }
@@ -174,6 +177,7 @@ public record ProfileStore(Path root) {
         profile.identity().ifPresent(identity -> json.put("identity", identity));
         profile.checkpoint().ifPresent(id -> json.put("checkpoint", id.toHex()));
         put(json, "workDir", profile.workDir(), folder);
+profile.court().ifPresent(id -> json.put("court", id.hash().toHex()));
         WholeFile.replacePrivate(folder.resolve(SETTINGS), UTF_8.encode(PRETTY_JSON.writeValueAsString(json) + "\n"));
     }
 

@@ -105,8 +105,17 @@ public final class Session implements AutoCloseable {
     }
 
     public <T> T await(CompletionStage<T> answer) {
+        return await(answer, timeout.toMillis());
+    }
+
+    /** Waits for a blob's transfer without this session's timeout, because the client itself ends one that stalls. */
+    public <T> T awaitTransfer(CompletionStage<T> transfer) {
+        return await(transfer, Long.MAX_VALUE);
+    }
+
+    private <T> T await(CompletionStage<T> answer, long millis) {
         try {
-            return answer.toCompletableFuture().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+            return answer.toCompletableFuture().get(millis, TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             throw failure(e);
         } catch (TimeoutException e) {

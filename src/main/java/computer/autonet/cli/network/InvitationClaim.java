@@ -1,5 +1,7 @@
 package computer.autonet.cli.network;
 
+import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Identity;
@@ -57,6 +59,12 @@ record InvitationClaim(Session session, HostPort gateway, NetworkInvitation invi
             }
             throw e instanceof CliException known ? explained(known, invitation, place) : e;
         }
+    }
+
+    /** SELL-01: the court that the invitation names through its network's id, if that network has one. */
+    Optional<ProcessId> court() {
+        return NetworkCourt.of(session.await(session.client().genesis()))
+                .filter(NetworkCourt.id(invitation.network())::equals);
     }
 
     /** The usual remedies name flags that {@code network join} takes from the invitation. */

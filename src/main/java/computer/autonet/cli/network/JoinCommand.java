@@ -1,5 +1,6 @@
 package computer.autonet.cli.network;
 
+import computer.autonet.base.ProcessId;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import computer.autonet.base.HostPort;
@@ -103,6 +104,7 @@ public final class JoinCommand implements Callable<Integer> {
         }
         try (InvitationClaim claim = connect(invitation, gateways, certificate)) {
             InvitationGrant grant = claim.grant();
+Optional<ProcessId> court = claim.court();
             // Before anything is written. Only a key that is already here can be the claimant.
             if (fresh) {
                 requireOpen(claim, grant);
@@ -114,7 +116,7 @@ public final class JoinCommand implements Callable<Integer> {
                 List<HostPort> ordered = Stream.concat(Stream.of(claim.gateway()), gateways.stream())
                         .distinct()
                         .toList();
-                report(invitation, folder.finish(ordered, certificate), key.identity());
+                report(invitation, folder.finish(ordered, certificate, court), key.identity());
             }
         }
         return 0;
@@ -214,7 +216,7 @@ public final class JoinCommand implements Callable<Integer> {
                 .with("gateways", GatewayAddress.format(profile.gateways()))
                 .with("inviter", invitation.inviter())
                 .with("address", identity)
-                .with("grant", invitation.grant())
+                .with("grant", invitation.grant()).with("court", profile.court())
                 .with("keystore", profile.keystore())
                 .with("password file", profile.passwordFile())
                 .with("next", Program.called() + " worker --auto"));

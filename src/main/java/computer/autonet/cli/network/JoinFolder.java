@@ -1,5 +1,6 @@
 package computer.autonet.cli.network;
 
+import computer.autonet.base.ProcessId;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
@@ -111,7 +112,7 @@ record JoinFolder(ProfileStore store, String name, NetworkInvitation invitation,
     }
 
     /** Saves the profile and makes it the current one. */
-    Profile finish(List<HostPort> gateways, Optional<Path> clientCertificate) throws IOException {
+    Profile finish(List<HostPort> gateways, Optional<Path> clientCertificate, Optional<ProcessId> court) throws IOException {
         Path authority = path().resolve("ca.crt");
         if (invitation.authority().isPresent()) {
             WholeFile.replacePrivate(
@@ -126,7 +127,7 @@ record JoinFolder(ProfileStore store, String name, NetworkInvitation invitation,
                 passwordFile(),
                 Optional.of(name),
                 invitation.checkpoint(),
-                Optional.of(path().resolve("worker-" + invitation.network().brief())));
+                Optional.of(path().resolve("worker-" + invitation.network().brief())), court);
         removeOtherMarkers();
         store.write(profile);
         store.use(name);

@@ -1,5 +1,6 @@
 package computer.autonet.cli.network;
 
+import computer.autonet.terminal.CourtChoice;
 import computer.autonet.base.HostPort;
 import computer.autonet.port.file.OwnedFile;
 import computer.autonet.terminal.CliException;
@@ -73,6 +74,10 @@ public final class ProfileCommands implements Runnable {
         @Nullable
         String identity;
 
+        @Option(names = "--court", paramLabel = "ID", description = "Full id of the court for infer and worker --auto, or none.")
+        @Nullable
+        String court;
+
         Profile appliedTo(String name, Optional<Profile> old) {
             List<HostPort> gateways = gateway != null
                     ? GatewayAddress.parse(gateway, "")
@@ -90,7 +95,8 @@ public final class ProfileCommands implements Runnable {
                     file("--password-file", passwordFile).or(() -> sameKeys.flatMap(Profile::passwordFile)),
                     Optional.ofNullable(identity).or(() -> sameKeys.flatMap(Profile::identity)),
                     old.flatMap(Profile::checkpoint),
-                    old.flatMap(Profile::workDir));
+                    old.flatMap(Profile::workDir),
+ court == null ? old.flatMap(Profile::court) : CourtChoice.trusted(court));
         }
 
         private static Optional<Path> file(String flag, @Nullable Path named) {
@@ -133,7 +139,7 @@ public final class ProfileCommands implements Runnable {
             output.print(row(profile, store)
                     .with("ca", profile.authority())
                     .with("client certificate", profile.clientCertificate())
-                    .with("password file", profile.passwordFile()));
+                    .with("password file", profile.passwordFile()).with("court", profile.court()));
         }
         return 0;
     }

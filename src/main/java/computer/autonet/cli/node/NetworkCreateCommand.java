@@ -170,7 +170,7 @@ final class NetworkCreateCommand implements Callable<Integer> {
             settings.writeNode(node);
         }
         if (owner.isPresent()) {
-            owner.get().save(out, genesis.networkId(), settings.ownersGateways());
+            owner.get().save(out, genesis, settings.ownersGateways());
             ProfileOption.overrides(true).forEach(output::progress);
         }
         output.print(new Report()

@@ -1,5 +1,7 @@
 package computer.autonet.cli.node;
 
+import computer.autonet.protocol.court.NetworkCourt;
+import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.adapter.keystore.TlsAuthority;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
@@ -36,12 +38,12 @@ record OwnerProfile(ProfileStore store, String name) {
     }
 
     /** Saves it as the current profile. */
-    void save(Path network, Hash id, List<HostPort> gateways) throws IOException {
+    void save(Path network, Genesis genesis, List<HostPort> gateways) throws IOException {
         try (OwnedFile unused = store.lock()) {
             requireNew();
             Path folder = store.createFolder(name);
             // INVITE-07: a deleted profile of this name may have left another network's key here.
-            String stem = "owner-" + id.brief();
+            String stem = "owner-" + genesis.networkId().brief();
             store.write(new Profile(
                     name,
                     gateways,
@@ -51,7 +53,7 @@ record OwnerProfile(ProfileStore store, String name) {
                     Optional.of(copy(network.resolve("owner.password"), folder.resolve(stem + ".password"))),
                     Optional.of(NetworkCommand.OWNER),
                     Optional.empty(),
-                    Optional.empty()));
+                    Optional.empty(), NetworkCourt.of(genesis)));
             store.use(name);
         }
     }

@@ -121,7 +121,7 @@ public final class ProjectCommands implements Runnable {
                     ProgressMeter.start("uploading the model", start.blobs().size(), "blobs")) {
                 for (byte[] blob : start.blobs()) {
                     output.progress("storing " + blob.length + " bytes");
-                    session.await(session.client().putBlob(key, Wish.of(blob).forAccount(owner), blob));
+                    session.awaitTransfer(session.client().dispersal().keep(key, owner, blob));
                     meter.advance(1);
                 }
             }

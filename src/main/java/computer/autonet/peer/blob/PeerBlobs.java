@@ -253,6 +253,16 @@ public final class PeerBlobs implements Blobs, PrunableBlobs {
                 .thenCompose(this::secured);
     }
 
+    /** The record comes first, as in an upload, so that no deletion can follow the check. */
+    @Override
+    public CompletionStage<BlobId> keep(Identity uploader, BlobId id) {
+        return uploads.ledger()
+                .map(ledger -> ledger.uploading(id, uploader))
+                .orElseGet(() -> CompletableFuture.completedFuture(null))
+                .thenCompose(recorded -> hereOrFetched(id, () -> local.keep(uploader, id)))
+                .thenCompose(this::secured);
+    }
+
     private CompletionStage<BlobId> permanent(BlobId id) {
         return uploads.ledger()
                 .map(ledger -> ledger.merge(id, UploadRecord.PERMANENT).thenApply(recorded -> id))

@@ -79,6 +79,11 @@ public final class AllBlobs implements Blobs {
     }
 
     @Override
+    public CompletionStage<BlobId> keep(Identity uploader, BlobId id) {
+        return whole.keep(uploader, id);
+    }
+
+    @Override
     public CompletionStage<Content> get(BlobId id) {
         return orElse(whole.get(id), () -> spread(id, 0, 0));
     }

@@ -1,5 +1,6 @@
 package computer.autonet.port.training;
 
+import computer.autonet.port.file.ModelCache;
 import computer.autonet.base.BlobId;
 import java.util.Collection;
 import java.util.HashMap;
@@ -15,6 +16,12 @@ import java.util.function.Supplier;
 public interface BlobSource {
     /** The blob's bytes; the stage fails if they are unavailable. */
     CompletionStage<byte[]> read(BlobRef blob);
+
+    /** This source behind the user's {@link ModelCache}. Only for files of models that are not confidential. */
+    default BlobSource cached() {
+        ModelCache cache = ModelCache.ofUser();
+        return blob -> cache.read(blob.id(), blob.size(), () -> read(blob));
+    }
 
     /** Reads named blobs, one at a time. */
     default CompletionStage<Map<String, byte[]>> readAll(Map<String, BlobRef> blobs) {

@@ -1,5 +1,6 @@
 package computer.autonet.service.train;
 
+import computer.autonet.port.file.UserCache;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.port.file.Folders;
@@ -40,18 +41,7 @@ record AccountCache(Path folder) {
             Map<String, Integer> legacy) {}
 
     static AccountCache ofUser() {
-        Path cache = variable("XDG_CACHE_HOME")
-                .or(() -> variable(OperatingSystem.isWindows() ? "USERPROFILE" : "HOME")
-                        .map(home -> home.resolve(".cache")))
-                .map(root -> root.resolve("autonet"))
-                .orElse(Path.of(".autonet"));
-        return new AccountCache(cache.resolve("accounts"));
-    }
-
-    private static Optional<Path> variable(String name) {
-        return Optional.ofNullable(System.getenv(name))
-                .filter(value -> !value.isEmpty())
-                .map(Path::of);
+        return new AccountCache(UserCache.folder().resolve("accounts"));
     }
 
     Optional<Summary> read(ProcessId account) {

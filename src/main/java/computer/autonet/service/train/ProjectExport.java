@@ -1,5 +1,7 @@
 package computer.autonet.service.train;
 
+import computer.autonet.port.file.ModelCache;
+import computer.autonet.port.file.UserCache;
 import computer.autonet.audit.ExportException;
 import computer.autonet.audit.Exporter;
 import computer.autonet.audit.LogSource;
@@ -28,7 +30,7 @@ record ProjectExport(LogSource source, Path folder, Consumer<RuntimeException> c
             Folders.delete(folder);
         }
         var unused = new Exporter(source, note -> {}, this::copy)
-                .cachingCheckpointsIn(AccountCache.ofUser().folder().resolveSibling("checkpoints"))
+                .cachingCheckpointsIn(UserCache.folder().resolve("checkpoints"))
                 .onCheckpointFailure(checkpointFailure)
                 .writeProjects(folder, projects);
         if (Files.exists(earlier())) {
@@ -50,7 +52,7 @@ record ProjectExport(LogSource source, Path folder, Consumer<RuntimeException> c
                 WholeFile.replace(file, ByteBuffer.wrap(kept.get()));
                 return true;
             }
-            Optional<byte[]> fetched = source.blob(id);
+            Optional<byte[]> fetched = ModelCache.ofUser().find(id, Integer.MAX_VALUE).or(() -> source.blob(id));
             if (fetched.isPresent()) {
                 Files.write(file, fetched.get());
             }

@@ -1,5 +1,7 @@
 package computer.autonet.service.train;
 
+import computer.autonet.base.BlobId;
+import computer.autonet.port.file.ModelCache;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Durations;
@@ -70,7 +72,7 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
                     : awaitCreation(projects.get(0)).terms().ownerData().orElseThrow();
             BlobCipher cipher = modelCipher(data.access(owner.identity()));
             if (projects.isEmpty()) {
-                uploadModels(order, cipher);
+                uploadModels(order, cipher, offer.isLocal() ? ModelCache.NONE : ModelCache.ofUser());
             }
             for (int index = projects.size(); index < names.size(); index++) {
                 String name = new ProjectName(used, names.get(index)).stored();
@@ -226,10 +228,13 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
         }
     }
 
-    private void uploadModels(TrainingOrder order, BlobCipher cipher) {
+    /** The cache spares the export a download of what this machine has sent. */
+    private void uploadModels(TrainingOrder order, BlobCipher cipher, ModelCache cache) {
         order.forEachModelBlob((model, blob) -> {
             listener.status("uploading the model: %,d bytes", blob.length);
-            Interruptibly.join(session.client().putBlob(owner, cipher.encrypt(blob)));
+            byte[] stored = cipher.encrypt(blob);
+BlobId id = Interruptibly.join(session.client().dispersal().keep(owner, owner.identity().address(), stored));
+cache.put(id, stored);
         });
         order.forEachModelBlob((model, blob) -> {
             listener.status("erasure-coding the model: %,d bytes", blob.length);
