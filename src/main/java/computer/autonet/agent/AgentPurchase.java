@@ -49,7 +49,7 @@ public record AgentPurchase(PaidRequest request, MarketClient market, AvoidedPro
         if (earlier.isPresent()) {
             return earlier.get();
         }
-        MarketClient.requireNone(MarketRules.oversized(question));
+        MarketClient.requireNone(MarketRules.oversized(question, market.terms().blobPayloads()));
         List<Map.Entry<Hash, MarketProvider>> offers = candidates(providers, maxPrice);
         Amount limit = maxPrice.orElseGet(
                 () -> offers.get(0).getValue().offer().price().share(DEFAULT_PRICE_FACTOR, 1));

@@ -1,5 +1,6 @@
 package computer.autonet.client;
 
+import computer.autonet.protocol.market.MarketRules;
 import com.google.protobuf.Message;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
@@ -481,6 +482,11 @@ public final class NetworkClient {
                 .addAllMembers(members.stream()
                         .map(member -> Ids.bytes(member.address()))
                         .toList()));
+    }
+
+    /** The markets with a funded tab or an active provider (MARKET-21). The answer may include others; that of an earlier gateway has all. */
+    public CompletionStage<List<ProcessId>> openMarkets() {
+        return ids(ListProcessesRequest.newBuilder().addKinds(MarketRules.KIND.number()).setOpenMarkets(true));
     }
 
     private CompletionStage<List<ProcessId>> ids(ListProcessesRequest.Builder request) {

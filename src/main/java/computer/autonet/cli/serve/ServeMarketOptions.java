@@ -78,7 +78,7 @@ final class ServeMarketOptions {
         session = gateway.open(new GrpcConnector());
         var market = MarketCommands.find(session, Objects.requireNonNull(id));
         RemoteModel published = RemoteModel.find(
-                session, market.terms().project().toString(), round == 0 ? market.servedRound(allowed) : round);
+                session, market.projectId().toString(), round == 0 ? market.servedRound(allowed) : round);
         buyer = MarketBuyer.open(market, key, amount);
         buyer.restrictTo(allowed);
         progress.accept("locked " + amount + " ATN; if the server is killed, market close "

@@ -21,6 +21,7 @@ import java.util.Optional;
  * A request as the market's log has it.
  *
  * @param ask present if the input is encrypted
+ * @param input empty if it is a blob; see {@link #payload}
  */
 public record LoggedRequest(
         long number, MarketRequest state, long askedMillis, Optional<MarketCommand.Ask> ask, Bytes input) {
@@ -60,7 +61,7 @@ public record LoggedRequest(
     /** Prepares a challenge of its answer. The secret follows from the key that asked, so buyers store nothing. */
     public MarketCommand.ChallengeAnswer challenge(MarketClient market, SigningKey key) {
         Bytes salt = salt(market, key);
-        Draft outcome = outcome(market);
+        Draft outcome = lastEntry(market);
         if (MarketClient.event(outcome, MarketEvent.Answered.class).isEmpty()) {
             throw new RefusedException(
                     Code.WRONG_PHASE.name(), "request " + number + " was not answered", "nothing was charged for it");
@@ -70,11 +71,23 @@ public record LoggedRequest(
 
     /** Waits for the outcome of an encrypted request of this key. Empty if it was declined or missed, which costs nothing. */
     public Optional<PaidAnswer> answer(MarketClient market, SigningKey key) {
+        RequestOutcome outcome = outcome(market, key);
+        if (outcome instanceof RequestOutcome.Unreadable) {
+            throw market.malformed(state.provider(), number);
+        }
+        return outcome instanceof RequestOutcome.Answered answered ? Optional.of(answered.answer()) : Optional.empty();
+    }
+
+    /** Waits for what {@link MarketBuyer#send} returned, or would have returned, for this request. */
+    public RequestOutcome outcome(MarketClient market, SigningKey key) {
         var secret = new RequestSecret(Salt.of(salt(market, key).toArray()));
-        return MarketClient.event(outcome(market), MarketEvent.Answered.class)
-                .filter(answer -> answer.request() == number)
-                .map(answer -> PaidAnswer.open(state, answer, secret)
-                        .orElseThrow(() -> market.malformed(state.provider(), number)));
+        Event end = lastEntry(market).events().stream().filter(event -> endedBy(event) == number).findFirst().orElseThrow();
+        return market.await(new EndedRequest(state, end).open(market.client(), secret));
+    }
+
+    /** The input, in the log or in a blob. */
+    public MarketPayload payload() {
+        return new MarketPayload(input, ask.flatMap(MarketCommand.Ask::inputBlob));
     }
 
     private Bytes salt(MarketClient market, SigningKey key) {
@@ -92,7 +105,7 @@ public record LoggedRequest(
                 .orElse(Bytes.EMPTY);
     }
 
-    private Draft outcome(MarketClient market) {
+    private Draft lastEntry(MarketClient market) {
         return market.awaitEntry(
                 number,
                 market.terms().answerMillis() + MarketClient.PATIENCE_MILLIS,

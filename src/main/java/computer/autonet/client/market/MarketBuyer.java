@@ -1,5 +1,9 @@
 package computer.autonet.client.market;
 
+import java.util.function.BiFunction;
+import computer.autonet.base.Causes;
+import java.util.concurrent.CompletionStage;
+import computer.autonet.protocol.market.MarketTab;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import computer.autonet.base.Amount;
@@ -37,25 +41,24 @@ import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Buys answers on one tab from the cheapest provider that gives them (MARKET-11). It blocks, and is thread-safe. */
+/** Buys answers on one tab from the cheapest provider that gives them (MARKET-11). Thread-safe; only {@link #send} does not block. */
 public final class MarketBuyer implements AutoCloseable {
     private static final long REFRESH_MILLIS = 5_000;
 
-    /** Only these codes, or a provider could pass its decline off as the market's refusal and never be avoided. */
-    private static final Pattern REASON = Pattern.compile(
-            "(INPUT_INVALID|PROMPT_INVALID|SETTINGS_INVALID|CONTEXT_EXCEEDED"
-                    + "|MODEL_UNSUPPORTED|NO_SUCH_MODEL|TOO_LARGE|TIMEOUT|UNAVAILABLE): (.*); (.*)",
-            Pattern.DOTALL);
+    /** After these, another provider may still take the request. */
+    private static final Set<String> FREE_REFUSALS = Set.of(SignedKeys.UNVERIFIED, Code.NO_CAPACITY.name(), Code.INSUFFICIENT_FUNDS.name());
 
     private final MarketClient market;
     private final SigningKey key;
     private final long tab;
+    private final Hash account;
+    private final boolean blobs;
     private final long timeoutMillis;
     private final Subscription watch;
     private final SecureRandom random = new SecureRandom();
 
     /** An outcome can arrive before the receipt that has the request's number. */
-    private final Map<Hash, CompletableFuture<Ended>> waiting = new ConcurrentHashMap<>();
+    private final Map<Hash, CompletableFuture<EndedRequest>> waiting = new ConcurrentHashMap<>();
 
     private final Map<Long, MarketRequest> pending = new ConcurrentHashMap<>();
     private final AvoidedProviders avoided = new AvoidedProviders();
@@ -65,14 +68,15 @@ public final class MarketBuyer implements AutoCloseable {
     private Optional<MarketClient.Catalogue> cached = Optional.empty();
     private volatile long refreshMillis;
 
-    private record Ended(MarketRequest request, Event outcome) {}
-
     /** Uses a tab that is open already. */
     public MarketBuyer(MarketClient market, SigningKey key, long tab) {
         this.market = market;
         this.key = key;
         this.tab = tab;
-        Observed<MarketState> now = market.observe(1);
+        Observed<MarketState> now = market.observe(0);
+        MarketTab open = now.state().tabs().get(tab);
+        account = open == null ? key.identity().address() : open.buyer();
+        blobs = now.state().terms().orElseThrow().blobPayloads();
         timeoutMillis = now.state().terms().orElseThrow().answerMillis() + MarketClient.PATIENCE_MILLIS;
         watch = market.client()
                 .watch(
@@ -110,7 +114,7 @@ public final class MarketBuyer implements AutoCloseable {
         }
         MarketRequest ended = pending.remove(LoggedRequest.endedBy(event));
         if (ended != null) {
-            ended.saltHash().map(waiting::get).ifPresent(outcome -> outcome.complete(new Ended(ended, event)));
+            ended.saltHash().map(waiting::get).ifPresent(outcome -> outcome.complete(new EndedRequest(ended, event)));
         }
     }
 
@@ -126,9 +130,7 @@ public final class MarketBuyer implements AutoCloseable {
      * @throws RefusedException with the reason of the first provider if none answers
      */
     public PaidAnswer ask(byte[] request, int maxUnits, int round, Optional<Amount> maxPrice) {
-        if (watch.ended().toCompletableFuture().isDone()) {
-            throw new RefusedException("UNAVAILABLE", "the buyer no longer follows the market", "connect again");
-        }
+        requireFollowing();
         Map<Hash, RefusedException> failures = new LinkedHashMap<>();
         var intent = new Intent();
         for (Map.Entry<Hash, MarketProvider> provider : candidates(round, maxPrice)) {
@@ -179,104 +181,99 @@ public final class MarketBuyer implements AutoCloseable {
                             + maxPrice.orElseThrow() + " can be paid",
                     "raise the budget or the price limit");
         }
-        int wanted = round == 0 ? market.bestRound(catalogue.ranking(), affordable) : round;
+        int wanted = round == 0 ? market.bestRound(catalogue, affordable) : round;
         return affordable.stream()
                 .filter(row -> row.getValue().offer().round() == wanted)
                 .sorted(avoided.last(market))
                 .toList();
     }
 
-    private Bytes signedKey(Hash provider, MarketOffer offer) {
-        var listing = Map.entry(provider, offer);
-        Bytes signed = signedKeys.get(listing);
-        if (signed == null) {
-            signed = market.await(SignedKeys.offered(market.client(), market.id(), provider, offer));
-            signedKeys.put(listing, signed);
+    private void requireFollowing() {
+        if (watch.ended().toCompletableFuture().isDone()) {
+            throw new RefusedException("UNAVAILABLE", "the buyer no longer follows the market", "connect again");
         }
-        return signed;
+    }
+
+    private CompletionStage<Bytes> signedKey(Hash provider, MarketOffer offer) {
+        var listing = Map.entry(provider, offer);
+        Bytes known = signedKeys.get(listing);
+        return known != null
+                ? CompletableFuture.completedFuture(known)
+                : SignedKeys.offered(market.client(), market.id(), provider, offer).thenApply(signed -> {
+                    signedKeys.put(listing, signed);
+                    return signed;
+                });
     }
 
     /** Asks one provider. Reports to {@code unpaid} the failures that cost nothing, and throws all others. */
-    public Optional<PaidAnswer> attempt(
-            Hash provider,
-            MarketOffer offer,
-            Bytes input,
-            int units,
-            Intent intent,
-            Consumer<RefusedException> unpaid) {
-        Bytes providerKey;
-        try {
-            providerKey = signedKey(provider, offer);
-        } catch (RefusedException e) {
-            if (!e.code().equals(SignedKeys.UNVERIFIED)) {
-                throw e;
-            }
-            unpaid.accept(e);
-            return Optional.empty();
+    public Optional<PaidAnswer> attempt(Hash provider, MarketOffer offer, Bytes input, int units, Intent intent, Consumer<RefusedException> unpaid) {
+        RequestOutcome outcome = market.await(buy(provider, offer, input, units, intent, (secret, sealed) -> storeOrLog(sealed)));
+        if (outcome instanceof RequestOutcome.Answered answered) {
+            return Optional.of(answered.answer());
         }
-        byte[] entropy = new byte[HybridKey.ENTROPY_SIZE];
-        random.nextBytes(entropy);
-        HybridKey.Encapsulated envelope =
-                HybridKey.encapsulate(providerKey, entropy).orElseThrow();
-        RequestSecret secret = RequestSecret.of(envelope.secret(), tab);
-        Hash saltHash = secret.salt().hash();
-        Bytes hint = Bytes.of(
-                LoggedRequest.mask(key, market.id(), saltHash, secret.salt().toArray()));
-        var ask = new MarketCommand.Ask(
-                tab,
-                provider,
-                offer.round(),
-                offer.price(),
-                units,
-                envelope.ciphertext(),
-                hint,
-                saltHash,
-                secret.seal(RequestSecret.Part.INPUT, input));
-        MarketClient.requireNone(MarketRules.oversized(ask.input()));
-        var outcome = new CompletableFuture<Ended>();
-        waiting.put(saltHash, outcome);
-        try {
-            market.await(market.client().submit(key, market.id(), ask, intent));
-            Ended ended = market.await(market.client().timer().within(timeoutMillis, outcome));
-            if (ended.outcome() instanceof MarketEvent.Answered answer) {
-                return Optional.of(decrypt(ended.request(), answer, secret));
-            }
-            unpaid.accept(reason(provider, ended.outcome(), secret));
-        } catch (RefusedException e) {
-            if (!e.is(Code.NO_CAPACITY) && !e.is(Code.INSUFFICIENT_FUNDS)) {
-                throw e;
-            }
-            unpaid.accept(e);
-        } finally {
-            waiting.remove(saltHash);
+        if (outcome instanceof RequestOutcome.Unreadable unreadable) {
+            throw reject(provider, unreadable.challenge().request());
         }
+        unpaid.accept(((RequestOutcome.Unpaid) outcome).reason());
         return Optional.empty();
     }
 
-    private PaidAnswer decrypt(MarketRequest request, MarketEvent.Answered answer, RequestSecret secret) {
-        return PaidAnswer.open(request, answer, secret).orElseThrow(() -> reject(request.provider(), answer.request()));
+    /**
+     * Asks one provider without blocking. If the stage fails, the request may still be paid.
+     *
+     * @param journal gets the request's salt hash before anything is sent, by which {@link MarketClient#requests} finds it again
+     */
+    public CompletionStage<RequestOutcome> send(Hash provider, MarketOffer offer, Bytes input, int units, Consumer<Hash> journal) {
+        return buy(provider, offer, input, units, new Intent(), (secret, sealed) -> {
+            journal.accept(secret.salt().hash());
+            return store(sealed);
+        });
+    }
+
+    private CompletionStage<MarketPayload> store(Bytes sealed) {
+        return MarketPayload.store(market.client(), key, account, sealed, blobs);
+    }
+
+    /** An agent holds little more than the price of one answer, and so has almost no quota. */
+    private CompletionStage<MarketPayload> storeOrLog(Bytes sealed) {
+        return store(sealed).exceptionallyCompose(failure -> Causes.of(failure) instanceof RefusedException && MarketRules.oversized(sealed).isEmpty()
+                ? CompletableFuture.completedFuture(new MarketPayload(sealed, Optional.empty()))
+                : CompletableFuture.failedFuture(failure));
+    }
+
+    private CompletionStage<RequestOutcome> buy(Hash provider, MarketOffer offer, Bytes input, int units, Intent intent, BiFunction<RequestSecret, Bytes, CompletionStage<MarketPayload>> store) {
+        return signedKey(provider, offer)
+                .thenCompose(providerKey -> {
+                    byte[] entropy = new byte[HybridKey.ENTROPY_SIZE];
+                    random.nextBytes(entropy);
+                    HybridKey.Encapsulated envelope = HybridKey.encapsulate(providerKey, entropy).orElseThrow();
+                    RequestSecret secret = RequestSecret.of(envelope.secret(), tab);
+                    Hash saltHash = secret.salt().hash();
+                    Bytes hint = Bytes.of(LoggedRequest.mask(key, market.id(), saltHash, secret.salt().toArray()));
+                    return store.apply(secret, secret.seal(RequestSecret.Part.INPUT, input))
+                            .thenApply(payload -> new MarketCommand.Ask(tab, provider, offer.round(), offer.price(), units, envelope.ciphertext(), hint, saltHash, payload.inline(), payload.blob(), blobs))
+                            .thenCompose(ask -> submit(ask, intent))
+                            .thenCompose(ended -> ended.open(market.client(), secret));
+                })
+                .exceptionallyCompose(failure -> Causes.of(failure) instanceof RefusedException refused && FREE_REFUSALS.contains(refused.code())
+                        ? CompletableFuture.completedFuture(new RequestOutcome.Unpaid(refused))
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    private CompletionStage<EndedRequest> submit(MarketCommand.Ask ask, Intent intent) {
+        requireFollowing();
+        var outcome = new CompletableFuture<EndedRequest>();
+        waiting.put(ask.saltHash(), outcome);
+        return market.client()
+                .submit(key, market.id(), ask, intent)
+                .thenCompose(receipt -> market.client().timer().within(timeoutMillis, outcome))
+                .whenComplete((ended, failure) -> waiting.remove(ask.saltHash()));
     }
 
     /** Avoids a provider whose answer cannot be read, and returns the error that says how to be refunded. */
     public RefusedException reject(Hash provider, long request) {
         avoided.add(market, provider);
         return market.malformed(provider, request);
-    }
-
-    private static RefusedException reason(Hash provider, Event outcome, RequestSecret secret) {
-        if (!(outcome instanceof MarketEvent.Declined declined)) {
-            return new RefusedException(
-                    "TIMEOUT", provider.brief() + " did not answer in time", "retry; nothing was charged");
-        }
-        Matcher parts = REASON.matcher(new String(
-                secret.open(RequestSecret.Part.REASON, declined.reason())
-                        .orElse(Bytes.EMPTY)
-                        .toArray(),
-                UTF_8));
-        return parts.matches()
-                ? new RefusedException(parts.group(1), "the provider declined: " + parts.group(2), parts.group(3))
-                : new RefusedException(
-                        "UNAVAILABLE", provider.brief() + " declined without a reason", "retry; nothing was charged");
     }
 
     /** Stops following the market, and leaves the tab open for later use. */

@@ -1,5 +1,9 @@
 package computer.autonet.client.market;
 
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntPredicate;
+import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
@@ -46,6 +50,8 @@ public record MarketClient(NetworkClient client, ProcessId id) {
 
     /** Creates a market, and waits until it exists. */
     public static MarketClient create(NetworkClient client, SigningKey founder, MarketTerms terms) {
+        // A node of an earlier release would call the new terms malformed.
+        requireNone(terms.unlessEnacted(await(client, client.law())));
         var create = new AccountCommand.Create(new MarketCommand.Found(founder.identity(), terms, Optional.empty()));
         ProcessId account = await(client, client.network())
                 .owned(Kind.ACCOUNT, founder.identity().address());
@@ -94,7 +100,12 @@ public record MarketClient(NetworkClient client, ProcessId id) {
 
     /** The project whose models are sold. */
     public ProjectState.Founded project() {
-        return project(terms().project());
+        return project(projectId());
+    }
+
+    /** The id of {@link #project}. Both refuse with MODEL_UNSUPPORTED if the market sells a function. */
+    public ProcessId projectId() {
+        return terms().soldProject().orElseThrow(() -> new RefusedException("MODEL_UNSUPPORTED", id.brief() + " sells a function, and this needs a project's model", "choose a market with a project from market list"));
     }
 
     private ProjectState.Founded project(ProcessId project) {
@@ -114,8 +125,8 @@ public record MarketClient(NetworkClient client, ProcessId id) {
         return catalogue().offersOf(providers);
     }
 
-    /** The {@link #offers}, and the ranking of the project's rounds when they were read. */
-    record Catalogue(List<Map.Entry<Hash, MarketProvider>> offers, RoundRanking ranking) {
+    /** The {@link #offers}, and the ranking of the project's rounds when they were read. A function has no ranking. */
+    record Catalogue(List<Map.Entry<Hash, MarketProvider>> offers, Optional<RoundRanking> ranking) {
         List<Map.Entry<Hash, MarketProvider>> offersOf(Set<Hash> providers) {
             return offers.stream()
                     .filter(row -> providers.isEmpty() || providers.contains(row.getKey()))
@@ -125,12 +136,11 @@ public record MarketClient(NetworkClient client, ProcessId id) {
 
     Catalogue catalogue() {
         MarketState state = observe(MarketRules.MAX_PROVIDERS).state();
-        ProjectState.Founded project = project(state.terms().orElseThrow().project());
+        Optional<ProjectState.Founded> project = state.terms().flatMap(MarketTerms::soldProject).map(this::project);
+        IntPredicate usable = round -> project.map(sold -> isUsable(sold, round)).orElse(round == SoldFunction.ROUND);
         return new Catalogue(
-                state.ranking().stream()
-                        .filter(row -> isUsable(project, row.getValue().offer().round()))
-                        .toList(),
-                project.ranking());
+                state.ranking().stream().filter(row -> usable.test(row.getValue().offer().round())).toList(),
+                project.map(ProjectState.Founded::ranking));
     }
 
     /** Whether the round's model is published and not withdrawn. */
@@ -146,12 +156,12 @@ public record MarketClient(NetworkClient client, ProcessId id) {
     /** The best round that one of these providers offers; if empty, any provider. */
     public int servedRound(Set<Hash> providers) {
         Catalogue catalogue = catalogue();
-        return bestRound(catalogue.ranking(), catalogue.offersOf(providers));
+        return bestRound(catalogue, catalogue.offersOf(providers));
     }
 
-    int bestRound(RoundRanking ranking, List<Map.Entry<Hash, MarketProvider>> offers) {
-        int best = ranking.best(
-                round -> offers.stream().anyMatch(row -> row.getValue().offer().round() == round));
+    int bestRound(Catalogue catalogue, List<Map.Entry<Hash, MarketProvider>> offers) {
+        IntPredicate offered = round -> offers.stream().anyMatch(row -> row.getValue().offer().round() == round);
+        int best = catalogue.ranking().map(ranking -> ranking.best(offered)).orElse(offers.isEmpty() ? 0 : SoldFunction.ROUND);
         if (best == 0) {
             throw noProvider();
         }
@@ -192,7 +202,7 @@ public record MarketClient(NetworkClient client, ProcessId id) {
     public RefusedException malformed(Hash provider, long request) {
         return new RefusedException(
                 "ANSWER_INVALID",
-                "the answer of " + provider.brief() + " is malformed",
+                "the answer of " + provider.brief() + " is malformed or missing",
                 "get a refund with market challenge " + id.brief() + " " + request);
     }
 
@@ -230,6 +240,18 @@ public record MarketClient(NetworkClient client, ProcessId id) {
                         .map(stored -> EntryCodec.read(id, stored).draft());
     }
 
+    /** The requests with these salt hashes that the log has from a slot on. After a tab is closed, it gets no more. */
+    public Map<Hash, LoggedRequest> requests(long fromSlot, Set<Hash> saltHashes) {
+        Map<Hash, LoggedRequest> found = new ConcurrentHashMap<>();
+        var next = new AtomicLong(fromSlot);
+        await(client.entries(id, next::get, entry -> {
+            next.set(entry.draft().slot() + 1);
+            // Anyone can copy a logged salt hash into a later request.
+            LoggedRequest.of(entry.draft()).ifPresent(request -> request.state().saltHash().filter(saltHashes::contains).ifPresent(hash -> found.putIfAbsent(hash, request)));
+        }));
+        return found;
+    }
+
     /** Waits for the first matching entry from a slot on. */
     public Draft awaitEntry(long fromSlot, long timeoutMillis, Predicate<Draft> wanted) {
         var found = new CompletableFuture<Draft>();
@@ -262,7 +284,7 @@ public record MarketClient(NetworkClient client, ProcessId id) {
         return await(client, stage);
     }
 
-    private static <T> T await(NetworkClient client, CompletionStage<T> stage) {
+    static <T> T await(NetworkClient client, CompletionStage<T> stage) {
         try {
             return client.timer().await(stage.toCompletableFuture());
         } catch (CompletionException e) {

@@ -1,5 +1,8 @@
 package computer.autonet.codec.kind;
 
+import computer.autonet.base.BlobId;
+import java.util.List;
+import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.base.Kind;
 import computer.autonet.codec.KindDefinition;
 import computer.autonet.codec.StateForm;
@@ -42,5 +45,10 @@ public final class MarketKind implements KindDefinition<MarketState, MarketComma
     @Override
     public Vocabulary<MarketEvent> events() {
         return Vocabulary.ofRecords(MarketEvent.class, computer.autonet.v1.MarketEvent.getDefaultInstance());
+    }
+
+    @Override
+    public List<BlobId> blobs(MarketEvent event) {
+        return event instanceof MarketEvent.Founded founded ? founded.terms().function().map(SoldFunction::blobs).orElse(List.of()) : List.of();
     }
 }

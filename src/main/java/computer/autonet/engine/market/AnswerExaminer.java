@@ -1,5 +1,6 @@
 package computer.autonet.engine.market;
 
+import computer.autonet.client.market.MarketPayload;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
@@ -31,9 +32,7 @@ public record AnswerExaminer(NetworkClient client, PublishedModels models, Durat
             return Optional.empty();
         }
         try {
-            return Optional.of(findFault(new MarketClient(client, subject), contested)
-                    .map(fault -> Examination.of(ChallengeOutcome.FALSE, fault))
-                    .orElseGet(() -> Examination.of(ChallengeOutcome.STANDS, "the model gives the same answer")));
+            return Optional.of(judge(new MarketClient(client, subject), contested));
         } catch (MarketModel.InvalidRequestException e) {
             return Optional.of(Examination.of(
                     ChallengeOutcome.UNDECIDED, "this release cannot compute the answer (" + e.getMessage() + ")"));
@@ -46,12 +45,29 @@ public record AnswerExaminer(NetworkClient client, PublishedModels models, Durat
      * @throws MarketModel.InvalidRequestException if this release cannot compute the answer, which another one might
      */
     public Optional<String> findFault(MarketClient market, MarketCommand.ChallengeAnswer challenge) {
+        return Optional.of(judge(market, challenge)).filter(found -> found.outcome().upholds()).map(Examination::reason);
+    }
+
+    private Examination judge(MarketClient market, MarketCommand.ChallengeAnswer challenge) {
         LoggedRequest request = LoggedRequest.read(market, challenge.request());
         MarketEvent.Answered answer = market.entry(challenge.answerSlot())
                 .flatMap(entry -> MarketClient.event(entry, MarketEvent.Answered.class))
                 .orElseThrow();
-        Optional<Bytes> input = open(challenge.salt(), RequestSecret.Part.INPUT, request.input());
-        Optional<Bytes> output = open(challenge.salt(), RequestSecret.Part.OUTPUT, answer.output());
+        // MARKET-20: the challenger has the input, so its absence never counts against the provider.
+        Optional<Bytes> input = market.await(request.payload().fetch(client));
+        if (input.isEmpty()) {
+            return Examination.missing(ChallengeOutcome.STANDS, "the buyer's input is missing");
+        }
+        Optional<Bytes> output = market.await(MarketPayload.of(answer).fetch(client));
+        if (output.isEmpty()) {
+            return Examination.missing(ChallengeOutcome.UNAVAILABLE, "the answer is missing");
+        }
+        return recompute(market, request, answer.units(), open(challenge.salt(), RequestSecret.Part.INPUT, input.get()), open(challenge.salt(), RequestSecret.Part.OUTPUT, output.get()))
+                .map(fault -> Examination.of(ChallengeOutcome.FALSE, fault))
+                .orElseGet(() -> Examination.of(ChallengeOutcome.STANDS, "the model gives the same answer"));
+    }
+
+    private Optional<String> recompute(MarketClient market, LoggedRequest request, int charged, Optional<Bytes> input, Optional<Bytes> output) {
         if (input.isEmpty() || output.isEmpty()) {
             return Optional.of("the request or its answer does not decrypt");
         }
@@ -66,8 +82,8 @@ public record AnswerExaminer(NetworkClient client, PublishedModels models, Durat
             if (!expected.bytes().equals(output.get())) {
                 return Optional.of("the model gives another answer");
             }
-            return answer.units() > expected.units()
-                    ? Optional.of("it charges " + answer.units() + " units for " + expected.units())
+            return charged > expected.units()
+                    ? Optional.of("it charges " + charged + " units for " + expected.units())
                     : Optional.empty();
         } catch (MarketModel.InvalidRequestException e) {
             if (!REQUEST_FAULTS.contains(e.code())) {

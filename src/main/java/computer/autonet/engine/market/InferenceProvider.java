@@ -1,5 +1,10 @@
 package computer.autonet.engine.market;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.CompletionStage;
+import computer.autonet.protocol.market.SoldFunction;
+import computer.autonet.client.market.MarketPayload;
+import computer.autonet.protocol.market.MarketTerms;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import computer.autonet.base.Amount;
@@ -44,6 +49,8 @@ public final class InferenceProvider implements AutoCloseable {
     /** Three bytes each still fit in a decline. */
     private static final int MAX_REASON_CHARS = 320;
 
+    private static final String UNREADABLE = "UNAVAILABLE: the input is missing or does not decrypt; send it again";
+
     /** The operator's choices. Round 0 follows the project's result. */
     public record Listing(Amount price, Amount stake, int capacity, int round) {}
 
@@ -56,6 +63,12 @@ public final class InferenceProvider implements AutoCloseable {
     private final Executor executor;
     private final Consumer<String> log;
     private final long answerMillis;
+    private final boolean sellsFunction;
+
+    /** Whether the log has changed this provider's status since it was read. A read carries every provider's key. */
+    private final AtomicBoolean stale = new AtomicBoolean(true);
+
+    private volatile @Nullable MarketProvider position;
 
     /** Completing one sends the reply, so a request gets either its answer or the decline for lack of time. */
     private final Map<Long, CompletableFuture<MarketCommand>> replies = new ConcurrentHashMap<>();
@@ -84,7 +97,9 @@ public final class InferenceProvider implements AutoCloseable {
         this.models = models;
         this.executor = executor;
         this.log = log;
-        this.answerMillis = market.terms().answerMillis();
+        MarketTerms terms = market.terms();
+        this.answerMillis = terms.answerMillis();
+        this.sellsFunction = terms.function().isPresent();
     }
 
     /** Loads the model, takes up requests that are still pending, and stakes unless this key has a stake already. */
@@ -109,7 +124,7 @@ public final class InferenceProvider implements AutoCloseable {
         return this;
     }
 
-    private MarketOffer offer() {
+    private int projectRound() {
         ProjectState.Founded project = market.project();
         int round = listing.round() == 0 ? project.servedRound() : listing.round();
         if (!MarketClient.isUsable(project, round)) {
@@ -120,6 +135,11 @@ public final class InferenceProvider implements AutoCloseable {
                             : "round " + round + " is withdrawn or not published",
                     "see model list");
         }
+        return round;
+    }
+
+    private MarketOffer offer() {
+        int round = sellsFunction ? SoldFunction.ROUND : projectRound();
         var offer = new MarketOffer(listing.price(), listing.capacity(), round, decryption.publicKey());
         MarketClient.requireNone(offer.unfit());
         batches = models.use(market, round, MarketModel::batches);
@@ -127,7 +147,7 @@ public final class InferenceProvider implements AutoCloseable {
     }
 
     private void announce(MarketOffer offer) {
-        log.accept("serving round " + offer.round() + " at " + offer.price() + " ATN per unit");
+        log.accept("serving " + (sellsFunction ? "the function" : "round " + offer.round()) + " at " + offer.price() + " ATN per unit");
     }
 
     /**
@@ -136,8 +156,7 @@ public final class InferenceProvider implements AutoCloseable {
      * @throws RefusedException if the provider must stop
      */
     public void refresh() {
-        MarketProvider own =
-                market.observe(MarketRules.MAX_PROVIDERS).state().providers().get(address);
+        MarketProvider own = position();
         if (own == null
                 || own.status() == ProviderStatus.LEAVING
                 || watch == null
@@ -154,8 +173,20 @@ public final class InferenceProvider implements AutoCloseable {
         MarketOffer offer = offer();
         if (own.status() == ProviderStatus.AWAY ? own.pending() == 0 : !offer.equals(own.offer())) {
             market.submit(key, new MarketCommand.Offer(offer));
+            stale.set(true);
             announce(offer);
         }
+    }
+
+    private @Nullable MarketProvider position() {
+        MarketProvider known = position;
+        if (stale.getAndSet(false) || known == null || known.status() != ProviderStatus.ACTIVE) {
+            // Cleared first, so that a failed read is repeated.
+            position = null;
+            known = market.observe(MarketRules.MAX_PROVIDERS).state().providers().get(address);
+            position = known;
+        }
+        return known;
     }
 
     private void observe(Draft entry, NetworkInfo network) {
@@ -163,7 +194,11 @@ public final class InferenceProvider implements AutoCloseable {
                 .filter(request -> request.state().provider().equals(address))
                 .ifPresent(request -> accept(request, request.askedMillis() + answerMillis - network.nowMillis()));
         for (Event event : entry.events()) {
+            if (event instanceof MarketEvent.Adjudged || (event instanceof MarketEvent.Offered offered && offered.provider().equals(address))) {
+                stale.set(true);
+            }
             if (event instanceof MarketEvent.Missed missed && missed.provider().equals(address)) {
+                stale.set(true);
                 log.accept("missed request " + missed.request() + "; charged "
                         + missed.charge().brief() + " ATN");
             }
@@ -174,12 +209,8 @@ public final class InferenceProvider implements AutoCloseable {
         long number = request.number();
         Optional<RequestSecret> secret =
                 request.ask().map(ask -> RequestSecret.of(decryption.decapsulate(ask.envelope()), ask.tab()));
-        Optional<Bytes> input = secret.isPresent()
-                ? secret.get().open(RequestSecret.Part.INPUT, request.input())
-                : Optional.of(request.input());
         // With the hash of another salt, a buyer could later show jurors that a correct answer does not decrypt.
-        if (input.isEmpty()
-                || !secret.map(known -> known.salt().hash())
+        if (!secret.map(known -> known.salt().hash())
                         .equals(request.state().saltHash())) {
             send(number, new MarketCommand.Decline(number, Bytes.EMPTY));
             return;
@@ -192,15 +223,28 @@ public final class InferenceProvider implements AutoCloseable {
                 .within(Math.max(1, leftMillis - answerMillis / 5), reply)
                 .exceptionally(failure -> decline(number, secret, failure))
                 .thenAccept(command -> send(number, command));
-        enqueue(() -> {
-            try {
-                if (!reply.isDone()) {
-                    reply.complete(answer(request, input.get(), secret, reply::isDone));
-                }
-            } catch (RuntimeException e) {
-                reply.completeExceptionally(e);
+        // Transfers are outside the queue, so the model computes one request while others arrive and leave.
+        failWith(reply, request.payload().fetch(market.client()).thenAccept(found -> found
+                .flatMap(sealed -> secret.isPresent() ? secret.get().open(RequestSecret.Part.INPUT, sealed) : found)
+                .ifPresentOrElse(input -> enqueue(() -> compute(request, input, secret, reply)), () -> reply.complete(decline(number, secret, UNREADABLE)))));
+    }
+
+    private static void failWith(CompletableFuture<MarketCommand> reply, CompletionStage<?> step) {
+        var unused = step.whenComplete((done, failure) -> {
+            if (failure != null) {
+                reply.completeExceptionally(failure);
             }
         });
+    }
+
+    private void compute(LoggedRequest request, Bytes input, Optional<RequestSecret> secret, CompletableFuture<MarketCommand> reply) {
+        try {
+            if (!reply.isDone()) {
+                failWith(reply, answer(request, input, secret, reply::isDone).thenAccept(reply::complete));
+            }
+        } catch (RuntimeException e) {
+            reply.completeExceptionally(e);
+        }
     }
 
     /** Unless the model batches, requests wait here for their turn, and so do not block threads that the model may need. */
@@ -215,7 +259,7 @@ public final class InferenceProvider implements AutoCloseable {
                 .whenComplete((nothing, failure) -> done.complete(null));
     }
 
-    private MarketCommand answer(
+    private CompletionStage<MarketCommand> answer(
             LoggedRequest request, Bytes input, Optional<RequestSecret> secret, BooleanSupplier cancelled) {
         // A tab has one buyer, and its number is never used again.
         String buyer = Long.toString(request.state().tab());
@@ -223,9 +267,13 @@ public final class InferenceProvider implements AutoCloseable {
                 market,
                 request.state().round(),
                 model -> model.forBuyer(buyer).answer(input, request.state().units(), cancelled));
-        Bytes logged = seal(secret, RequestSecret.Part.OUTPUT, output.bytes());
-        MarketClient.requireNone(MarketRules.oversized(logged));
-        return new MarketCommand.Answer(request.number(), output.units(), logged);
+        if (cancelled.getAsBoolean()) {
+            // No entry would name the blob, so it would never be pruned.
+            throw new CancellationException("the request is already declined");
+        }
+        Bytes sealed = seal(secret, RequestSecret.Part.OUTPUT, output.bytes());
+        return MarketPayload.store(market.client(), key, address, sealed, request.state().acceptsBlob())
+                .thenApply(stored -> new MarketCommand.Answer(request.number(), output.units(), stored.inline(), stored.blob()));
     }
 
     private MarketCommand decline(long number, Optional<RequestSecret> secret, Throwable failure) {
@@ -244,6 +292,10 @@ public final class InferenceProvider implements AutoCloseable {
             reason = reason.substring(0, MAX_REASON_CHARS / 2) + "..."
                     + reason.substring(reason.length() - MAX_REASON_CHARS / 2);
         }
+        return decline(number, secret, reason);
+    }
+
+    private static MarketCommand decline(long number, Optional<RequestSecret> secret, String reason) {
         return new MarketCommand.Decline(
                 number, seal(secret, RequestSecret.Part.REASON, Bytes.of(reason.getBytes(UTF_8))));
     }

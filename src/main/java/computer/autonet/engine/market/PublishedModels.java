@@ -1,5 +1,8 @@
 package computer.autonet.engine.market;
 
+import computer.autonet.port.training.BlobSource;
+import computer.autonet.protocol.market.SoldFunction;
+import java.util.Optional;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
@@ -29,6 +32,7 @@ public final class PublishedModels implements AutoCloseable {
     private record ModelKey(ProcessId market, int round) {}
 
     private final MarketModel.Loader loader;
+    private final FunctionLoader functions;
 
     /** Answers share it, and loading or closing a model waits for them. */
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
@@ -38,7 +42,13 @@ public final class PublishedModels implements AutoCloseable {
 
     private final Object turn = new Object();
 
+    /** Runs only the models of projects. */
     public PublishedModels(MarketModel.Loader loader) {
+        this(loader, FunctionLoader.NONE);
+    }
+
+    public PublishedModels(MarketModel.Loader loader, FunctionLoader functions) {
+        this.functions = functions;
         this.loader = loader;
     }
 
@@ -82,7 +92,7 @@ public final class PublishedModels implements AutoCloseable {
                     eldest.next().close();
                     eldest.remove();
                 }
-                model = download(loader, market.client(), market.project(), round, market::await);
+                model = load(market, round);
                 open.put(key, model);
             }
             lock.readLock().lock();
@@ -90,6 +100,27 @@ public final class PublishedModels implements AutoCloseable {
         } finally {
             lock.writeLock().unlock();
         }
+    }
+
+    private MarketModel load(MarketClient market, int round) {
+        NetworkClient client = market.client();
+        Optional<SoldFunction> function = market.terms().function();
+        if (function.isEmpty()) {
+            return download(loader, client, market.project(), round, market::await);
+        }
+        if (round != SoldFunction.ROUND) {
+            throw unpublished(round);
+        }
+        byte[] description = market.await(client.getBlob(function.get().description(), FunctionLoader.MAX_DESCRIPTION_BYTES));
+        return functions.load(Bytes.of(description), files(client, market::await));
+    }
+
+    private static BlobSource files(NetworkClient client, Function<CompletionStage<byte[]>, byte[]> await) {
+        return blob -> CompletableFuture.completedFuture(await.apply(client.getBlob(blob.id(), blob.size())));
+    }
+
+    private static MarketModel.InvalidRequestException unpublished(int round) {
+        return new MarketModel.InvalidRequestException("NO_SUCH_MODEL", "round " + round + " is not published", "ask for another round");
     }
 
     /** Downloads and opens the model of a round, which the caller must close. */
@@ -109,15 +140,14 @@ public final class PublishedModels implements AutoCloseable {
             throw new MarketModel.InvalidRequestException(refusal.code(), refusal.detail(), refusal.remedy());
         }
         if (round < 1 || round > project.models().size()) {
-            throw new MarketModel.InvalidRequestException(
-                    "NO_SUCH_MODEL", "round " + round + " is not published", "ask for another round");
+            throw unpublished(round);
         }
         byte[] parameters =
                 await.apply(client.getBlob(project.models().get(round - 1), Parameters.size(Parameters.MAX_COUNT)));
         return loader.load(
                 ModelDefinition.of(project.terms().recipe()),
                 Parameters.decode(parameters),
-                blob -> CompletableFuture.completedFuture(await.apply(client.getBlob(blob.id(), blob.size()))));
+                files(client, await));
     }
 
     @Override

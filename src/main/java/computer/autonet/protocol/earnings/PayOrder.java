@@ -1,5 +1,6 @@
 package computer.autonet.protocol.earnings;
 
+import computer.autonet.protocol.challenge.ChallengeOutcome;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -41,7 +42,7 @@ public record PayOrder(Genesis genesis, ProcessId holder, Draft entry, int index
             return Optional.of(new Cause(isObjection() ? Reason.FALSE_OBJECTION : Reason.MISSED_BEACON));
         } else if (kind == MarketRules.KIND) {
             return conviction()
-                    .map(trial -> new Cause(Reason.CONVICTED, 0, Optional.of(trial)))
+                    .map(trial -> new Cause(isWithheldAnswer() ? Reason.WITHHELD_EVIDENCE : Reason.CONVICTED, 0, Optional.of(trial)))
                     .or(() -> when(isMissedRequest(), Reason.MISSED_REQUEST));
         } else if (kind == AgreementRules.KIND) {
             return when(has(AgreementEvent.Charged.class), Reason.MISSED_AUDIT);
@@ -88,7 +89,7 @@ public record PayOrder(Genesis genesis, ProcessId holder, Draft entry, int index
     /** MARKET-08: a conviction pays the buyer's refund, the challenger and the treasury, in that order. */
     private Optional<Cause> marketEarning(int position, Hash payee) {
         if (conviction().isPresent()) {
-            return position == 1 ? Optional.of(new Cause(Reason.BOUNTY, 0, conviction())) : Optional.empty();
+            return position == 1 && !isWithheldAnswer() ? Optional.of(new Cause(Reason.BOUNTY, 0, conviction())) : Optional.empty();
         }
         // MARKET-03: the rest of a tab returns from the buyer's own account, or from the market's if a program paid.
         boolean isRefund = isPaidBy(payee)
@@ -98,6 +99,10 @@ public record PayOrder(Genesis genesis, ProcessId holder, Draft entry, int index
                                 .anyMatch(tab ->
                                         tab.amount().equals(payments().get(0).amount())));
         return when(!isRefund && !isMissedRequest(), Reason.MARKET_PAY);
+    }
+
+    private boolean isWithheldAnswer() {
+        return events(MarketEvent.Adjudged.class).anyMatch(adjudged -> adjudged.verdict().outcome() == ChallengeOutcome.UNAVAILABLE);
     }
 
     private Optional<ProcessId> conviction() {

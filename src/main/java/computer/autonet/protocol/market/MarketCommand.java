@@ -1,5 +1,6 @@
 package computer.autonet.protocol.market;
 
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Bytes;
@@ -38,7 +39,7 @@ public sealed interface MarketCommand extends Command {
 
         @Override
         public Optional<Refusal> unfit(Backing value, Context context) {
-            return MarketRules.unfit(value, context).or(terms::unfit);
+            return MarketRules.unfit(value, context).or(() -> terms.unlessEnacted(context.law())).or(terms::unfit);
         }
     }
 
@@ -110,6 +111,8 @@ public sealed interface MarketCommand extends Command {
      * @param units the most that it pays for
      * @param envelope the X-Wing ciphertext for the provider
      * @param hint up to 32 bytes from which the buyer can derive the secret again
+     * @param inputBlob the encrypted input, if {@code input} is empty (MARKET-19)
+     * @param acceptsBlob whether the answer may be a blob
      */
     record Ask(
             long tab,
@@ -120,8 +123,13 @@ public sealed interface MarketCommand extends Command {
             Bytes envelope,
             Bytes hint,
             Hash saltHash,
-            Bytes input)
-            implements MarketCommand, Act {}
+            Bytes input, Optional<BlobId> inputBlob, boolean acceptsBlob)
+            implements MarketCommand, Act {
+        /** A request whose input and answer are in the log. */
+        public Ask(long tab, Hash provider, int round, Amount price, int units, Bytes envelope, Bytes hint, Hash saltHash, Bytes input) {
+            this(tab, provider, round, price, units, envelope, hint, saltHash, input, Optional.empty(), false);
+        }
+    }
 
     /**
      * MARKET-10: one unencrypted request of a program, paid by the enclosing transfer.
@@ -159,7 +167,12 @@ public sealed interface MarketCommand extends Command {
     }
 
     /** MARKET-06: the provider's output, and the units that it used. */
-    record Answer(long request, int units, Bytes output) implements MarketCommand, Act {}
+    record Answer(long request, int units, Bytes output, Optional<BlobId> outputBlob) implements MarketCommand, Act {
+        /** An answer in the log. */
+        public Answer(long request, int units, Bytes output) {
+            this(request, units, output, Optional.empty());
+        }
+    }
 
     /** The provider does not answer, which costs nobody anything. */
     record Decline(long request, Bytes reason) implements MarketCommand, Act {}

@@ -24,7 +24,7 @@ public record MarketProvider(
         Amount exposure,
         ProviderHistory history) {
     /** MARKET-04: the most that one more request may cost. */
-    Amount room() {
+    public Amount room() {
         Amount half = stake.share(1, 2);
         return status == ProviderStatus.ACTIVE && pending < offer.capacity() && open < MarketRules.MAX_OPEN
                 ? half.minus(half.min(exposure))

@@ -5,12 +5,13 @@ import computer.autonet.base.Hash;
 import java.util.Optional;
 
 /**
- * A request that is not yet settled. Its input and output are only in the log.
+ * A request that is not yet settled. Only the log has or names its input and output.
  *
  * @param units reserved until it is answered, then charged
  * @param saltHash absent if input and output are not encrypted
  * @param dueMillis its deadline, less {@link MarketState#outageMillis}
  * @param answerSlot 0 until it is answered
+ * @param acceptsBlob whether its answer may be a blob
  */
 public record MarketRequest(
         long tab,
@@ -21,16 +22,21 @@ public record MarketRequest(
         Optional<Hash> saltHash,
         long dueMillis,
         long answerSlot,
-        boolean challenged) {
+        boolean challenged, boolean acceptsBlob) {
+    /** A request whose answer must be in the log. */
+    public MarketRequest(long tab, Hash provider, int round, Amount price, int units, Optional<Hash> saltHash, long dueMillis, long answerSlot, boolean challenged) {
+        this(tab, provider, round, price, units, saltHash, dueMillis, answerSlot, challenged, false);
+    }
+
     public Amount cost() {
         return price.share(units, 1);
     }
 
     MarketRequest answered(int used, long slot) {
-        return new MarketRequest(tab, provider, round, price, used, saltHash, dueMillis, slot, false);
+        return new MarketRequest(tab, provider, round, price, used, saltHash, dueMillis, slot, false, acceptsBlob);
     }
 
     MarketRequest contested() {
-        return new MarketRequest(tab, provider, round, price, units, saltHash, dueMillis, answerSlot, true);
+        return new MarketRequest(tab, provider, round, price, units, saltHash, dueMillis, answerSlot, true, acceptsBlob);
     }
 }

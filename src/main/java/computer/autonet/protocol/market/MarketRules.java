@@ -32,6 +32,9 @@ public final class MarketRules implements Rules<MarketState, MarketCommand, Mark
     /** An input or output as it is logged; with its envelope and signature it fits in one message. */
     public static final int MAX_PAYLOAD_BYTES = 240_000;
 
+    /** An encrypted input or output in a blob. A larger one counts as one that does not decrypt (MARKET-19). */
+    public static final int MAX_BLOB_BYTES = 16 << 20;
+
     /** With {@link #MAX_CAPACITY} and {@link #MAX_TABS}: one page of the state has all providers, tabs and pending requests. */
     public static final int MAX_PROVIDERS = 50;
 
@@ -58,12 +61,18 @@ public final class MarketRules implements Rules<MarketState, MarketCommand, Mark
 
     /** Why an input or output cannot be logged. */
     public static Optional<Refusal> oversized(Bytes payload) {
-        return payload.size() <= MAX_PAYLOAD_BYTES
+        return oversized(payload, false);
+    }
+
+    /** Why an input or output cannot be sent, even as a blob if those are allowed. */
+    public static Optional<Refusal> oversized(Bytes payload, boolean blobs) {
+        int limit = blobs ? MAX_BLOB_BYTES : MAX_PAYLOAD_BYTES;
+        return payload.size() <= limit
                 ? Optional.empty()
                 : Optional.of(new Refusal(
                         Code.TOO_LARGE,
                         "the request or its answer has " + payload.size() + " bytes, and the limit is "
-                                + MAX_PAYLOAD_BYTES,
+                                + limit,
                         "split the request"));
     }
 

@@ -69,6 +69,20 @@ public record MarketState(
                 .findFirst();
     }
 
+    /** The time until which a tab can pay for a new request; 0 if none can. */
+    public long fundedUntilMillis() {
+        return tabs.values().stream()
+                .filter(tab -> !tab.closing() && (tab.open() > 0 || !tab.available().isZero()))
+                .mapToLong(tab -> tab.untilMillis() - terms.orElseThrow().lockMillis())
+                .max()
+                .orElse(0);
+    }
+
+    /** MARKET-21: the time until which the market has a funded tab or an active provider, unless its log grows. */
+    public long openUntilMillis() {
+        return ranking().isEmpty() ? fundedUntilMillis() : Long.MAX_VALUE;
+    }
+
     /** The active providers, cheapest first; at equal prices the larger stake comes first. */
     public List<Map.Entry<Hash, MarketProvider>> ranking() {
         return providers.entrySet().stream()

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.market;
 
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
@@ -15,10 +16,12 @@ import java.util.Optional;
 /**
  * The fixed terms of a market.
  *
+ * @param project {@link #NO_PROJECT} if the market sells a function
  * @param royalty the beneficiary's share of every payment, in millionths
  * @param beneficiary the account owner that gets the royalty, unless {@code chain} is present
  * @param minStake the least stake of a provider, if it is above the law's
  * @param windowMillis how long after a request's deadline its answer can be challenged
+ * @param blobPayloads whether inputs and answers may be blobs (MARKET-19)
  */
 public record MarketTerms(
         ProcessId project,
@@ -28,7 +31,10 @@ public record MarketTerms(
         Optional<ChainBeneficiary> chain,
         Amount minStake,
         long answerMillis,
-        long windowMillis) {
+        long windowMillis, Optional<SoldFunction> function, boolean blobPayloads) {
+    /** Stands for the project in the terms of a function's market. No process has this id. */
+    public static final ProcessId NO_PROJECT = new ProcessId(Kind.PROJECT, Hash.of(new byte[Hash.SIZE]));
+
     private static final long MIN_MILLIS = 1_000;
     private static final long MAX_MILLIS = Duration.ofDays(7).toMillis();
 
@@ -38,10 +44,41 @@ public record MarketTerms(
     /** Lets the trials end that kept all jurors busy. */
     private static final long RETRIAL_MILLIS = Duration.ofDays(1).toMillis();
 
+    /** A market for a project's models, with all payloads in its log. */
+    public MarketTerms(ProcessId project, ProcessId court, long royalty, Hash beneficiary, Optional<ChainBeneficiary> chain, Amount minStake, long answerMillis, long windowMillis) {
+        this(project, court, royalty, beneficiary, chain, minStake, answerMillis, windowMillis, Optional.empty(), false);
+    }
+
+    /** A market for a function, with blob payloads and without a royalty. */
+    public static MarketTerms ofFunction(SoldFunction function, ProcessId court, Hash founder, Amount minStake, long answerMillis, long windowMillis) {
+        return new MarketTerms(NO_PROJECT, court, 0, founder, Optional.empty(), minStake, answerMillis, windowMillis, Optional.of(function), true);
+    }
+
+    /** These terms, with blob payloads if the law has them. */
+    public MarketTerms withBlobsIfEnacted(Law law) {
+        return new MarketTerms(project, court, royalty, beneficiary, chain, minStake, answerMillis, windowMillis, function, RulesFeature.FUNCTION_MARKETS.isEnacted(law));
+    }
+
+    /** Empty if the market sells a function. */
+    public Optional<ProcessId> soldProject() {
+        return function.isPresent() ? Optional.empty() : Optional.of(project);
+    }
+
+    /** A refusal if these terms need later rules than a network has. */
+    public Optional<Refusal> unlessEnacted(Law law) {
+        return function.isPresent() || blobPayloads ? RulesFeature.FUNCTION_MARKETS.unlessEnacted(law) : Optional.empty();
+    }
+
     /** Why no market can have these terms. */
     public Optional<Refusal> unfit() {
         if (project.kind() != Kind.PROJECT || court.kind() != Kind.COURT) {
             return MarketRules.invalid("the terms lack a project or a court", "name both");
+        }
+        if (function.isPresent() && !project.equals(NO_PROJECT)) {
+            return MarketRules.invalid("the terms name a project and a function", "name one of them");
+        }
+        if (function.isPresent() && function.get().files().size() > SoldFunction.MAX_FILES) {
+            return MarketRules.invalid("the function has too many files", "name at most " + SoldFunction.MAX_FILES);
         }
         if (royalty < 0 || royalty >= Law.WHOLE) {
             return MarketRules.invalid("the royalty is out of range", "choose at least 0% and less than 100%");

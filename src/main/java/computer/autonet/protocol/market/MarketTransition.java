@@ -46,12 +46,12 @@ final class MarketTransition {
         return (Decision.Accepted<MarketEvent>) acts.accept();
     }
 
-    MarketTransition ask(long tab, Hash provider, int units, Optional<Hash> saltHash) {
+    MarketTransition ask(long tab, Hash provider, int units, Optional<Hash> saltHash, boolean acceptsBlob) {
         MarketOffer offer = Tables.at(state.providers(), provider).offer();
         long due = marketMillis() + state.terms().orElseThrow().answerMillis();
         return record(new MarketEvent.Asked(
                 context.slot(),
-                new MarketRequest(tab, provider, offer.round(), offer.price(), units, saltHash, due, 0, false)));
+                new MarketRequest(tab, provider, offer.round(), offer.price(), units, saltHash, due, 0, false, acceptsBlob)));
     }
 
     /** Records how a pending request ended, and tells the program that made it, if one did. */
@@ -165,17 +165,20 @@ final class MarketTransition {
         MarketTrial trial = Tables.at(state.trials(), request);
         MarketProvider provider = Tables.at(state.providers(), trial.provider());
         boolean wrong = verdict.outcome() == ChallengeOutcome.FALSE;
-        Amount refund = wrong ? trial.cost().min(provider.stake()) : Amount.ZERO;
+        boolean withheld = trial.isWithheld(verdict);
+        Amount refund = wrong || withheld ? trial.cost().min(provider.stake()) : Amount.ZERO;
         Amount slash = wrong ? provider.penalty(context.law(), Parameter.FORGERY_SLASH) : Amount.ZERO;
         Amount reward = slash.share(1, 2);
+        // MARKET-20: if the buyer bore the fees, no cheap answer would be worth a challenge, and withholding would pay.
+        Amount fees = withheld ? trial.fees().orElseThrow().min(provider.penalty(context.law(), Parameter.FORGERY_SLASH)) : Amount.ZERO;
         pay(
                 trial.provider(),
                 provider.lock(),
                 List.of(
                         new Payment(trial.buyer(), refund),
-                        new Payment(trial.challenger(), reward),
+                        new Payment(trial.challenger(), reward.plus(fees)),
                         toTreasury(slash.minus(reward))));
-        record(new MarketEvent.Adjudged(request, verdict, refund, slash));
+        record(new MarketEvent.Adjudged(request, verdict, refund.plus(fees), slash));
         if (verdict.outcome() == ChallengeOutcome.UNDECIDED) {
             trial.answer().ifPresent(answer -> reopen(request, trial, answer));
         }

@@ -1,5 +1,7 @@
 package computer.autonet.protocol.market;
 
+import computer.autonet.protocol.challenge.ChallengeOutcome;
+import computer.autonet.protocol.challenge.ChallengeVerdict;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import java.util.Optional;
@@ -8,8 +10,14 @@ import java.util.Optional;
  * A challenged answer for which the provider's stake is still liable.
  *
  * @param answer absent if the trial began before rules version 3
+ * @param fees what the challenger gets back if the answer is unavailable; absent in a market without blob payloads
  */
-public record MarketTrial(Hash provider, Hash buyer, Hash challenger, Amount cost, Optional<ContestedAnswer> answer) {
+public record MarketTrial(Hash provider, Hash buyer, Hash challenger, Amount cost, Optional<ContestedAnswer> answer, Optional<Amount> fees) {
+    /** A trial in a market without blob payloads. */
+    public MarketTrial(Hash provider, Hash buyer, Hash challenger, Amount cost, Optional<ContestedAnswer> answer) {
+        this(provider, buyer, challenger, cost, answer, Optional.empty());
+    }
+
     /** A trial that cannot be repeated. */
     public MarketTrial(Hash provider, Hash buyer, Hash challenger, Amount cost) {
         this(provider, buyer, challenger, cost, Optional.empty());
@@ -21,6 +29,11 @@ public record MarketTrial(Hash provider, Hash buyer, Hash challenger, Amount cos
     }
 
     MarketTrial with(ContestedAnswer next) {
-        return new MarketTrial(provider, buyer, challenger, cost, Optional.of(next));
+        return new MarketTrial(provider, buyer, challenger, cost, Optional.of(next), fees);
+    }
+
+    /** MARKET-20. */
+    boolean isWithheld(ChallengeVerdict verdict) {
+        return fees.isPresent() && verdict.outcome() == ChallengeOutcome.UNAVAILABLE;
     }
 }

@@ -116,6 +116,8 @@ final class MarketUpdate {
                         trial.provider(),
                         provider -> provider.counting(0, ProviderHistory.CONVICTION)
                                 .penalized(adjudged.refund().plus(adjudged.slash())));
+            } else if (trial.isWithheld(adjudged.verdict())) {
+                changeProvider(trial.provider(), provider -> provider.counting(0, ProviderHistory.MISS).penalized(adjudged.refund()));
             }
         }
     }

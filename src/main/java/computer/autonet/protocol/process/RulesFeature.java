@@ -23,6 +23,7 @@ public enum RulesFeature {
     DISTINCT_ENTRIES(3, "a check for repeated entries"),
     DRAWABLE_MEMBERS(3, "a check that a member can be drawn"),
     FEDERATIONS(3, "a federation"),
+    FUNCTION_MARKETS(5, "a market for a function or with payloads in blobs"),
     HEAD_START(4, "a head start for solvers"),
     JOINING_TIME(4, "a joining time"),
     JUDGED_IMAGES(3, "an image for language-model judges"),

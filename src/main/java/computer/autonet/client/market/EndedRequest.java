@@ -1,0 +1,58 @@
+package computer.autonet.client.market;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Bytes;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import computer.autonet.protocol.process.Event;
+import computer.autonet.base.Hash;
+import computer.autonet.protocol.market.MarketCommand;
+import computer.autonet.protocol.market.MarketEvent;
+import computer.autonet.protocol.market.MarketRequest;
+import java.util.regex.Matcher;
+import computer.autonet.client.NetworkClient;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import computer.autonet.client.RefusedException;
+import computer.autonet.protocol.market.RequestSecret;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+/** An encrypted request, and the event that answered, declined or expired it. */
+record EndedRequest(MarketRequest request, Event outcome) {
+    /** Only these codes, or a provider could pass its decline off as the market's refusal and never be avoided. */
+    private static final Pattern REASON = Pattern.compile(
+            "(INPUT_INVALID|PROMPT_INVALID|SETTINGS_INVALID|CONTEXT_EXCEEDED"
+                    + "|MODEL_UNSUPPORTED|NO_SUCH_MODEL|TOO_LARGE|TIMEOUT|UNAVAILABLE): (.*); (.*)",
+            Pattern.DOTALL);
+
+    /** Downloads and decrypts the answer, or the reason why there is none. */
+    CompletionStage<RequestOutcome> open(NetworkClient client, RequestSecret secret) {
+        if (!(outcome instanceof MarketEvent.Answered answer)) {
+            return CompletableFuture.completedFuture(new RequestOutcome.Unpaid(reason(request.provider(), secret)));
+        }
+        Amount cost = request.price().share(answer.units(), 1);
+        var challenge = new MarketCommand.ChallengeAnswer(answer.request(), answer.slot(), Bytes.of(secret.salt().toArray()), Optional.empty());
+        return MarketPayload.of(answer).fetch(client).thenApply(found -> found
+                .flatMap(sealed -> secret.open(RequestSecret.Part.OUTPUT, sealed))
+                .map(output -> new PaidAnswer(answer.request(), request.provider(), request.round(), answer.units(), cost, output))
+                .<RequestOutcome>map(paid -> new RequestOutcome.Answered(paid, challenge))
+                .orElseGet(() -> new RequestOutcome.Unreadable(cost, challenge)));
+    }
+
+    private RefusedException reason(Hash provider, RequestSecret secret) {
+        if (!(outcome instanceof MarketEvent.Declined declined)) {
+            return new RefusedException(
+                    "TIMEOUT", provider.brief() + " did not answer in time", "retry; nothing was charged");
+        }
+        Matcher parts = REASON.matcher(new String(
+                secret.open(RequestSecret.Part.REASON, declined.reason())
+                        .orElse(Bytes.EMPTY)
+                        .toArray(),
+                UTF_8));
+        return parts.matches()
+                ? new RefusedException(parts.group(1), "the provider declined: " + parts.group(2), parts.group(3))
+                : new RefusedException(
+                        "UNAVAILABLE", provider.brief() + " declined without a reason", "retry; nothing was charged");
+    }
+
+}
