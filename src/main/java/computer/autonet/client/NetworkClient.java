@@ -484,7 +484,7 @@ public final class NetworkClient {
                         .toList()));
     }
 
-    /** The markets with a funded tab or an active provider (MARKET-21). The answer may include others; that of an earlier gateway has all. */
+    /** The markets with a funded tab or a provider that is not away (MARKET-21). The answer may include others; that of an earlier gateway has all. */
     public CompletionStage<List<ProcessId>> openMarkets() {
         return ids(ListProcessesRequest.newBuilder().addKinds(MarketRules.KIND.number()).setOpenMarkets(true));
     }

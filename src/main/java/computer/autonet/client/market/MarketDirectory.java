@@ -1,5 +1,13 @@
 package computer.autonet.client.market;
 
+import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.trial.CourtTerms;
+import computer.autonet.base.Hash;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.market.MarketStakes;
+import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Changes;
 import computer.autonet.protocol.process.Code;
@@ -22,6 +30,10 @@ public final class MarketDirectory {
     /** By how much the times and the minimum stake of a market may exceed those that a buyer would choose. */
     private static final int TOLERANCE = 2;
 
+    /** Leaves time for a piece that waits behind another on a slow machine. */
+    private static final long ANSWER_MILLIS = 180_000;
+
+    private static final long WINDOW_MILLIS = 600_000;
     private static final int MAX_FOREIGN = 4_096;
 
     /** A market with its state when it was last read. */
@@ -50,6 +62,28 @@ public final class MarketDirectory {
     public List<Listed> funded(Set<ProcessId> except) {
         long now = refresh(except);
         return open.values().stream().filter(listed -> !except.contains(listed.market().id()) && listed.state().fundedUntilMillis() > now).toList();
+    }
+
+    /**
+     * The terms with which a buyer creates a market for a function.
+     *
+     * @throws RefusedException before rules version 5, or if the court is missing or takes no challenges
+     */
+    public MarketTerms defaultTerms(SoldFunction function, Hash founder) {
+        Law law = MarketClient.await(client, client.law());
+        MarketClient.requireNone(RulesFeature.FUNCTION_MARKETS.unlessEnacted(law));
+        CourtTerms jury = MarketClient.await(client, client.state(court, CourtState.Founded.class))
+                .orElseThrow(() -> new RefusedException(Code.NO_SUCH_PROCESS.name(), "there is no " + court, "see court list"))
+                .terms();
+        if (jury.models() > 0) {
+            throw new RefusedException("COURT_UNFIT", "language models judge at " + court.brief(), "choose a court created without --models");
+        }
+        return MarketTerms.ofFunction(function, court, founder, MarketStakes.deterrent(jury, law), ANSWER_MILLIS, WINDOW_MILLIS);
+    }
+
+    /** The first {@linkplain #matching matching} market, or else a new one. */
+    public MarketClient findOrCreate(SigningKey founder, MarketTerms wanted) {
+        return matching(wanted).stream().findFirst().map(Listed::market).orElseGet(() -> MarketClient.create(client, founder, wanted));
     }
 
     /** The open markets that a buyer can use instead of creating one with these terms; those with most active providers first. */

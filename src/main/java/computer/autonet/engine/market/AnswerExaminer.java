@@ -73,6 +73,7 @@ public record AnswerExaminer(NetworkClient client, PublishedModels models, Durat
         }
         long end = client.timer().millis() + limit.toMillis();
         try {
+            PublishedModels.requireKnownFormat(request.state(), input.get());
             MarketModel.Output expected = models.answer(
                     market,
                     request.state().round(),

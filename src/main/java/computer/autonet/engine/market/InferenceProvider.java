@@ -261,6 +261,7 @@ public final class InferenceProvider implements AutoCloseable {
 
     private CompletionStage<MarketCommand> answer(
             LoggedRequest request, Bytes input, Optional<RequestSecret> secret, BooleanSupplier cancelled) {
+        PublishedModels.requireKnownFormat(request.state(), input);
         // A tab has one buyer, and its number is never used again.
         String buyer = Long.toString(request.state().tab());
         MarketModel.Output output = models.use(

@@ -1,5 +1,8 @@
 package computer.autonet.engine.market;
 
+import computer.autonet.port.market.MarketFunction;
+import computer.autonet.protocol.market.MarketRequest;
+import computer.autonet.port.market.Pieces;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.protocol.market.SoldFunction;
 import java.util.Optional;
@@ -32,7 +35,6 @@ public final class PublishedModels implements AutoCloseable {
     private record ModelKey(ProcessId market, int round) {}
 
     private final MarketModel.Loader loader;
-    private final FunctionLoader functions;
 
     /** Answers share it, and loading or closing a model waits for them. */
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
@@ -42,13 +44,7 @@ public final class PublishedModels implements AutoCloseable {
 
     private final Object turn = new Object();
 
-    /** Runs only the models of projects. */
     public PublishedModels(MarketModel.Loader loader) {
-        this(loader, FunctionLoader.NONE);
-    }
-
-    public PublishedModels(MarketModel.Loader loader, FunctionLoader functions) {
-        this.functions = functions;
         this.loader = loader;
     }
 
@@ -56,6 +52,13 @@ public final class PublishedModels implements AutoCloseable {
     public MarketModel.Output answer(
             MarketClient market, int round, Bytes request, int maxUnits, BooleanSupplier cancelled) {
         return use(market, round, model -> model.answer(request, maxUnits, cancelled));
+    }
+
+    /** MARKET-19: providers and jurors of release 0.4 find a piece invalid, so it stays invalid in every request that they can read. */
+    static void requireKnownFormat(MarketRequest request, Bytes input) {
+        if (!request.acceptsBlob() && Pieces.isPiece(input)) {
+            throw new MarketModel.InvalidRequestException("INPUT_INVALID", "a piece needs a request with blob payloads", "send JSON");
+        }
     }
 
     /** Loads a model if necessary, and keeps it open during {@code action}. */
@@ -111,12 +114,13 @@ public final class PublishedModels implements AutoCloseable {
         if (round != SoldFunction.ROUND) {
             throw unpublished(round);
         }
-        byte[] description = market.await(client.getBlob(function.get().description(), FunctionLoader.MAX_DESCRIPTION_BYTES));
-        return functions.load(Bytes.of(description), files(client, market::await));
+        byte[] description = market.await(client.getBlob(function.get().description(), MarketFunction.MAX_BYTES));
+        return FunctionLoader.load(MarketFunction.parse(description), loader, files(client, market::await), client);
     }
 
     private static BlobSource files(NetworkClient client, Function<CompletionStage<byte[]>, byte[]> await) {
-        return blob -> CompletableFuture.completedFuture(await.apply(client.getBlob(blob.id(), blob.size())));
+        BlobSource network = blob -> CompletableFuture.completedFuture(await.apply(client.getBlob(blob.id(), blob.size())));
+        return network.cached();
     }
 
     private static MarketModel.InvalidRequestException unpublished(int round) {

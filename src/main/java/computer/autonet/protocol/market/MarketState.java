@@ -78,9 +78,9 @@ public record MarketState(
                 .orElse(0);
     }
 
-    /** MARKET-21: the time until which the market has a funded tab or an active provider, unless its log grows. */
+    /** MARKET-21: the time until which the market has a funded tab or a provider that is not away, unless its log grows. */
     public long openUntilMillis() {
-        return ranking().isEmpty() ? fundedUntilMillis() : Long.MAX_VALUE;
+        return providers.values().stream().allMatch(provider -> provider.status() == ProviderStatus.AWAY) ? fundedUntilMillis() : Long.MAX_VALUE;
     }
 
     /** The active providers, cheapest first; at equal prices the larger stake comes first. */

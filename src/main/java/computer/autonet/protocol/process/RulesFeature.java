@@ -31,6 +31,7 @@ public enum RulesFeature {
     MARKETS(2, "a market"),
     MODEL_MANIFESTS(2, "this model", Wording.MODEL),
     MODEL_REVIEWS(3, "a review of a model"),
+    NETWORK_COURT(5, "the network's own court"),
     OWNER_DATA(2, "owner-supplied data", Wording.SINGULAR_TERM),
     PROPOSAL_REVIEWS(2, "a review by language models"),
     REVOKED_AGENTS(4, "a link from a voting agent to its Auto ID"),
