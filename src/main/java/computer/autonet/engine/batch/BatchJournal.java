@@ -1,0 +1,254 @@
+package computer.autonet.engine.batch;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.CodedException;
+import computer.autonet.base.Hash;
+import computer.autonet.client.market.PaidAnswer;
+import computer.autonet.support.UserError;
+import java.io.IOException;
+import java.math.BigInteger;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Records on disk what a job has asked, bought and checked (BATCH-07). Results stay on disk. Thread-safe. */
+public final class BatchJournal implements AutoCloseable {
+    private enum Entry {
+        SENT,
+        UNPAID,
+        BOUGHT,
+        INVALID,
+        CHECKED,
+        BANNED,
+        TAB
+    }
+
+    /**
+     * A request that may have reached the market.
+     *
+     * @param slot a slot of the market's log that is not after the request
+     * @param share the probability, in millionths, with which it was {@code sampled} for a check
+     */
+    public record Sent(Hash saltHash, Hash provider, RowRange rows, long slot, long share, boolean sampled) {}
+
+    /** A paid answer. With {@code hasErrors}, one of its rows has an error for a result. */
+    public record Bought(Sent sent, long request, int units, Amount cost, Hash answer, boolean hasErrors, long position) {}
+
+    /** The tab of the latest run, and whether that run ended for lack of money. */
+    public record Tab(long number, boolean spent) {}
+
+    private final Path path;
+    private final Map<Hash, Sent> unresolved = new LinkedHashMap<>();
+    private final List<Bought> bought = new ArrayList<>();
+    private final NavigableMap<Long, Long> invalidRows = new TreeMap<>();
+    private final Set<Long> checked = new HashSet<>();
+    private final Set<Hash> banned = new HashSet<>();
+    private final JournalFile file;
+    private Optional<Tab> tab = Optional.empty();
+    private Amount cost = Amount.ZERO;
+
+    /** Opens or creates the file, which no other process may use. */
+    public BatchJournal(Path path) throws IOException {
+        this.path = path;
+        file = new JournalFile(path, this::apply);
+    }
+
+    private void apply(ByteBuffer in, long position) {
+        switch (Entry.valueOf(RecordBytes.text(in))) {
+            case SENT -> {
+                var sent = new Sent(RecordBytes.hash(in), RecordBytes.hash(in), new RowRange(in.getLong(), in.getLong()), in.getLong(), in.getLong(), in.getLong() != 0);
+                unresolved.put(sent.saltHash, sent);
+            }
+            case UNPAID -> unresolved.remove(RecordBytes.hash(in));
+            case BOUGHT -> {
+                var head = ByteBuffer.wrap(RecordBytes.bytes(in));
+                var piece = new Bought(
+                        Objects.requireNonNull(unresolved.remove(RecordBytes.hash(head))),
+                        head.getLong(),
+                        (int) head.getLong(),
+                        new Amount(new BigInteger(RecordBytes.text(head))),
+                        RecordBytes.hash(head),
+                        head.getLong() != 0,
+                        position);
+                bought.add(piece);
+                cost = cost.plus(piece.cost);
+            }
+            case INVALID -> invalidRows.put(ByteBuffer.wrap(RecordBytes.bytes(in)).getLong(), position);
+            case CHECKED -> checked.add(in.getLong());
+            case BANNED -> banned.add(RecordBytes.hash(in));
+            case TAB -> tab = Optional.of(new Tab(in.getLong(), in.getLong() != 0));
+        }
+    }
+
+    private static RecordBytes entry(Entry type) {
+        return new RecordBytes().put(type.name());
+    }
+
+    private synchronized void append(RecordBytes entry) {
+        byte[] record = entry.toArray();
+        try {
+            apply(ByteBuffer.wrap(record), file.append(record));
+        } catch (IOException e) {
+            throw RecordBytes.failure(path, e);
+        }
+    }
+
+    void addSent(Sent sent) {
+        append(entry(Entry.SENT).put(sent.saltHash.bytes()).put(sent.provider.bytes()).put(sent.rows.from()).put(sent.rows.to()).put(sent.slot).put(sent.share).put(sent.sampled ? 1 : 0));
+    }
+
+    void addUnpaid(Hash saltHash) {
+        append(entry(Entry.UNPAID).put(saltHash.bytes()));
+    }
+
+    synchronized Bought addBought(Hash saltHash, PaidAnswer answer, List<Bytes> results, boolean hasErrors) {
+        var head = new RecordBytes()
+                .put(saltHash.bytes())
+                .put(answer.request())
+                .put(answer.units())
+                .put(answer.cost().units().toString())
+                .put(Hash.digest(answer.output().toArray()).bytes())
+                .put(hasErrors ? 1 : 0);
+        RecordBytes entry = entry(Entry.BOUGHT).put(Bytes.of(head.toArray()));
+        results.forEach(entry::put);
+        append(entry);
+        return bought.get(bought.size() - 1);
+    }
+
+    /** Records a row that a provider declined, and that this machine finds invalid too. */
+    void addInvalid(long row, CodedException error) {
+        append(entry(Entry.INVALID).put(Bytes.of(new RecordBytes().put(row).toArray())).put(error.code()).put(error.problem()).put(error.remedy()));
+    }
+
+    void addChecked(long request) {
+        append(entry(Entry.CHECKED).put(request));
+    }
+
+    void addBanned(Hash provider) {
+        append(entry(Entry.BANNED).put(provider.bytes()));
+    }
+
+    public void setTab(Tab latest) {
+        append(entry(Entry.TAB).put(latest.number).put(latest.spent ? 1 : 0));
+    }
+
+    public synchronized Optional<Tab> tab() {
+        return tab;
+    }
+
+    /** The requests whose outcome is not recorded. */
+    public synchronized List<Sent> unresolved() {
+        return List.copyOf(unresolved.values());
+    }
+
+    /** Every paid answer, including the discarded ones. */
+    public synchronized List<Bought> bought() {
+        return List.copyOf(bought);
+    }
+
+    /** The answers of the providers that are not banned. */
+    public synchronized List<Bought> kept() {
+        return bought.stream().filter(piece -> !banned.contains(piece.sent.provider)).toList();
+    }
+
+    public synchronized boolean isChecked(Bought piece) {
+        return checked.contains(piece.request);
+    }
+
+    public synchronized Set<Hash> banned() {
+        return Set.copyOf(banned);
+    }
+
+    public synchronized Amount cost() {
+        return cost;
+    }
+
+    /** Whether a later run could use anything in it. */
+    public boolean hasPurchases() {
+        return !kept().isEmpty() || !unresolved().isEmpty();
+    }
+
+    /** The rows that have a result; the ranges may overlap. */
+    synchronized List<RowRange> ranges() {
+        return Stream.concat(kept().stream().map(piece -> piece.sent.rows), invalidRows.keySet().stream().map(row -> new RowRange(row, row + 1))).toList();
+    }
+
+    private RowRanges covered() {
+        var covered = new RowRanges();
+        ranges().forEach(covered::add);
+        return covered;
+    }
+
+    /** The number of rows that have a result. */
+    public long rows() {
+        return covered().size();
+    }
+
+    /** The results up to the first row that has none. */
+    public Iterator<RowResult> results(PieceFormat format) {
+        RowRanges covered = covered();
+        long count = covered.size() > 0 && covered.first().from() == 0 ? covered.first().to() : 0;
+        Iterator<Bought> pieces = kept().stream().sorted(Comparator.comparingLong(piece -> piece.sent.rows.from())).iterator();
+        return new ChunkIterator<>(new RowRange(0, count), rest -> {
+            Optional<CodedException> error = invalid(rest.from());
+            if (error.isPresent()) {
+                return List.of(new RowResult(Bytes.EMPTY, error));
+            }
+            Bought piece = pieces.next();
+            while (piece.sent.rows.to() <= rest.from()) {
+                piece = pieces.next();
+            }
+            List<RowResult> results = results(piece, format);
+            return results.subList((int) (rest.from() - piece.sent.rows.from()), results.size());
+        });
+    }
+
+    List<RowResult> results(Bought piece, PieceFormat format) {
+        ByteBuffer in = body(piece.position);
+        List<RowResult> results = new ArrayList<>();
+        while (in.hasRemaining()) {
+            Bytes output = Bytes.of(RecordBytes.bytes(in));
+            results.add(new RowResult(output, piece.hasErrors ? format.failure(output) : Optional.empty()));
+        }
+        return results;
+    }
+
+    synchronized Optional<RowFailedException> firstInvalid() {
+        return invalidRows.keySet().stream().findFirst().map(row -> new RowFailedException(row, invalid(row).orElseThrow()));
+    }
+
+    private synchronized Optional<CodedException> invalid(long row) {
+        return Optional.ofNullable(invalidRows.get(row)).map(this::body).map(in -> new UserError(RecordBytes.text(in), RecordBytes.text(in), RecordBytes.text(in)));
+    }
+
+    /** What follows an entry's type and head. */
+    private synchronized ByteBuffer body(long position) {
+        try {
+            ByteBuffer in = file.read(position).orElseThrow(() -> new IOException("the journal is damaged"));
+            RecordBytes.bytes(in);
+            RecordBytes.bytes(in);
+            return in;
+        } catch (IOException e) {
+            throw RecordBytes.failure(path, e);
+        }
+    }
+
+    /** No request can be sent afterwards, because it cannot be recorded. */
+    @Override
+    public synchronized void close() throws IOException {
+        file.close();
+    }
+}

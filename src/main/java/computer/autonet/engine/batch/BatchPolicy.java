@@ -1,0 +1,25 @@
+package computer.autonet.engine.batch;
+
+import computer.autonet.base.Amount;
+import computer.autonet.protocol.law.Law;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The buyer's limits for one run of a job.
+ *
+ * @param check the share of pieces to recompute, in millionths; if empty, the default
+ * @param pieceMillis the intended time of a piece, of which all other waits are multiples
+ */
+public record BatchPolicy(Amount budget, Optional<Amount> maxPrice, OptionalLong check, boolean keepGoing, long pieceMillis) {
+    public static final long DEFAULT_CHECK = Law.WHOLE / 20;
+
+    public long share() {
+        return check.orElse(DEFAULT_CHECK);
+    }
+
+    /** BATCH-02: without a limit, a provider must ask less than twice the lowest price. */
+    public boolean accepts(Amount price, Amount lowest) {
+        return maxPrice.map(limit -> limit.covers(price)).orElseGet(() -> !price.covers(lowest.plus(lowest)));
+    }
+}

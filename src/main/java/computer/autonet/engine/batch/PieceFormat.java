@@ -1,0 +1,30 @@
+package computer.autonet.engine.batch;
+
+import computer.autonet.base.Bytes;
+import computer.autonet.base.CodedException;
+import java.util.List;
+import java.util.Optional;
+
+/** Packs rows into one request, called a piece, and unpacks its answer. A row's result must not depend on its piece. Thread-safe. */
+public interface PieceFormat {
+    /**
+     * The sizes of pieces.
+     *
+     * @param firstRows of a provider's first piece, which measures its speed and is always checked
+     * @param batchRows how many rows a provider needs at once for its full speed
+     * @param maxBytes of the inputs, and of their results
+     */
+    record Sizes(int firstRows, int batchRows, int maxRows, int maxUnits, int maxBytes) {}
+
+    Sizes sizes();
+
+    Bytes request(List<Bytes> inputs);
+
+    /** One result for each row; empty if the answer is malformed. */
+    Optional<List<Bytes>> results(Bytes answer, int rows);
+
+    /** The error that one of the {@link #results} stands for, if any. */
+    default Optional<CodedException> failure(Bytes result) {
+        return Optional.empty();
+    }
+}

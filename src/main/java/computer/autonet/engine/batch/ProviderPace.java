@@ -1,0 +1,63 @@
+package computer.autonet.engine.batch;
+
+/** The speed and the recent failures of one provider in one job. */
+final class ProviderPace {
+    private static final double DECAY = 0.6;
+    private static final int MAX_FAILURES = 3;
+
+    /** In piece times: ten minutes by default, as in MARKET-11. */
+    private static final int SUSPENSION = 60;
+
+    private double units;
+    private double millis;
+    private long lastAnswerMillis = Long.MIN_VALUE;
+    private long rowLimit = Integer.MAX_VALUE;
+    private int failures;
+    private long restMillis = Long.MIN_VALUE;
+
+    boolean isMeasured() {
+        return units > 0;
+    }
+
+    /** Units per millisecond. */
+    double rate() {
+        return units / Math.max(1, millis);
+    }
+
+    long rowLimit() {
+        return rowLimit;
+    }
+
+    /** When the provider could begin with a piece, which may have waited behind another. */
+    long begun(long askedMillis) {
+        return Math.max(askedMillis, lastAnswerMillis);
+    }
+
+    void answered(long pieceUnits, long askedMillis, long now) {
+        units = units * DECAY + pieceUnits;
+        millis = millis * DECAY + (now - begun(askedMillis));
+        lastAnswerMillis = now;
+        failures = 0;
+        limitRows(rowLimit + 1 + rowLimit / 8);
+    }
+
+    void limitRows(long rows) {
+        rowLimit = Math.min(Integer.MAX_VALUE, rows);
+    }
+
+    /** Pieces that fail together count once. */
+    void failed(long now, long pieceMillis) {
+        if (!isResting(now)) {
+            failures++;
+            restMillis = now + (failures < MAX_FAILURES ? failures * pieceMillis / 10 : SUSPENSION * pieceMillis);
+        }
+    }
+
+    boolean isResting(long now) {
+        return now < restMillis;
+    }
+
+    boolean isSuspended(long now) {
+        return failures >= MAX_FAILURES && isResting(now);
+    }
+}

@@ -1,0 +1,12 @@
+package computer.autonet.engine.batch;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
+
+/**
+ * An active provider's terms at one moment.
+ *
+ * @param room the cost of further requests that its stake covers now
+ * @param maxRoom the same once all its answers are settled
+ */
+public record ProviderQuote(Hash provider, Amount price, int capacity, Amount room, Amount maxRoom, boolean convicted) {}

@@ -1,0 +1,181 @@
+package computer.autonet.engine.batch;
+
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.port.file.PrivateFolder;
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A job's rows in private temporary files, because they may exceed the heap. Thread-safe. */
+public final class RowSpool implements RowSizes, Iterable<BatchRow>, AutoCloseable {
+    /** Allows for the separator or the length that a format adds to a row. */
+    private static final int FRAME_BYTES = 8;
+
+    private static final int TOTALS_BYTES = 4 * Long.BYTES;
+    private static final int READ_ROWS = 256;
+    private static final int READ_BYTES = 1 << 20;
+
+    /** Sums over all earlier rows. */
+    private record Totals(long stored, long units, long inputBytes, long answerBytes) {
+        static final Totals ZERO = new Totals(0, 0, 0, 0);
+    }
+
+    /** Uses no channel, which the interrupt of one reader would close for all. */
+    private static final class AppendedFile implements Closeable {
+        private final OutputStream out;
+        private final RandomAccessFile in;
+
+        AppendedFile(Path path) throws IOException {
+            out = new BufferedOutputStream(new FileOutputStream(path.toFile()), 1 << 16);
+            in = new RandomAccessFile(path.toFile(), "r");
+        }
+
+        @Override
+        public void close() throws IOException {
+            try (in) {
+                out.close();
+            }
+        }
+    }
+
+    private final PrivateFolder folder;
+    private final AppendedFile data;
+    private final AppendedFile index;
+    private final MessageDigest inputs = Hash.sha256();
+    private Totals totals = Totals.ZERO;
+    private long count;
+    private @Nullable Hash digest;
+
+    public RowSpool() {
+        try {
+            folder = PrivateFolder.temporary();
+            data = new AppendedFile(folder.path().resolve("rows"));
+            index = new AppendedFile(folder.path().resolve("index"));
+        } catch (IOException e) {
+            throw RecordBytes.failure(Path.of(System.getProperty("java.io.tmpdir")), e);
+        }
+    }
+
+    public synchronized void add(BatchRow row) {
+        var fields = new RecordBytes().put(row.input());
+        inputs.update(fields.toArray());
+        byte[] stored = fields.put(row.maxUnits()).put(row.answerBytes()).put(row.context()).toArray();
+        totals = new Totals(
+                totals.stored + stored.length,
+                totals.units + row.maxUnits(),
+                totals.inputBytes + row.input().size() + FRAME_BYTES,
+                totals.answerBytes + row.answerBytes() + FRAME_BYTES);
+        try {
+            data.out.write(stored);
+            index.out.write(new RecordBytes().put(totals.stored).put(totals.units).put(totals.inputBytes).put(totals.answerBytes).toArray());
+        } catch (IOException e) {
+            throw RecordBytes.failure(folder.path(), e);
+        }
+        count++;
+    }
+
+    /** Identifies the inputs. Call it after the last {@link #add}. */
+    public synchronized Hash digest() {
+        if (digest == null) {
+            digest = Hash.of(inputs.digest());
+        }
+        return digest;
+    }
+
+    @Override
+    public synchronized long count() {
+        return count;
+    }
+
+    public synchronized long inputBytes() {
+        return totals.inputBytes;
+    }
+
+    @Override
+    public long units(RowRange range) {
+        return before(range.to()).units - before(range.from()).units;
+    }
+
+    @Override
+    public long bytes(RowRange range) {
+        Totals start = before(range.from());
+        Totals end = before(range.to());
+        return Math.max(end.inputBytes - start.inputBytes, end.answerBytes - start.answerBytes);
+    }
+
+    public List<BatchRow> read(RowRange range) {
+        ByteBuffer stored = load(data, before(range.from()).stored, storedBytes(range));
+        List<BatchRow> rows = new ArrayList<>();
+        while (stored.hasRemaining()) {
+            rows.add(new BatchRow(
+                    Bytes.of(RecordBytes.bytes(stored)), (int) stored.getLong(), (int) stored.getLong(), Bytes.of(RecordBytes.bytes(stored))));
+        }
+        return rows;
+    }
+
+    /** The request for some rows. */
+    Bytes request(RowRange range, PieceFormat format) {
+        List<Bytes> found = new ArrayList<>();
+        iterator(range).forEachRemaining(row -> found.add(row.input()));
+        return format.request(found);
+    }
+
+    @Override
+    public Iterator<BatchRow> iterator() {
+        return iterator(all());
+    }
+
+    private Iterator<BatchRow> iterator(RowRange range) {
+        return new ChunkIterator<>(range, rest -> {
+            RowRange chunk = rest.first(READ_ROWS);
+            while (chunk.size() > 1 && storedBytes(chunk) > READ_BYTES) {
+                chunk = chunk.first(chunk.size() / 2);
+            }
+            return read(chunk);
+        });
+    }
+
+    private long storedBytes(RowRange range) {
+        return before(range.to()).stored - before(range.from()).stored;
+    }
+
+    private Totals before(long row) {
+        if (row == 0) {
+            return Totals.ZERO;
+        }
+        ByteBuffer entry = load(index, (row - 1) * TOTALS_BYTES, TOTALS_BYTES);
+        return new Totals(entry.getLong(), entry.getLong(), entry.getLong(), entry.getLong());
+    }
+
+    private synchronized ByteBuffer load(AppendedFile file, long position, long size) {
+        byte[] bytes = new byte[Math.toIntExact(size)];
+        try {
+            file.out.flush();
+            file.in.seek(position);
+            file.in.readFully(bytes);
+        } catch (IOException e) {
+            throw RecordBytes.failure(folder.path(), e);
+        }
+        return ByteBuffer.wrap(bytes);
+    }
+
+    @Override
+    public synchronized void close() {
+        try (folder; data) {
+            index.close();
+        } catch (IOException e) {
+            throw RecordBytes.failure(folder.path(), e);
+        }
+    }
+}
