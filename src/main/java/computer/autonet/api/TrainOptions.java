@@ -157,6 +157,11 @@ public final class TrainOptions {
         return with(TrainOption.SPLIT_TIME, value);
     }
 
+    /** Afterwards trains again on this machine with the validation rows included, and saves that model. The scores stay the held-out ones. */
+    public TrainOptions refit(boolean value) {
+        return with(TrainOption.REFIT, value);
+    }
+
     /** The column that says how much each row counts. */
     public TrainOptions weight(String column) {
         return with(TrainOption.WEIGHT, column);

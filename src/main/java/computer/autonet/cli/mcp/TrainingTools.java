@@ -22,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -47,6 +48,7 @@ record TrainingTools(AgentRoot root, AgentTrainings trainings, Optional<AgentCon
                     Stream.of(
                             integer("rounds", 1, ProjectTerms.MAX_ROUNDS, "Default: until the model stops improving."),
                             integer("solvers", 1, Integer.MAX_VALUE, "Workers that train in each round."),
+                            ToolParameter.of("refit", "Afterwards also learn the validation rows. Not with budget.", Map.of("type", "boolean")),
                             integer("seed", 0, Integer.MAX_VALUE, "Seeds the weights and the split.")))
             .toList();
 

@@ -83,6 +83,7 @@ final class FlagBinding {
         set("--learning-rate", recipe.learningRate, TrainOptions::learningRate);
         set("--samples", recipe.samples, TrainOptions::samples);
         set("--search", recipe.trials, TrainOptions::search);
+        set("--refit", recipe.refit, TrainOptions::refit);
         set("--class-weight", word(recipe.classWeight), TrainOptions::classWeight);
         set("--no-forced-errors", !recipe.safeguards.forcedErrors(), TrainOptions::noForcedErrors);
         set("--aggregation", word(recipe.safeguards.aggregation()), TrainOptions::aggregation);

@@ -68,6 +68,12 @@ final class RecipeFlags {
     int trials = 1;
 
     @Option(
+            names = "--refit",
+            description =
+                    "Afterwards train again on this machine with the validation rows included, and save that model. The scores stay those of the first model.")
+    boolean refit;
+
+    @Option(
             names = "--class-weight",
             paramLabel = "MODE",
             description =

@@ -9,7 +9,7 @@ final class WeightFlags {
             names = "--weight",
             paramLabel = "COLUMN",
             description =
-                    "The column that says how much each row counts in training and validation; 0 leaves a row out. It is not learned from.")
+                    "The column that says how much each row counts in training and in the scores; 0 leaves a row out. It is not learned from.")
     @Nullable
     String column;
 }

@@ -6,6 +6,7 @@ import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.support.UserError;
+import java.util.Arrays;
 import java.util.function.UnaryOperator;
 
 /** The values of {@code --class-weight}. */
@@ -13,21 +14,29 @@ public enum ClassWeighting {
     BALANCED,
     NONE;
 
-    /** Replaces a classifier's weights by those for this data. Balancing reads every shard once. */
-    public UnaryOperator<SavedModel> forData(ImportedData data) {
-        ClassWeights weights = this == BALANCED ? ClassWeights.balanced(countClasses(data)) : ClassWeights.UNIFORM;
+    /** Weighted class sizes are scaled to this total, so that rounding them changes no ratio noticeably. */
+    private static final double WEIGHTED_TOTAL = 1e8;
+
+    /**
+     * Replaces a classifier's weights by those for this data. Balancing reads every shard once.
+     *
+     * @param byRowWeight whether a class's size is the total weight of its rows, and not their number
+     */
+    public UnaryOperator<SavedModel> forData(ImportedData data, boolean byRowWeight) {
+        ClassWeights weights = this == BALANCED ? ClassWeights.balanced(classSizes(data, byRowWeight)) : ClassWeights.UNIFORM;
         return model -> new SavedModel(
                 weights.applyTo(model.manifest()), model.frozen(), model.preprocessing(), model.parameters());
     }
 
-    private static long[] countClasses(ImportedData data) {
-        long[] counts = new long[requireClasses(data.validation().schema())];
+    private static long[] classSizes(ImportedData data, boolean byRowWeight) {
+        double[] sizes = new double[requireClasses(data.validation().schema())];
         for (EncodedExamples shard : data.shards()) {
             for (int i = 0; i < shard.count(); i++) {
-                counts[shard.label(i)]++;
+                sizes[shard.label(i)] += byRowWeight ? shard.weight(i) : 1;
             }
         }
-        return counts;
+        double scale = byRowWeight ? WEIGHTED_TOTAL / Arrays.stream(sizes).reduce(0, Double::sum) : 1;
+        return Arrays.stream(sizes).mapToLong(size -> (long) Math.ceil(size * scale)).toArray();
     }
 
     /** The number of classes; refuses the option for any other target. */

@@ -1,13 +1,16 @@
 package computer.autonet.service.train;
 
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.ml.data.dataset.ScoreCaveat;
 import computer.autonet.ml.selection.ClassWeighting;
 import computer.autonet.ml.selection.ModelSelection;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.terminal.Report;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -31,22 +34,40 @@ record DataPreparation(
         ImportedData data = chooser.growsTrees()
                 ? importer.splitShared(analysis, test, planner.seed())
                 : importer.split(analysis, test, planner.seed(), planner.solvers(), planner.minRoundsPerPass());
-        String split = String.format(
-                Locale.ROOT,
-                "split      %,d examples for training in %s, %,d for validation%s",
-                data.trainingCount(),
-                Report.count(data.shards().size(), "shard"),
-                data.validation().count(),
-                data.test().isEmpty() ? "" : String.format(Locale.ROOT, ", %,d for testing", data.testCount()));
+        TrainSettings settings = planner.settings();
+        Optional<ImportedData> all = settings.find(TrainOption.REFIT).map(given -> importer.unsplit(
+                analysis, planner.seed(), planner.solvers(), planner.minRoundsPerPass(), chooser.growsTrees()));
+        String split = describe(data, all);
         listener.relay(split);
+        if (settings.has(TrainOption.SPLIT_TIME) && all.isEmpty()) {
+            importer.note("note: the saved model does not learn the latest rows; add --refit for a model of all rows");
+        }
+        List<ScoreCaveat> caveats = new ArrayList<>(data.caveats());
+        settings.find(TrainOption.FROM)
+                .flatMap(folder -> EarlierTraining.of(folder).check(importer, path, data))
+                .ifPresent(caveats::add);
         listener.status("building the model");
         DataAnalysis fitted = analysis.fittedOn(data);
         SavedModel created = chooser.create(fitted, data.shards().get(0), data.trainingCount());
-        UnaryOperator<SavedModel> weighting = planner.weighting(created, data);
+        ReaderRevision revision = importer.options().revision();
+        UnaryOperator<SavedModel> weighting = planner.weighting(created, data, revision);
+        Optional<Refit> refit = all.map(rows -> new Refit(
+                rows, analysis.fittedOn(rows).files(), planner.weighting(created, rows, revision), data.trainingCount()));
         List<String> description = Stream.concat(analysis.summary().cardLines().stream(), Stream.of(split))
                 .toList();
         return new DataPreparation(
-                new TrainingInputs(weighting.apply(created), data, description), chooser, fitted, weighting);
+                new TrainingInputs(weighting.apply(created), data, description, refit, caveats), chooser, fitted, weighting);
+    }
+
+    private static String describe(ImportedData data, Optional<ImportedData> all) {
+        return String.format(
+                Locale.ROOT,
+                "split      %,d examples for training in %s, %,d for validation%s%s",
+                data.trainingCount(),
+                Report.count(data.shards().size(), "shard"),
+                data.validation().count(),
+                data.test().isEmpty() ? "" : String.format(Locale.ROOT, ", %,d for testing", data.testCount()),
+                all.map(rows -> String.format(Locale.ROOT, "; after scoring, refitted on %,d", rows.trainingCount())).orElse(""));
     }
 
     /** The other initial models that a search may try. */

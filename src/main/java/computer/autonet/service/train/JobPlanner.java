@@ -1,6 +1,7 @@
 package computer.autonet.service.train;
 
 import computer.autonet.engine.work.training.OpenedTrace;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.model.ClassWeights;
 import computer.autonet.ml.selection.ClassWeighting;
@@ -55,12 +56,13 @@ record JobPlanner(TrainSettings settings) {
     }
 
     /** Applies {@code --weight} and {@code --class-weight} to initial models. Without the latter, a balanced model from {@code --from} is balanced for the new data. */
-    UnaryOperator<SavedModel> weighting(SavedModel initial, ImportedData data) {
+    UnaryOperator<SavedModel> weighting(SavedModel initial, ImportedData data, ReaderRevision revision) {
+        boolean weighted = settings.has(TrainOption.WEIGHT) && data.hasWeights();
         ClassWeighting inherited =
                 ClassWeights.of(initial.manifest()).isBalanced() ? ClassWeighting.BALANCED : ClassWeighting.NONE;
         UnaryOperator<SavedModel> byClass =
-                settings.find(TrainOption.CLASS_WEIGHT).orElse(inherited).forData(data);
-        return settings.has(TrainOption.WEIGHT) && data.hasWeights()
+                settings.find(TrainOption.CLASS_WEIGHT).orElse(inherited).forData(data, weighted && revision.isAtLeast(ReaderRevision.FOURTH));
+        return weighted
                 ? model -> withRowWeights(byClass.apply(model))
                 : byClass;
     }

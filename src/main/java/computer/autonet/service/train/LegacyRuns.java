@@ -3,6 +3,7 @@ package computer.autonet.service.train;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Identity;
 import computer.autonet.client.RefusedException;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.BlobRef;
@@ -31,15 +32,17 @@ final class LegacyRuns {
 
     private static final Pattern MARKER = Pattern.compile("job-\\p{XDigit}+");
     private static final Pattern SECOND_MARKER = Pattern.compile("job-\\p{XDigit}+-rules-3");
+    private static final Pattern THIRD_MARKER = Pattern.compile("job-\\p{XDigit}+-rules-4");
     private static final byte[] PREPROCESSING_START = "{\"input\":{\"type\":".getBytes(StandardCharsets.US_ASCII);
 
     private LegacyRuns() {}
 
-    /** Whether a run folder is from release d98cdfe3, whose local trainings had rules version 3. */
-    static boolean hasSecondRevisionRun(Optional<Path> dataDir) {
+    /** Whether a run folder is from the release of the second or third revision, whose local trainings had rules version 3 or 4. */
+    static boolean hasRun(Optional<Path> dataDir, ReaderRevision revision) {
+        Pattern marker = revision == ReaderRevision.SECOND ? SECOND_MARKER : THIRD_MARKER;
         return dataDir.map(List::of).orElseGet(() -> entries(Path.of(".autonet"))).stream()
                 .flatMap(run -> entries(run).stream())
-                .anyMatch(file -> SECOND_MARKER
+                .anyMatch(file -> marker
                         .matcher(String.valueOf(file.getFileName()))
                         .matches());
     }

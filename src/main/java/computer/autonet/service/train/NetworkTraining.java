@@ -38,8 +38,7 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
                         order -> launcher.isLaunched(order, offer))
                 .orElseGet(() -> workflow.currentOrPrevious(
                         reading -> prepare(reading, launcher, offer),
-                        new OwnerPayments(session, owner.identity()).hasProjects()
-                                && workflow.dependsOnReaders(data, settings),
+                        workflow.differingRevisions(data, settings, revision -> new OwnerPayments(session, owner.identity()).hasProjects()),
                         order -> launcher.isLaunched(order, offer)));
         List<ProcessId> projects =
                 launcher.launch(plain.order(), offer, settings.title(), settings.has(TrainOption.WAIT_FOR_WORKERS));

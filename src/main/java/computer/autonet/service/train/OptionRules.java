@@ -42,6 +42,7 @@ record OptionRules(TrainSettings settings) {
             TrainOption.TASK,
             TrainOption.SPLIT_BY,
             TrainOption.SPLIT_TIME,
+            TrainOption.REFIT,
             TrainOption.IGNORE,
             TrainOption.CATEGORICAL,
             TrainOption.NUMERIC,
@@ -77,6 +78,12 @@ record OptionRules(TrainSettings settings) {
                     "FLAG_INVALID",
                     "--search needs this command to choose and fund the trials that go on",
                     "leave out --detach; after Ctrl-C the trials wait, and the same command continues");
+        }
+        if (settings.has(TrainOption.DETACH) || settings.has(TrainOption.RESUME)) {
+            refuse(
+                    List.of(TrainOption.REFIT),
+                    "needs a command that reads the data and waits for the project",
+                    "add it to the project's original command, without --detach; that pays nothing twice");
         }
         if (settings.source().isEmpty() && !settings.has(TrainOption.RESUME)) {
             throw new UserError(

@@ -37,6 +37,7 @@ final class RecordedOptions {
             field(TrainOption.MAX_TOKENS, Integer.class),
             field(TrainOption.SPLIT_BY, String.class),
             field(TrainOption.SPLIT_TIME, String.class),
+            field(TrainOption.REFIT, Boolean.class),
             field(TrainOption.WEIGHT, String.class),
             field(TrainOption.CLASS_WEIGHT, ClassWeighting.class),
             field(TrainOption.EPOCHS, Integer.class),

@@ -49,6 +49,7 @@ public record TrainOption<T>(
     public static final TrainOption<Path> VALIDATION = term("--validation", null);
     public static final TrainOption<String> SPLIT_BY = term("--split-by", null);
     public static final TrainOption<String> SPLIT_TIME = term("--split-time", null);
+    public static final TrainOption<Boolean> REFIT = term("--refit", false);
     public static final TrainOption<String> WEIGHT = term("--weight", null);
     public static final TrainOption<String> MODEL = term("--model", null);
     public static final TrainOption<Integer> LORA = term("--lora", 0);

@@ -5,6 +5,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.BlobCipher;
 import computer.autonet.client.ProjectCiphers;
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.data.folder.Provenance;
@@ -39,6 +40,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The steps of {@code train}: import the data, run or follow the project, and deliver the model. Returns the JSON result. */
 record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer trainer, Locations locations) {
@@ -85,7 +87,7 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
         var coverage = new DataCoverage(job);
         coverage.reportShare(listener, planner.settings().has(TrainOption.EPOCHS));
         // Earlier runs are searched with this scaling off, and must not each be timed.
-        if (scaling == JobPlanner.Scaling.ON && importer.options().revision().isCurrent()) {
+        if (scaling == JobPlanner.Scaling.ON && importer.options().revision().isAtLeast(ReaderRevision.FOURTH)) {
             coverage.reportEpochTime(listener, trainer);
         }
         TrainingOrder order = !planner.settings().isSearch()
@@ -120,7 +122,8 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
                 List.of(data.validation()),
                 monitor(initial, seed, Optional.of(data.validation())),
                 BlobCipher.PLAIN,
-                Optional.empty());
+                Optional.empty(),
+                Optional.of(read));
     }
 
     /**
@@ -145,38 +148,47 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
     }
 
     /**
-     * Prepares the command with today's readers, unless release d98cdfe3 started it and encoded its data differently.
+     * Prepares the command with today's readers, unless an earlier release started it and prepared it differently.
      *
-     * @param mayBeStarted false spares a second pass over the data
+     * @param revisions those that may have started it; each costs another pass over the data
      */
     Prepared currentOrPrevious(
-            Function<TrainWorkflow, Prepared> preparation, boolean mayBeStarted, Predicate<TrainingOrder> isStarted) {
-        if (!mayBeStarted) {
+            Function<TrainWorkflow, Prepared> preparation, List<ReaderRevision> revisions, Predicate<TrainingOrder> isStarted) {
+        if (revisions.isEmpty()) {
             return preparation.apply(this);
         }
+        Supplier<Optional<Prepared>> started = () -> revisions.stream()
+                .flatMap(revision -> previousRun(preparation, revision, isStarted).stream())
+                .findFirst();
         Prepared current;
         try {
             current = preparation.apply(this);
         } catch (DataException | TrainingException | EnvironmentException | UserError refused) {
-            return previousRun(preparation, isStarted).orElseThrow(() -> refused);
+            return started.get().orElseThrow(() -> refused);
         }
         return isStarted.test(current.order())
                 ? current
-                : previousRun(preparation, isStarted).orElse(current);
+                : started.get().orElse(current);
     }
 
-    /** Images and generated tasks are encoded alike by today's readers and the previous ones. */
-    boolean dependsOnReaders(Path path, TrainSettings settings) {
-        return !settings.has(TrainOption.ENVIRONMENT) && !importer.hasImages(path);
+    /** The earlier revisions that have runs, and may prepare this command differently. All encode images and generated tasks alike. */
+    List<ReaderRevision> differingRevisions(Path path, TrainSettings settings, Predicate<ReaderRevision> hasRuns) {
+        boolean changedAfterThird = settings.has(TrainOption.TEXT)
+                || (settings.has(TrainOption.WEIGHT) && (settings.has(TrainOption.CLASS_WEIGHT) || settings.has(TrainOption.FROM)));
+        return Stream.of(ReaderRevision.THIRD, ReaderRevision.SECOND)
+                .filter(revision -> revision == ReaderRevision.SECOND || changedAfterThird)
+                .filter(hasRuns)
+                .filter(revision -> !settings.has(TrainOption.ENVIRONMENT) && !importer.hasImages(path))
+                .toList();
     }
 
     private Optional<Prepared> previousRun(
-            Function<TrainWorkflow, Prepared> preparation, Predicate<TrainingOrder> isStarted) {
+            Function<TrainWorkflow, Prepared> preparation, ReaderRevision revision, Predicate<TrainingOrder> isStarted) {
         listener.status("looking for an earlier run");
         Prepared previous;
         try {
             previous = preparation.apply(
-                    new TrainWorkflow(TrainingListener.NONE, importer.previous(), trainer, locations));
+                    new TrainWorkflow(TrainingListener.NONE, importer.earlier(revision), trainer, locations));
         } catch (DataException | TrainingException | EnvironmentException | UserError otherData) {
             return Optional.empty();
         }
@@ -234,8 +246,7 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
         Prepared prepared = earlierRun(path, planner, LegacyRuns.inFolders(locations.dataDir()), this::hasJournal)
                 .orElseGet(() -> currentOrPrevious(
                         workflow -> workflow.prepare(path, planner, JobPlanner.Scaling.ON),
-                        LegacyRuns.hasSecondRevisionRun(locations.dataDir())
-                                && dependsOnReaders(path, planner.settings()),
+                        differingRevisions(path, planner.settings(), revision -> LegacyRuns.hasRun(locations.dataDir(), revision)),
                         this::hasJournal));
         Path folder = locations.runFolder(prepared.order().fingerprint());
         listener.info("network    embedded, paid in test tokens; journal in " + folder);

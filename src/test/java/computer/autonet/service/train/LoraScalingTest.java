@@ -3,6 +3,7 @@ package computer.autonet.service.train;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.training.DispatchingTrainer;
@@ -95,7 +96,7 @@ class LoraScalingTest {
     void aRunOfThePreviousReleaseKeepsPlainAveraging() {
         Predicate<TrainingOrder> released = order -> optimiser(order.first()).equals(List.of(4_000, AVERAGING));
 
-        assertThat(workflow.currentOrPrevious(preparation, true, released).order())
+        assertThat(workflow.currentOrPrevious(preparation, List.of(ReaderRevision.SECOND), released).order())
                 .matches(released);
     }
 

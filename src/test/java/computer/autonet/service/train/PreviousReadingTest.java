@@ -3,10 +3,12 @@ package computer.autonet.service.train;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.cli.train.TrainRuns;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.testkit.LocalModels;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -28,9 +30,9 @@ class PreviousReadingTest {
             // The name of the marker that the release wrote for this command.
             Predicate<TrainingOrder> released =
                     order -> order.fingerprint().brief().equals("8b31102e");
-            assertThat(workflow.currentOrPrevious(preparation, true, released).order())
+            assertThat(workflow.currentOrPrevious(preparation, List.of(ReaderRevision.SECOND), released).order())
                     .matches(released);
-            assertThat(workflow.currentOrPrevious(preparation, true, order -> false)
+            assertThat(workflow.currentOrPrevious(preparation, List.of(ReaderRevision.SECOND), order -> false)
                             .order())
                     .matches(released.negate());
         }
@@ -42,10 +44,10 @@ class PreviousReadingTest {
             TrainWorkflow workflow =
                     orders.workflow(TrainingListener.NONE, DispatchingTrainer.withThreads(1), temp, Optional.empty());
             TrainSettings settings = PenguinOrders.flags("--model=auto").settings();
-            assertThat(workflow.dependsOnReaders(Path.of(TrainRuns.PENGUINS), settings))
-                    .isTrue();
-            assertThat(workflow.dependsOnReaders(LocalModels.images(temp.resolve("images")), settings))
-                    .isFalse();
+            assertThat(workflow.differingRevisions(Path.of(TrainRuns.PENGUINS), settings, revision -> true))
+                    .containsExactly(ReaderRevision.SECOND);
+            assertThat(workflow.differingRevisions(LocalModels.images(temp.resolve("images")), settings, revision -> true))
+                    .isEmpty();
         }
     }
 }

@@ -14,6 +14,7 @@ import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +68,12 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
 
     /** A silent importer that reads as release d98cdfe3 did. It shares this one's temporary files, so close only this one. */
     public DataImporter previous() {
-        return new DataImporter(scratch, sources.earlier(ReaderRevision.SECOND), new DataNotes(line -> {}));
+        return earlier(ReaderRevision.SECOND);
+    }
+
+    /** The same for any revision after the first. */
+    public DataImporter earlier(ReaderRevision revision) {
+        return new DataImporter(scratch, sources.earlier(revision), new DataNotes(line -> {}));
     }
 
     /** The lines reported so far that start with {@code note:} or {@code warning:}. */
@@ -225,17 +231,51 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
                 .validation()
                 .map(path -> sources.openValidation(path, data.files()))
                 .map(other -> splitter.validateOn(other, sources.weights(other)))
-                .orElseGet(() -> splitter.splitBy(rule(data, splitting, seed)));
+                .orElseGet(() -> splitter.splitBy(rule(splitter, data, splitting, seed)));
+    }
+
+    /**
+     * Shards of all examples, including those of {@code --validation}, in the sizes of {@link #split} or, if {@code shared}, of
+     * {@link #splitShared}. The result's validation set is a sample of them.
+     */
+    public ImportedData unsplit(DataAnalysis data, long seed, int solvers, int shardsPerSolver, boolean shared) {
+        SetSizes sizes = shared ? new SetSizes(data, 1, true) : new SetSizes(data, solvers, false, shardsPerSolver);
+        List<DataAnalysis> parts = new ArrayList<>(List.of(data));
+        splitting().validation().ifPresent(path -> parts.add(sources.openValidation(path, data.files())));
+        return new DataSplitter(scratch, data, WeightedRecords.EQUAL, seed, sizes, progress)
+                .keepAll(parts, sources::weights, singleRule(data, splitting(), seed));
     }
 
     final DataSplitter splitter(DataAnalysis data, Optional<Path> test, long seed, SetSizes sizes) {
-        var splitter = new DataSplitter(scratch, data, sources.weights(data), seed, sizes, progress);
-        sources.test(data, test).ifPresent(source -> splitter.addTest(test.orElse(data.path), source));
+        WeightedRecords weights = sources.weights(data);
+        var splitter = new DataSplitter(scratch, data, weights, seed, sizes, progress);
+        // Only a model of weighted rows accepts weighted examples.
+        boolean weighted = weights.weights().isPresent() && options().revision().isAtLeast(ReaderRevision.FOURTH);
+        sources.test(data, test)
+                .ifPresent(source -> splitter.addTest(
+                        test.orElse(data.path),
+                        source,
+                        weighted ? sources.testWeights((TableSource) source) : WeightedRecords.EQUAL,
+                        source.table().flatMap(table -> splitting()
+                                .groupColumn()
+                                .flatMap(table::find)
+                                .map(column -> new GroupSplit(table, column, seed, progress)))));
         return splitter;
     }
 
-    private SplitRule rule(DataAnalysis data, SplitOptions splitting, long seed) {
-        if (splitting.column().isEmpty()) {
+    private SplitRule rule(DataSplitter splitter, DataAnalysis data, SplitOptions splitting, long seed) {
+        SplitRule rule = singleRule(data, splitting, seed);
+        if (!(rule instanceof GroupSplit groups) || splitting.timeColumn().isEmpty()) {
+            return rule;
+        }
+        TableFile table = data.source.table().orElseThrow();
+        TimeSplit times = timeSplit(table, splitting.timeColumn().get());
+        return new GroupTimeSplit(table.name(), groups, times, splitter.latest(times), progress);
+    }
+
+    /** By group if the options name a column of groups, and otherwise by time or at random. */
+    private SplitRule singleRule(DataAnalysis data, SplitOptions splitting, long seed) {
+        if (splitting.columns().isEmpty()) {
             return new RandomSplit(data, seed, progress);
         }
         TableFile table = data.source
@@ -244,10 +284,14 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
                         Reason.OPTIONS_INVALID,
                         ScratchFolder.nameOf(data.path) + " has no columns for --split-by or --split-time",
                         "set the validation data aside yourself, and name it with --validation"));
-        int column = table.require(splitting.column().get());
         return splitting.groupColumn().isPresent()
-                ? new GroupSplit(table, column, seed, progress)
-                : new TimeSplit(table, column, TimeOrder.of(table, column, sources.options()), progress);
+                ? new GroupSplit(table, table.require(splitting.groupColumn().get()), seed, progress)
+                : timeSplit(table, splitting.timeColumn().orElseThrow());
+    }
+
+    private TimeSplit timeSplit(TableFile table, String name) {
+        int column = table.require(name);
+        return new TimeSplit(table, column, TimeOrder.of(table, column, sources.options()), progress);
     }
 
     /** A fifth of a small data set and a tenth of a larger one, up to a size that coordinators can measure in every round. */

@@ -3,17 +3,23 @@ package computer.autonet.ml.data.dataset;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.dataset.OverlapCheck.Part;
 import computer.autonet.ml.data.table.Cells;
+import computer.autonet.port.training.EncodedExamples;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** Divides one data set into shards and a validation set (DATA-10), and warns of what would make a score misleading. */
 final class DataSplitter {
+    /** Bounds the heap for the group keys of a test set. */
+    private static final int MAX_GROUPED_ROWS = 250_000;
+
     private final ScratchFolder scratch;
     private final DataAnalysis data;
     private final long seed;
@@ -29,6 +35,7 @@ final class DataSplitter {
     private final WeightedRecords weights;
     private final CrossFitting means;
     private final InputGrid grid;
+    private final List<Long> scoredGroups = new ArrayList<>();
     private long trainingCount;
     private long validationCount;
     private long testCount;
@@ -58,12 +65,20 @@ final class DataSplitter {
         this.test = new SpooledSets(scratch, data.schema(), index -> capacity);
     }
 
-    void addTest(Path path, ExampleSource source) {
+    /** @param groups empty unless the source has the column of {@code --split-by} */
+    void addTest(Path path, ExampleSource source, WeightedRecords testWeights, Optional<GroupSplit> groups) {
         testCount = encoder.encode(path, means.numbered(source), (example, record) -> {
-            test.append(record);
+            test.append(record, testWeights.weightOf(example));
             overlap.add(Part.TEST, record, example.name);
+            if (groups.isPresent() && scoredGroups.size() < MAX_GROUPED_ROWS) {
+                scoredGroups.add(groups.get().group(example));
+            }
         });
         test.flush();
+        if (groups.isPresent() && scoredGroups.size() < testCount) {
+            scoredGroups.clear();
+            notes.accept("note: the test set is too large to track its groups, so the score's interval counts rows and may be too narrow");
+        }
     }
 
     boolean hasTest() {
@@ -89,6 +104,43 @@ final class DataSplitter {
         return finish(shards, count);
     }
 
+    /** The examples that {@code times} alone would hold out. It reads the data once. */
+    Holdout latest(TimeSplit times) {
+        var index = new GroupIndex(scratch, Math.max(1, classes.size()));
+        long count = encoder.encode(
+                data.path, data.source, (example, record) -> index.add(times.group(example), classOf(record)));
+        sizes.requireEnough(count);
+        return times.latest(index, sizes.validationTarget(count), validationLimit);
+    }
+
+    /**
+     * Trains on every example of the parts. The result's validation set is a sample of these, and is not held out.
+     *
+     * @param rule only groups the examples for cross-fitting
+     */
+    ImportedData keepAll(List<DataAnalysis> parts, Function<DataAnalysis, WeightedRecords> weighting, SplitRule rule) {
+        var shuffle = new SeededShuffle(scratch, seed);
+        long count = 0;
+        for (DataAnalysis part : parts) {
+            WeightedRecords partWeights = weighting.apply(part);
+            count += encoder.encode(part.path, means.numbered(part.source), (example, record) -> {
+                grid.add(example.input());
+                shuffle.add(WeightedRecords.append(record, partWeights.weightOf(example)), rule.group(example));
+            });
+        }
+        boolean grouped = !(rule instanceof RandomSplit && grid.isDiscrete());
+        var shards = new SpooledSets(scratch, data.schema(), sizes.shards(count));
+        shuffle.drainTagged((packed, group) -> {
+            int end = packed.length - Float.BYTES;
+            float weight = ByteBuffer.wrap(packed).getFloat(end);
+            shards.append(means.add(Arrays.copyOf(packed, end), grouped ? group : ++trainingCount, weight), weight);
+        });
+        Optional<Preprocessing> fitted = means.finish(shards, List.of());
+        EncodedExamples first = shards.get(0);
+        int[] sample = IntStream.range(0, first.count()).limit(sizes.validationTarget(count)).toArray();
+        return new ImportedData(shards, count, first.select(sample), List.of(), 0, fitted, List.of(), List.of());
+    }
+
     /** Validates on the examples that {@code rule} holds out. */
     ImportedData splitBy(SplitRule rule) {
         var shuffle = new SeededShuffle(scratch, seed);
@@ -102,7 +154,7 @@ final class DataSplitter {
         sizes.requireEnough(count);
         Holdout holdout = rule.choose(index, sizes.validationTarget(count), validationLimit);
         noteUnvalidatedClasses(holdout);
-        long training = count - holdout.size();
+        long training = count - holdout.size() - holdout.unused();
         boolean grouped = !(rule instanceof RandomSplit && grid.isDiscrete());
         var shards = new SpooledSets(scratch, data.schema(), sizes.shards(training));
         shuffle.drainTagged((packed, group) -> {
@@ -111,7 +163,10 @@ final class DataSplitter {
                 addValidation(record, weights.weight(packed));
                 overlap.add(Part.HELD_OUT, record, "");
                 leaks.add(record);
-            } else {
+                if (rule.holdsOutGroups() && !hasTest() && validationCount <= validationLimit) {
+                    scoredGroups.add(group);
+                }
+            } else if (holdout.trainsOn(group, classOf(packed))) {
                 addTraining(packed, group, grouped, shards);
             }
         });
@@ -180,7 +235,7 @@ final class DataSplitter {
                             + " if it names a group of rows, such as a patient, use --split-by");
         }
         Optional<Preprocessing> fitted = means.finish(shards, List.of(validation, test));
-        return new ImportedData(shards, training, validation.get(0), test, testCount, fitted);
+        return new ImportedData(shards, training, validation.get(0), test, testCount, fitted, scoredGroups, List.of());
     }
 
     private String spelling(String column) {

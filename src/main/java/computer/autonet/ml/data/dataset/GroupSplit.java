@@ -36,6 +36,11 @@ final class GroupSplit implements SplitRule {
     }
 
     @Override
+    public boolean holdsOutGroups() {
+        return true;
+    }
+
+    @Override
     public Holdout choose(GroupIndex index, long target, long limit) {
         var groups = new StratifiedGroups(index);
         Holdout holdout = groups.choose(target, limit);

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param shards the training examples; sizes differ by at most one
  * @param test empty if there is no test data
  * @param fitted the preprocessing, if it has constants that depend on the split
+ * @param groups the {@code --split-by} key of each test example, or without test data of each validation example; empty if unknown
  */
 public record ImportedData(
         List<EncodedExamples> shards,
@@ -19,14 +20,16 @@ public record ImportedData(
         EncodedExamples validation,
         List<EncodedExamples> test,
         long testCount,
-        Optional<Preprocessing> fitted) {
+        Optional<Preprocessing> fitted,
+        List<Long> groups,
+        List<ScoreCaveat> caveats) {
     public ImportedData(
             List<EncodedExamples> shards,
             long trainingCount,
             EncodedExamples validation,
             List<EncodedExamples> test,
             long testCount) {
-        this(shards, trainingCount, validation, test, testCount, Optional.empty());
+        this(shards, trainingCount, validation, test, testCount, Optional.empty(), List.of(), List.of());
     }
 
     public List<BlobId> shardIds() {

@@ -84,7 +84,7 @@ final class SourceOpener {
     }
 
     private CorpusOpener corpora() {
-        return new CorpusOpener(options, splitting.column(), progress);
+        return new CorpusOpener(options, splitting.columns().stream().findFirst(), progress);
     }
 
     /** Goes as far as the options allow without a model, and passes data that can be encoded to {@code split}. */
@@ -145,9 +145,9 @@ final class SourceOpener {
 
     /** The group column is no feature: new data comes from new groups. */
     private SchemaInference inferSchema(TableFile table, TextUse textUse) {
-        Optional<Integer> column = splitting.column().map(table::require);
+        List<Integer> columns = splitting.columns().stream().map(table::require).toList();
         refuseIf(
-                column.isPresent() && column.equals(options.label().flatMap(table::find)),
+                options.label().flatMap(table::find).filter(columns::contains).isPresent(),
                 "the label cannot decide the split",
                 "give --split-by or --split-time another column");
         Optional<Integer> weight = splitting.weightColumn().map(table::require);
@@ -170,7 +170,7 @@ final class SourceOpener {
                 table,
                 splitting
                         .groupColumn()
-                        .filter(name -> !column.equals(options.text().flatMap(table::find)))
+                        .filter(name -> !table.find(name).equals(options.text().flatMap(table::find)))
                         .map(reading::ignoring)
                         .orElse(reading),
                 textUse,
@@ -193,7 +193,17 @@ final class SourceOpener {
                 .flatMap(column -> column.normalized((TableSource) data.source)));
     }
 
-    /** Unlike test data, it is weighted if it has the column. */
+    /** The weights of test data. Without usable ones, its rows count equally. */
+    WeightedRecords testWeights(TableSource test) {
+        try {
+            return new WeightedRecords(splitting.weightColumn().flatMap(name -> WeightColumn.ofAllRows(test, name, options)));
+        } catch (DataException unusable) {
+            progress.accept("note: " + unusable.problem() + ", so the test rows count equally");
+            return WeightedRecords.EQUAL;
+        }
+    }
+
+    /** It is weighted if it has the column. */
     DataAnalysis openValidation(Path path, Map<String, byte[]> files) {
         return open(
                 path,
@@ -226,12 +236,10 @@ final class SourceOpener {
                 .weightColumn()
                 .map(name -> inference.summary().explaining(name, "weights the rows"))
                 .orElseGet(inference::summary);
-        return new DataAnalysis(
-                path,
-                inference.source(files),
-                files,
-                splitting.column().map(summary::splitBy).orElse(summary),
-                inference.cutCategories());
+        for (String column : splitting.columns()) {
+            summary = summary.splitBy(column);
+        }
+        return new DataAnalysis(path, inference.source(files), files, summary, inference.cutCategories());
     }
 
     boolean hasImages(Path path) {

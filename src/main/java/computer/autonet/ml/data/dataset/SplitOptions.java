@@ -2,6 +2,7 @@ package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.DataException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -21,13 +22,10 @@ public record SplitOptions(
     public static final SplitOptions RANDOM = new SplitOptions(Optional.empty(), Optional.empty(), Optional.empty());
 
     public SplitOptions {
-        if (Stream.of(validation, groupColumn, timeColumn)
-                        .filter(Optional::isPresent)
-                        .count()
-                > 1) {
+        if (validation.isPresent() && (groupColumn.isPresent() || timeColumn.isPresent())) {
             throw new DataException(
                     DataException.Reason.OPTIONS_INVALID,
-                    "--validation, --split-by and --split-time each choose the validation set",
+                    "--validation and " + (groupColumn.isPresent() ? "--split-by" : "--split-time") + " each choose the validation set",
                     "give only one of them");
         }
     }
@@ -40,8 +38,8 @@ public record SplitOptions(
         return new SplitOptions(validation, groupColumn, timeColumn, column);
     }
 
-    /** The column that decides the split. */
-    Optional<String> column() {
-        return groupColumn.or(() -> timeColumn);
+    /** The columns that decide the split. */
+    List<String> columns() {
+        return Stream.concat(groupColumn.stream(), timeColumn.stream()).toList();
     }
 }

@@ -12,4 +12,9 @@ interface SplitRule {
      * @param limit how many a validation set can have
      */
     Holdout choose(GroupIndex index, long target, long limit);
+
+    /** Whether the keys of the held-out examples are those of {@code --split-by}. */
+    default boolean holdsOutGroups() {
+        return false;
+    }
 }

@@ -44,6 +44,14 @@ final class TimeSplit implements SplitRule {
 
     @Override
     public Holdout choose(GroupIndex index, long target, long limit) {
+        Holdout holdout = latest(index, target, limit);
+        notes.accept(String.format(
+                Locale.ROOT, "note: %s: the latest %,d examples are held out for validation", place, holdout.size()));
+        return holdout;
+    }
+
+    /** The latest examples of the classes that also occur earlier. */
+    Holdout latest(GroupIndex index, long target, long limit) {
         long[] classSizes = index.classSizes();
         long[] held = new long[classSizes.length];
         long dated = index.size() - undated.count();
@@ -79,8 +87,6 @@ final class TimeSplit implements SplitRule {
                     place,
                     latest - holdout.size()));
         }
-        notes.accept(String.format(
-                Locale.ROOT, "note: %s: the latest %,d examples are held out for validation", place, holdout.size()));
         return holdout;
     }
 }

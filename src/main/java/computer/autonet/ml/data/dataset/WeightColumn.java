@@ -39,6 +39,12 @@ final class WeightColumn {
         return column;
     }
 
+    /** The {@link #normalized} weights of a table that keeps its rows of weight 0. */
+    static Optional<ToDoubleFunction<TableRow>> ofAllRows(TableSource source, String name, ReadOptions options) {
+        TableFile table = source.table().orElseThrow();
+        return new WeightColumn(table, table.require(name), options).normalized(source);
+    }
+
     private boolean isZero(TableRow row) {
         try {
             return numbers.applyAsDouble(row) == 0;

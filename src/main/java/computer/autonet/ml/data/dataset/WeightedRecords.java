@@ -8,13 +8,18 @@ import java.util.function.ToDoubleFunction;
 
 /** Carries each record's weight through a shuffle, in four more bytes. Without weights, records keep their bytes and so their order. */
 record WeightedRecords(Optional<ToDoubleFunction<TableRow>> weights) {
+    static final WeightedRecords EQUAL = new WeightedRecords(Optional.empty());
+
+    float weightOf(RawExample example) {
+        return weights.isEmpty() ? 1 : (float) weights.get().applyAsDouble(example.row.orElseThrow());
+    }
 
     byte[] pack(RawExample example, byte[] record) {
-        return weights.map(column -> ByteBuffer.allocate(record.length + Float.BYTES)
-                        .put(record)
-                        .putFloat((float) column.applyAsDouble(example.row.orElseThrow()))
-                        .array())
-                .orElse(record);
+        return weights.isEmpty() ? record : append(record, weightOf(example));
+    }
+
+    static byte[] append(byte[] record, float weight) {
+        return ByteBuffer.allocate(record.length + Float.BYTES).put(record).putFloat(weight).array();
     }
 
     byte[] record(byte[] packed) {
