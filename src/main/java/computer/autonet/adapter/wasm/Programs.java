@@ -82,7 +82,7 @@ public final class Programs implements Evaluator {
     }
 
     /** A message is a long one. Nothing of it stays, and it begins anew among its like. */
-    private static final class TurnOver extends RuntimeException {
+    static final class TurnOver extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         TurnOver() {
@@ -282,6 +282,11 @@ public final class Programs implements Evaluator {
         if (letter == null) {
             throw new IllegalArgumentException("message " + nonce + " is not there");
         }
+        return answer(computer, state, nonce, letter, most, shelf);
+    }
+
+    /** The same for a message that the state may no longer hold. */
+    static Answer answer(ProgramComputer computer, ProgramState state, long nonce, Letter letter, long most, Shelf shelf) {
         long limit = letter.gas();
         long begun = 0;
         if (nonce == 0) {
@@ -327,6 +332,11 @@ public final class Programs implements Evaluator {
     }
 
     // Code
+
+    /** A module's code, if it passes the checks of PROG-24. It waits for the compiler. */
+    static Optional<CompiledModule> checkedCode(BlobId module, Shelf shelf) {
+        return code(new MeteredModule(module, Metering.PROGRAM), shelf).join() instanceof CompiledModule code ? Optional.of(code) : Optional.empty();
+    }
 
     /** Compiled once; a module that cannot be used is remembered, too. */
     private static CompletableFuture<Object> code(MeteredModule module, Shelf shelf) {

@@ -168,13 +168,17 @@ final class WasmEnvironment implements Environment {
                 : new Score(0, "it gave " + brief(value.asText("nothing")) + " instead of a number from 0 to 1");
     }
 
-    private synchronized Reply call(List<Tag> tags, String data, long limit) {
-        byte[] request = AoMessages.request("trainer", tags, data);
-        return read(onOwnThread(() -> computer.trying(() -> computer.call(request, limit))));
+    private Reply call(List<Tag> tags, String data, long limit) {
+        return read(send(AoMessages.request("trainer", tags, data), limit));
+    }
+
+    /** Passes one message to the program, and restores its memory. */
+    synchronized ProgramComputer.Returned send(byte[] request, long limit) {
+        return onOwnThread(() -> computer.trying(() -> computer.call(request, limit)));
     }
 
     /** A failure of this machine, such as a full heap, is thrown and never becomes a reply. */
-    private static <T> T onOwnThread(Supplier<T> work) {
+    static <T> T onOwnThread(Supplier<T> work) {
         try {
             return CompletableFuture.supplyAsync(work, THREADS).join();
         } catch (CompletionException e) {

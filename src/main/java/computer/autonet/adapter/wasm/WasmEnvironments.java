@@ -24,21 +24,7 @@ public final class WasmEnvironments implements EnvironmentRuntime {
     /** The script includes the code that answers messages, so a later change to that code leaves existing projects alone. */
     @Override
     public EnvironmentProgram lua(String source) {
-        var script = new StringBuilder("local source = '");
-        for (byte b : source.getBytes(StandardCharsets.UTF_8)) {
-            if (b < ' ' || b == '\'' || b == '\\') {
-                script.append(String.format(Locale.ROOT, "\\%03d", Byte.toUnsignedInt(b)));
-            } else {
-                script.append((char) b);
-            }
-        }
-        try (InputStream handlers =
-                Objects.requireNonNull(WasmEnvironments.class.getResourceAsStream("environment.lua"))) {
-            script.append("'\n").append(new String(handlers.readAllBytes(), StandardCharsets.UTF_8));
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return new EnvironmentProgram(Lua.MODULE.toArray(), script.toString().getBytes(StandardCharsets.UTF_8));
+        return new EnvironmentProgram(Lua.MODULE.toArray(), Lua.script(source, "environment.lua"));
     }
 
     @Override
@@ -46,7 +32,7 @@ public final class WasmEnvironments implements EnvironmentRuntime {
         return new WasmEnvironment(compiled(program.module()), program.script(), gas);
     }
 
-    private static synchronized CompiledModule compiled(byte[] module) {
+    static synchronized CompiledModule compiled(byte[] module) {
         CompiledModule code = COMPILED.computeIfAbsent(BlobId.of(module), id -> compile(module));
         if (COMPILED.size() > MAX_COMPILED) {
             COMPILED.remove(COMPILED.keySet().iterator().next());

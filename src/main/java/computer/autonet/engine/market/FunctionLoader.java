@@ -1,5 +1,6 @@
 package computer.autonet.engine.market;
 
+import computer.autonet.port.market.FunctionRuntime;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.MarketModel;
@@ -13,6 +14,7 @@ public final class FunctionLoader {
         if (function instanceof MarketFunction.Model model) {
  return models.load(model.manifest(), model.parameters(blobs), blobs);
         }
-        throw new MarketModel.InvalidRequestException("MODEL_UNSUPPORTED", "the function is not a model", "upgrade Autonet");
+        FunctionRuntime runtime = FunctionRuntime.installed();
+        return function instanceof MarketFunction.RowProgram program ? runtime.open(program, blobs) : runtime.resolver(new GatewayProgramLogs(client));
     }
 }

@@ -1,5 +1,9 @@
 package computer.autonet.ml.inference;
 
+import computer.autonet.ml.model.bert.BertFamily;
+import computer.autonet.ml.model.vision.BaseBackbone;
+import computer.autonet.ml.model.vision.VisionFamily;
+import java.util.Optional;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.folder.ModelFolder;
@@ -23,7 +27,23 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 /** Describes pretrained models as functions. The same files give the same description on every machine (FUNC-01). */
 public final class BaseFunctions {
+    /** A frozen encoder, and the number of features that it gives for a row. */
+    public record Encoder(LocalFunction local, int width) {}
+
     private BaseFunctions() {}
+
+    /** The encoder under a model's head, with nothing from its data or labels; empty unless training leaves it unchanged (FUNC-06). */
+    public static Optional<Encoder> frozenEncoder(SavedModel model) {
+        ModelManifest manifest = model.manifest();
+        ModelFamily family = ModelFamily.named(manifest.family());
+        if (family instanceof VisionFamily) {
+            ModelFamily.Design backbone = BaseBackbone.of(model);
+            return Optional.of(new Encoder(local(backbone.manifest(), backbone.frozen(), Map.of()), BaseBackbone.width(manifest)));
+        }
+        return family instanceof BertFamily && family.cachesEmbeddings(manifest)
+                ? Optional.of(new Encoder(local(BaseEncoder.of(manifest), model.frozen(), Map.of()), BaseEncoder.width(manifest)))
+                : Optional.empty();
+    }
 
     /** A language model or a text encoder, by its Hugging Face name or folder. It is downloaded if necessary. */
     public static LocalFunction of(String nameOrFolder, Consumer<String> progress) {

@@ -12,6 +12,9 @@ public interface FrozenEncoder {
     /** Whether training leaves those layers unchanged. */
     boolean isFrozen();
 
+    /** From now on, a frozen encoder takes the features that its cache lacks from {@code source} if it can. */
+    void use(FeatureSource source);
+
     /** Runs the frozen layers, without a cache. An example's features do not depend on the others. */
     List<float[]> features(Ops<?> ops, EncodedExamples examples, int[] indices);
 

@@ -1,5 +1,6 @@
 package computer.autonet.ml.training;
 
+import java.util.function.BiConsumer;
 import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.CpuReference;
@@ -88,6 +89,11 @@ public final class DispatchingTrainer implements Trainer {
     private static DispatchingTrainer withLazyPyTorch(OpenModels models) {
         return new DispatchingTrainer(
                 () -> new PyTorchTrainer(PyTorchTrainer.defaultCache()), models, BlobSource.of(List.of()));
+    }
+
+    /** Applies {@code action} to each open model, and to each that is opened later. */
+    public void setUpEach(BiConsumer<ModelManifest, TrainableModel> action) {
+        models.setUpEach(action);
     }
 
     /** Drops the waiting work on manifests, and stops a running training after its segment.  */

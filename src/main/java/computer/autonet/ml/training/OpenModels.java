@@ -1,5 +1,6 @@
 package computer.autonet.ml.training;
 
+import java.util.function.BiConsumer;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.LazyBlobs;
@@ -48,6 +49,7 @@ final class OpenModels {
     private final Executor jobs;
     private final Executor concurrentJobs;
     private final Executor loaders;
+    private volatile BiConsumer<ModelManifest, TrainableModel> setup = (manifest, model) -> {};
 
     OpenModels(int threads, ComputeEngine engine) {
         this(threads, engine, Optional.empty(), UnaryOperator.identity());
@@ -88,6 +90,14 @@ final class OpenModels {
         return model(manifest, blobs)
                 .thenCompose(
                         model -> submit(model.trainsConcurrently() ? concurrentJobs : jobs, () -> work.apply(model)));
+    }
+
+    synchronized void setUpEach(BiConsumer<ModelManifest, TrainableModel> action) {
+        setup = action;
+        models.replaceAll((manifest, opening) -> opening.thenApply(model -> {
+            action.accept(manifest, model);
+            return model;
+        }));
     }
 
     synchronized void shutDown() {
@@ -137,6 +147,7 @@ final class OpenModels {
     }
 
     private TrainableModel place(ModelManifest manifest, TrainableModel model) {
+        setup.accept(manifest, model);
         return device.isPresent() ? device.get().place(manifest, model) : engine.apply(model, threads);
     }
 

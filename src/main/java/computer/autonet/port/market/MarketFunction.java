@@ -128,6 +128,7 @@ public sealed interface MarketFunction {
      */
     record RowProgram(BlobRef module, BlobRef script, int gas) implements Metered {
         public static final int MAX_GAS = 500_000_000;
+        public static final int MAX_ROW_BYTES = 1 << 20;
         private static final int MAX_MODULE_BYTES = 32 << 20;
         private static final int MAX_SCRIPT_BYTES = 8 << 20;
 

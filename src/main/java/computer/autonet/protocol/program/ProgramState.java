@@ -142,7 +142,7 @@ public record ProgramState(
                 self,
                 spawn,
                 next + 1,
-                chained(letter),
+                chained(self, chain, next, letter),
                 Tables.with(inbox, next, letter),
                 inboxBytes + letter.size(),
                 answered,
@@ -156,8 +156,17 @@ public record ProgramState(
                 claim);
     }
 
+    /** The chain hash after a program's first messages. */
+    public static Hash chainOf(Hash program, List<Letter> messages) {
+        Hash chain = Hash.digest(program.toArray());
+        for (int number = 0; number < messages.size(); number++) {
+            chain = chained(program, chain, number, messages.get(number));
+        }
+        return chain;
+    }
+
     /** PROG-04: as ao links its assignments. */
-    private Hash chained(Letter letter) {
+    private static Hash chained(Hash self, Hash chain, long next, Letter letter) {
         byte[] number = ByteBuffer.allocate(Long.BYTES).putLong(next).array();
         Hash assignment = Hash.digest(self.toArray(), number, letter.id().toArray());
         return Hash.digest(assignment.toArray(), chain.toArray());

@@ -34,6 +34,11 @@ public final class BaseEncoder {
         return manifest(EncoderShape.read(settings), Pooling.read(settings), length).withFiles(model.frozen(), Map.of());
     }
 
+    /** The number of features of one text. */
+    public static int width(ModelManifest model) {
+        return EncoderShape.read(new ModelSettings(model.settings())).width();
+    }
+
     private static ModelManifest manifest(EncoderShape shape, Pooling pooling, int minLength) {
         int length = Math.max(minLength, Math.min(shape.positions(), BertNetwork.MICRO_BATCH_TOKENS));
         int typical = Math.min(length, TYPICAL_TOKENS);

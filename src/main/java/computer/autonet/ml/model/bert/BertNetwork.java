@@ -1,5 +1,6 @@
 package computer.autonet.ml.model.bert;
 
+import computer.autonet.ml.model.FeatureSource;
 import computer.autonet.ml.model.FrozenEncoder;
 import computer.autonet.ml.model.FeatureCache;
 import computer.autonet.ml.model.NeuralNetwork;
@@ -28,6 +29,7 @@ final class BertNetwork implements NeuralNetwork, FrozenEncoder {
     private final TextHead head;
     private final int typicalTokens;
     private final ParameterLayout layout = new ParameterLayout();
+    private volatile FeatureSource supplied = FeatureSource.NONE;
     private final Map<IntBuffer, float[]> embeddings = new HashMap<>();
 
     /** A full cache keeps what it has: training cycles through its data, where evicting old entries would miss always. */
@@ -67,7 +69,7 @@ final class BertNetwork implements NeuralNetwork, FrozenEncoder {
                 Arrays.stream(indices).mapToObj(examples::tokens).toList();
         T pooled = encoder.loraRank() > 0
                 ? encoder.encode(ops, parameters, sequences)
-                : ops.constant(cached(sequences, missing -> ops.values(encoder.encode(ops, parameters, missing))));
+                : ops.constant(cached(ops, examples, indices, sequences));
         return head.apply(ops, parameters, pooled, examples, indices);
     }
 
@@ -83,6 +85,11 @@ final class BertNetwork implements NeuralNetwork, FrozenEncoder {
         }
         T zeros = ops.constant(FloatMatrix.zeros(indices.length, encoder.shape().width()));
         return head.apply(ops, parameters, zeros, examples, indices);
+    }
+
+    @Override
+    public void use(FeatureSource source) {
+        supplied = source;
     }
 
     @Override
@@ -110,7 +117,7 @@ final class BertNetwork implements NeuralNetwork, FrozenEncoder {
         return ops.values(encoder.encode(ops, noAdapters, sequences));
     }
 
-    private FloatMatrix cached(List<int[]> sequences, Function<List<int[]>, float[]> compute) {
+    private FloatMatrix cached(Ops<?> ops, EncodedExamples examples, int[] indices, List<int[]> sequences) {
         int width = encoder.shape().width();
         FloatMatrix rows = FloatMatrix.zeros(sequences.size(), width);
         List<Integer> missing = new ArrayList<>();
@@ -123,11 +130,10 @@ final class BertNetwork implements NeuralNetwork, FrozenEncoder {
             }
         }
         if (!missing.isEmpty()) {
-            float[] computed =
-                    compute.apply(missing.stream().map(sequences::get).toList());
+            List<float[]> computed = supplied.orCompute(examples, missing.stream().mapToInt(i -> indices[i]).toArray(), rest -> features(ops, examples, rest));
             for (int i = 0; i < missing.size(); i++) {
-                System.arraycopy(computed, i * width, rows.values(), missing.get(i) * width, width);
-                remember(sequences.get(missing.get(i)), Arrays.copyOfRange(computed, i * width, (i + 1) * width));
+                System.arraycopy(computed.get(i), 0, rows.values(), missing.get(i) * width, width);
+                remember(sequences.get(missing.get(i)), computed.get(i));
             }
         }
         return rows;

@@ -1,5 +1,6 @@
 package computer.autonet.ml.model.vision;
 
+import computer.autonet.ml.model.FeatureSource;
 import computer.autonet.ml.model.FrozenEncoder;
 import computer.autonet.ml.model.FeatureCache;
 import computer.autonet.ml.model.FrozenWeights;
@@ -46,6 +47,7 @@ final class VisionNetwork implements NeuralNetwork, FrozenEncoder {
     private final BackboneWeights weights;
     private final FloatMatrix ones;
     private final ParameterLayout layout = new ParameterLayout();
+    private volatile FeatureSource supplied = FeatureSource.NONE;
     private final FeatureCache cache = new FeatureCache();
 
     VisionNetwork(Backbone backbone, int side, int outputs, FrozenWeights frozen) {
@@ -120,9 +122,14 @@ final class VisionNetwork implements NeuralNetwork, FrozenEncoder {
     /** Standardizing each image's features lets one learning rate suit all backbones. */
     private <T> T standardized(Ops<T> ops, EncodedExamples examples, int[] indices) {
         FloatMatrix features = FloatMatrix.zeros(indices.length, backbone.width());
-        cache.get(ops, examples, indices, missing -> features(ops, examples, missing))
+        cache.get(ops, examples, indices, uncached -> supplied.orCompute(examples, uncached, missing -> features(ops, examples, missing)))
                 .forEach(FloatBuffer.wrap(features.values())::put);
         return ops.layerNorm(ops.constant(features), ops.constant(ones), ops.constant(weights.row(CENTERING)), EPSILON);
+    }
+
+    @Override
+    public void use(FeatureSource source) {
+        supplied = source;
     }
 
     @Override
