@@ -8,6 +8,7 @@ import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.TableColumns;
+import computer.autonet.port.training.TagSets;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.v1.GetModelAccessResponse;
 import computer.autonet.v1.InferRowRequest;
@@ -106,7 +107,7 @@ final class RowInference {
             EncodedExamples row = encode(table, cells(table, request), notes);
             return inference
                     .outputs(result.manifest(), result.parameters(), row)
-                    .thenApply(outputs -> response(table, outputs[0])
+                    .thenApply(outputs -> response(table, outputs[0], row.schema().hasTags())
                             .setRound(round)
                             .addAllNotes(notes)
                             .build());
@@ -143,7 +144,7 @@ final class RowInference {
         }
     }
 
-    private static InferRowResponse.Builder response(Table table, float[] output) {
+    private static InferRowResponse.Builder response(Table table, float[] output, boolean tags) {
         var response = InferRowResponse.newBuilder();
         if (table.labels().isEmpty()) {
             Number value = table.reader().values(table.preprocessing()).apply(output[0]);
@@ -156,6 +157,10 @@ final class RowInference {
                 .forEachOrdered(index -> response.addClassesBuilder()
                         .setLabel(table.labels().get(index))
                         .setProbability(output[index]));
+        if (tags) {
+            List<String> chosen = TagSets.chosen(output, TagSets.THRESHOLD, table.labels());
+            return response.setPrediction(chosen.isEmpty() ? TagSets.NONE : String.join(TagSets.SEPARATOR, chosen));
+        }
         return response.setPrediction(response.getClasses(0).getLabel());
     }
 

@@ -33,7 +33,7 @@ public final class ReadingFlags {
             names = "--task",
             paramLabel = "TASK",
             description =
-                    "classification, regression, or generation for a language model. Default: inferred from the label's values.")
+                    "classification, regression, count, amount (never negative), tags (several per row), or generation for a language model. Default: one of the first two, by the label's values.")
     @Nullable
     LearningTask task;
 

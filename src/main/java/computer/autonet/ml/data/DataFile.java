@@ -25,10 +25,16 @@ public final class DataFile {
     private final FileOptions options;
     private final Consumer<String> notes;
     private final Set<String> noted = new HashSet<>();
+    private final Optional<String> listColumn;
     private @Nullable Charset charset;
 
     /** Messages call the file {@code name}. */
     public DataFile(Path path, String name, FileOptions options, Consumer<String> notes) {
+        this(path, name, options, notes, Optional.empty());
+    }
+
+    private DataFile(Path path, String name, FileOptions options, Consumer<String> notes, Optional<String> listColumn) {
+        this.listColumn = listColumn;
         this.path = path;
         this.name = name;
         this.options = options;
@@ -50,6 +56,15 @@ public final class DataFile {
 
     public FileOptions options() {
         return options;
+    }
+
+    /** The field whose lists are read as one cell of JSON, instead of a column for each item. */
+    public Optional<String> listColumn() {
+        return listColumn;
+    }
+
+    public DataFile withListColumn(Optional<String> column) {
+        return new DataFile(path, name, options, notes, column);
     }
 
     /** Reports a note once, however many passes over the file find it. */
@@ -147,6 +162,6 @@ public final class DataFile {
 
     /** Another file with the same options and sink. */
     public DataFile at(Path other, String otherName) {
-        return new DataFile(other, otherName, options, notes);
+        return new DataFile(other, otherName, options, notes, listColumn);
     }
 }

@@ -1,5 +1,7 @@
 package computer.autonet.ml.federation;
 
+import computer.autonet.ml.model.Objective;
+import computer.autonet.port.training.Distribution;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.TrainableModel;
@@ -30,12 +32,20 @@ record RowScore(double score, double truth, float[] outputs) {
         double[] losses = model.evaluate(parameters, examples).losses();
         if (examples.schema().target() instanceof ExampleSchema.Regression number) {
             float[][] values = model.predict(parameters, examples);
-            return rows.mapToObj(i -> new RowScore(losses[i], examples.target(i), new float[] {
-                        (float) ((values[i][0] - number.mean()) / number.scale())
-                    }))
+            return rows.mapToObj(i -> {
+                float value = (float) ((values[i][0] - number.mean()) / number.scale());
+                double square = examples.schema().hasLogLink() ? squaredError(examples.target(i), value) : losses[i];
+                return new RowScore(square, examples.target(i), new float[] {value});
+            })
                     .toList();
         }
         return rows.mapToObj(i -> new RowScore(losses[i], 0, new float[0])).toList();
+    }
+
+    /** Capped like a plain regression's loss. */
+    private static double squaredError(float truth, float value) {
+        double square = Distribution.NORMAL.deviance(truth, value);
+        return square < Objective.MAX_LOSS ? square : Objective.MAX_LOSS;
     }
 
     /** A classifier's log loss, and otherwise the score. */

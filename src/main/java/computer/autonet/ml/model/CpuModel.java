@@ -92,12 +92,12 @@ public record CpuModel(
     <T> double addGradient(
             Ops<T> ops, float[] parameters, EncodedExamples examples, int[] indices, float share, float[] sum) {
         Function<String, T> weights = network.layout().bind(slot -> ops.parameter(slot.read(parameters)));
-        T losses = objective.losses(ops, network.forward(ops, weights, examples, indices), examples, indices);
+        T outputs = network.forward(ops, weights, examples, indices);
         float[] shares = new float[indices.length];
         for (int i = 0; i < shares.length; i++) {
             shares[i] = share * classWeights.weight(examples, indices[i]) * examples.weight(indices[i]);
         }
-        ops.backward(losses, shares);
+        float[] values = objective.backward(ops, outputs, examples, indices, shares);
         for (Slot slot : network.layout().slots()) {
             float[] gradient = ops.gradient(weights.apply(slot.name()));
             for (int i = 0; i < gradient.length; i++) {
@@ -105,7 +105,6 @@ public record CpuModel(
             }
         }
         double total = 0;
-        float[] values = ops.values(losses);
         for (int i = 0; i < values.length; i++) {
             total += values[i] * classWeights.weight(examples, indices[i]) * examples.weight(indices[i]);
         }
@@ -119,7 +118,7 @@ public record CpuModel(
         infer(parameters, examples, (index, output, loss) -> {
             double capped = loss < objective.maxLoss() ? loss : objective.maxLoss();
             losses[index] = capped * classWeights.weight(examples, index);
-            outcomes[index] = objective.outcome(output);
+            outcomes[index] = objective.outcome(output, examples, index);
         });
         return objective.summarize(losses, outcomes, examples);
     }
@@ -154,7 +153,7 @@ public record CpuModel(
     private <T> Inferred infer(
             Ops<T> ops, Function<String, FloatMatrix> weights, EncodedExamples examples, int[] part) {
         T outputs = network.infer(ops, weights.andThen(ops::constant), examples, part);
-        return new Inferred(ops.values(outputs), ops.values(objective.losses(ops, outputs, examples, part)));
+        return new Inferred(ops.values(outputs), objective.losses(ops, outputs, examples, part));
     }
 
     @Override

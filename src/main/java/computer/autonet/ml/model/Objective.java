@@ -8,12 +8,18 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /** What a network's outputs mean: their loss, metric and predictions (KERNEL-06). */
-public sealed interface Objective {
+public sealed interface Objective permits Objective.OnBackend, HostObjective {
     /** The cap on any measured loss, also after weighting. */
     double MAX_LOSS = 1e6;
 
-    /** The objective for a schema whose target is a class or a number. */
+    /** The objective for a schema that has labels. */
     static Objective of(ExampleSchema schema) {
+        if (schema.target() instanceof ExampleSchema.Tags tags) {
+            return new HostObjective.MultiLabel(tags.count());
+        }
+        if (schema.hasLogLink()) {
+            return new HostObjective.Deviance((ExampleSchema.Regression) schema.target());
+        }
         return schema.target() instanceof ExampleSchema.Classes classes
                 ? new Classification(classes.count())
                 : new LeastSquares((ExampleSchema.Regression) schema.target());
@@ -23,7 +29,10 @@ public sealed interface Objective {
     int outputs();
 
     /** The loss of each example. */
-    <T> T losses(Ops<T> ops, T outputs, EncodedExamples examples, int[] indices);
+    <T> float[] losses(Ops<T> ops, T outputs, EncodedExamples examples, int[] indices);
+
+    /** Backpropagates each example's loss times its share, and returns the losses. */
+    <T> float[] backward(Ops<T> ops, T outputs, EncodedExamples examples, int[] indices, float[] shares);
 
     /** Scales the L2 penalty of a step whose batch has this mean loss. */
     float penaltyFactor(float loss);
@@ -31,13 +40,19 @@ public sealed interface Objective {
     /** The cap on a measured loss, which keeps means finite whatever the parameters are. */
     double maxLoss();
 
-    /** An example's result as an integer: the predicted class, or the bits of the predicted value. */
-    int outcome(float[] output);
+    /** An example's result as an integer: the predicted class, or the bits of its output or its F1 score. */
+    int outcome(float[] output, EncodedExamples examples, int index);
+
+    /** The value of {@link ExampleSchema#metric}. */
+    double metric(double[] losses, int[] outcomes, EncodedExamples examples);
 
     /** Computes the metric and the evidence from each example's loss and {@link #outcome}. Row weights scale the losses, and not the metric. */
-    Trainer.Measured summarize(double[] losses, int[] outcomes, EncodedExamples examples);
+    default Trainer.Measured summarize(double[] losses, int[] outcomes, EncodedExamples examples) {
+        double metric = metric(losses, outcomes, examples);
+        return new Trainer.Measured(weighted(losses, examples), this instanceof Classification ? metric : 0, evidence(outcomes), metric);
+    }
 
-    /** Class probabilities, or the value in its original unit. */
+    /** The probabilities of classes or tags, or the value in its original unit. */
     float[] prediction(float[] output);
 
     private static double[] weighted(double[] losses, EncodedExamples examples) {
@@ -57,10 +72,27 @@ public sealed interface Objective {
         return bytes;
     }
 
-    /** Cross entropy over {@code outputs} classes. */
-    record Classification(int outputs) implements Objective {
+    /** An objective whose loss is one of the back end's operators. */
+    sealed interface OnBackend extends Objective {
+        <T> T lossTensor(Ops<T> ops, T outputs, EncodedExamples examples, int[] indices);
+
         @Override
-        public <T> T losses(Ops<T> ops, T logits, EncodedExamples examples, int[] indices) {
+        default <T> float[] losses(Ops<T> ops, T outputs, EncodedExamples examples, int[] indices) {
+            return ops.values(lossTensor(ops, outputs, examples, indices));
+        }
+
+        @Override
+        default <T> float[] backward(Ops<T> ops, T outputs, EncodedExamples examples, int[] indices, float[] shares) {
+            T losses = lossTensor(ops, outputs, examples, indices);
+            ops.backward(losses, shares);
+            return ops.values(losses);
+        }
+    }
+
+    /** Cross entropy over {@code outputs} classes. */
+    record Classification(int outputs) implements OnBackend {
+        @Override
+        public <T> T lossTensor(Ops<T> ops, T logits, EncodedExamples examples, int[] indices) {
             return ops.crossEntropy(
                     logits, Arrays.stream(indices).map(examples::label).toArray());
         }
@@ -76,21 +108,25 @@ public sealed interface Objective {
         }
 
         @Override
-        public int outcome(float[] logits) {
+        public int outcome(float[] logits, EncodedExamples examples, int index) {
+            return largest(logits);
+        }
+
+        private static int largest(float[] logits) {
             return IntStream.range(1, logits.length).reduce(0, (best, i) -> logits[i] > logits[best] ? i : best);
         }
 
         @Override
-        public Trainer.Measured summarize(double[] losses, int[] outcomes, EncodedExamples examples) {
+        public double metric(double[] losses, int[] outcomes, EncodedExamples examples) {
             double correct = (double) IntStream.range(0, outcomes.length)
                     .filter(i -> outcomes[i] == examples.label(i))
                     .count();
-            return new Trainer.Measured(weighted(losses, examples), correct / outcomes.length, evidence(outcomes));
+            return correct / outcomes.length;
         }
 
         @Override
         public float[] prediction(float[] logits) {
-            double max = logits[outcome(logits)];
+            double max = logits[largest(logits)];
             double[] weights = IntStream.range(0, outputs)
                     .mapToDouble(i -> StrictMath.exp(logits[i] - max))
                     .toArray();
@@ -104,14 +140,14 @@ public sealed interface Objective {
     }
 
     /** Squared error of the standardized target. */
-    record LeastSquares(ExampleSchema.Regression target) implements Objective {
+    record LeastSquares(ExampleSchema.Regression target) implements OnBackend {
         @Override
         public int outputs() {
             return 1;
         }
 
         @Override
-        public <T> T losses(Ops<T> ops, T outputs, EncodedExamples examples, int[] indices) {
+        public <T> T lossTensor(Ops<T> ops, T outputs, EncodedExamples examples, int[] indices) {
             float[] targets = new float[indices.length];
             for (int i = 0; i < targets.length; i++) {
                 targets[i] = examples.target(indices[i]);
@@ -132,15 +168,14 @@ public sealed interface Objective {
         }
 
         @Override
-        public int outcome(float[] output) {
+        public int outcome(float[] output, EncodedExamples examples, int index) {
             return Float.floatToIntBits(output[0]);
         }
 
         @Override
-        public Trainer.Measured summarize(double[] losses, int[] outcomes, EncodedExamples examples) {
+        public double metric(double[] losses, int[] outcomes, EncodedExamples examples) {
             double meanSquare = Arrays.stream(losses).reduce(0, Double::sum) / losses.length;
-            return new Trainer.Measured(
-                    weighted(losses, examples), 0, evidence(outcomes), target.scale() * Math.sqrt(meanSquare));
+            return target.scale() * Math.sqrt(meanSquare);
         }
 
         @Override

@@ -5,9 +5,11 @@ import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /** Seeded noise in the shape of any schema, for known-answer tests and benchmarks. */
 public final class RandomExamples {
@@ -21,6 +23,11 @@ public final class RandomExamples {
             float target = schema.target() instanceof ExampleSchema.Classes classes
                     ? random.nextInt(classes.count())
                     : schema.learnsEmbeddings() ? 0 : (float) random.nextDouble();
+            if (schema.target() instanceof ExampleSchema.Tags tags) {
+                var some = new BitSet();
+                IntStream.range(0, tags.count()).forEach(tag -> some.set(tag, random.nextBoolean()));
+                examples.withTags(some);
+            }
             if (schema.input() instanceof ExampleSchema.Features features) {
                 examples.addFeatures(
                         numbers(features, random),

@@ -56,6 +56,15 @@ public record AutoModel(String model, String description, Optional<Download> dow
         };
     }
 
+    /** The choice for a table with text in other languages than English. */
+    static AutoModel multilingual() {
+        return pretrained(
+                PretrainedModel.MULTILINGUAL,
+                PretrainedModel.MULTILINGUAL,
+                "with a trained head, for text that is not English and any other columns",
+                "use --model bert for the English encoder, or " + LOCAL_COPY);
+    }
+
     private static AutoModel pretrained(String model, String name, String use, String offline) {
         return new AutoModel(model, name + " " + use, Optional.of(new Download(name, offline)));
     }

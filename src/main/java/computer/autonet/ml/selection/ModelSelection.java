@@ -4,6 +4,7 @@ import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.DataKind;
+import computer.autonet.ml.data.dataset.LanguageSurvey;
 import computer.autonet.ml.data.dataset.TextUse;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelDesigner;
@@ -62,14 +63,21 @@ public final class ModelSelection {
         if (!AutoModel.isChosen(choice)) {
             return analyzeChecked(importer, data);
         }
-        DataKind kind = importer.kind(data);
-        AutoModel auto = excludesTrees(kind) ? AutoModel.insteadOfTrees(project.obstacle) : AutoModel.of(kind);
+        AutoModel auto = choose(importer, data);
         use(auto);
         try {
             return analyzeChecked(importer, data);
         } catch (DataException e) {
             throw auto.explain(e);
         }
+    }
+
+    private AutoModel choose(DataImporter importer, Path data) {
+        DataKind kind = importer.kind(data);
+        if (excludesTrees(kind)) {
+            return AutoModel.insteadOfTrees(project.obstacle);
+        }
+        return LanguageSurvey.needsMultilingual(importer, data) ? AutoModel.multilingual() : AutoModel.of(kind);
     }
 
     private boolean excludesTrees(DataKind kind) {
@@ -123,7 +131,9 @@ public final class ModelSelection {
     public void suggestAuto(DataImporter importer, Path data, DataAnalysis analysis) {
         if (choice.model().isEmpty() && choice.from().isEmpty()) {
             DataKind kind = importer.kind(data);
-            if (!excludesTrees(kind)) {
+            if (LanguageSurvey.needsMultilingual(importer, data)) {
+                progress.accept("tip        the default encoder is for English; --model auto takes a multilingual one for this text");
+            } else if (!excludesTrees(kind)) {
                 AutoModel.suggestion(kind, analysis.summary().columns().size() > 2)
                         .ifPresent(progress);
             }

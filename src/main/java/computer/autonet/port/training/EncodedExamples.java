@@ -33,6 +33,9 @@ public final class EncodedExamples implements Examples {
     /** A coordinator holds several sets in memory at once. Larger data sets are split into shards. */
     public static final int MAX_BYTES = 64 << 20;
 
+    /** Of a count or an amount, in average labels. It keeps every gradient finite. */
+    public static final float MAX_AMOUNT = 1e12f;
+
     static final int MAGIC = 0x41455832;
     private static final int CHUNK_BYTES = 1 << 18;
 
@@ -115,7 +118,7 @@ public final class EncodedExamples implements Examples {
         } else {
             float target = bytes.getFloat();
             require(Float.isFinite(target), "a target is not finite");
-            require(target >= 0 || !schema.hasLogLink(), "a count or an amount is negative");
+            require(!schema.hasLogLink() || (target >= 0 && target <= MAX_AMOUNT), "a count or an amount is out of range");
         }
     }
 
@@ -520,6 +523,10 @@ public final class EncodedExamples implements Examples {
             }
             count++;
             return this;
+        }
+
+        public ExampleSchema schema() {
+            return schema;
         }
 
         public int count() {

@@ -154,7 +154,15 @@ public record ExampleSchema(Input input, Target target) {
     }
 
     /** What a model learns to predict. */
-    public sealed interface Target {}
+    public sealed interface Target {
+        /** The number of classes or tags; 0 for any other target. */
+        default int probabilities() {
+            if (this instanceof Tags tags) {
+                return tags.count();
+            }
+            return this instanceof Classes classes ? classes.count() : 0;
+        }
+    }
 
     /** Each token's successor. An example's label says how many predictions at its start, such as those of a prompt, are not scored. */
     public record NextToken() implements Target {

@@ -58,7 +58,7 @@ public record ProjectName(Optional<String> title, String key) {
         if (schema.learnsEmbeddings()) {
             return input + " encoder";
         }
-        return input + (schema.target() instanceof ExampleSchema.Classes ? " classifier" : " regression");
+        return input + (schema.target().probabilities() > 0 ? " classifier" : " regression");
     }
 
     /** The form in the terms. */

@@ -88,7 +88,7 @@ public record PaidPredictions(ModelDefinition model, MarketBuyer buyer, BiFuncti
     }
 
     private int classes() {
-        return model.schema().target() instanceof ExampleSchema.Classes classes ? classes.count() : 0;
+        return model.schema().target().probabilities();
     }
 
     private List<float[]> outputs(PaidAnswer answer, int count) {

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.port.file.PrivateFolder;
 import computer.autonet.port.training.DataFileException;
 import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.TagSets;
 import computer.autonet.port.training.TrainableModel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -128,6 +129,8 @@ record PredictionEndpoint(String name, PredictionModel model, ApiResponder respo
         if (model.schema().target() instanceof ExampleSchema.Classes) {
             item.put("class", model.labels().get(TrainableModel.mostProbable(output)))
                     .putPOJO("probabilities", output);
+        } else if (model.schema().hasTags()) {
+            item.putPOJO("tags", TagSets.chosen(output, TagSets.THRESHOLD, model.labels())).putPOJO("probabilities", output);
         } else if (model.schema().target() instanceof ExampleSchema.Regression) {
             item.putPOJO("value", model.values().apply(output[0]));
         } else {

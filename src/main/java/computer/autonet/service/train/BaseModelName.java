@@ -56,7 +56,7 @@ final class BaseModelName {
             return Optional.of(corpus.baseModel());
         }
         return Optional.ofNullable(
-                Map.of("bert", PretrainedModel.DEFAULT, VisionFamily.NAME, PretrainedBackbone.DEFAULT)
+                Map.of("bert", PretrainedModel.chosenFor(initial.manifest().schema()), VisionFamily.NAME, PretrainedBackbone.DEFAULT)
                         .get(initial.manifest().family()));
     }
 }

@@ -72,6 +72,9 @@ public final class StudyFile {
     }
 
     private Study study() {
+        if (values.has("task")) {
+            throw values.invalid("task", "a study learns classes or a plain regression, and no counts, amounts or tags", "remove the line, and list any classes under classes");
+        }
         for (String key : values.keys()) {
             if (!KEYS.contains(key)) {
                 throw values.invalid(key, "there is no setting '" + key + "'", "use one of " + String.join(", ", KEYS));

@@ -33,6 +33,7 @@ public final class NumberFit {
     private final ExactMoments floats;
     private final DecimalMoments decimals = new DecimalMoments();
     private long missing;
+    private double min = Double.POSITIVE_INFINITY;
     private double firstTime = Double.NaN;
     private boolean weekdayVaries;
     private boolean timeVaries;
@@ -124,6 +125,7 @@ public final class NumberFit {
                 notes.add("an outlier, which may dominate the training; correct it if it is wrong", row);
             }
             floats.add(value);
+            min = Math.min(min, value);
             if (shifted) {
                 decimals.add(reader.exact(row));
             }
@@ -163,6 +165,16 @@ public final class NumberFit {
 
     public long missing() {
         return missing;
+    }
+
+    /** The smallest number that counts towards the mean. */
+    public double min() {
+        return needsRows ? min : bulk.low();
+    }
+
+    /** Whether it has outliers that are not placeholders. */
+    public boolean hasOutliers() {
+        return bulk.outliers().size() > placeholders.size();
     }
 
     private BigDecimal offset() {

@@ -51,6 +51,9 @@ final class CategoryStatistics {
 
     /** The inputs that a column needs for this target. */
     static int width(ExampleSchema.Target target) {
+        if (target instanceof ExampleSchema.Tags tags) {
+            return Math.min(tags.count(), RecordEncoder.LEADING_TAGS);
+        }
         if (!(target instanceof ExampleSchema.Classes classes)) {
             return 1;
         }
@@ -64,6 +67,9 @@ final class CategoryStatistics {
     }
 
     private double outcome(float label, int input) {
+        if (target instanceof ExampleSchema.Tags) {
+            return ((int) label >> input) & 1;
+        }
         if (!(target instanceof ExampleSchema.Classes classes)) {
             return label;
         }

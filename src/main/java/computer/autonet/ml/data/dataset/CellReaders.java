@@ -39,6 +39,9 @@ sealed interface CellReaders permits FormattedCells, LegacyCells {
 
     /** Gives the {@link RawExample#label}. */
     default Function<TableRow, String> labels(int index, TargetEncoding target, ColumnNotes notes) {
+        if (target instanceof Preprocessing.TagTarget tags) {
+            return TagColumn.reader(index, tags, notes);
+        }
         if (target instanceof NumberTarget number) {
             ToDoubleFunction<TableRow> values = numbers(index, number.asColumn(), notes);
             return row -> {

@@ -95,7 +95,6 @@ final class CrossFitting {
 
     private EncodedExamples withMeans(EncodedExamples set, Lookup lookup) {
         var features = (ExampleSchema.Features) set.schema().input();
-        boolean classifies = set.schema().target() instanceof ExampleSchema.Classes;
         float[] numbers = new float[features.numeric()];
         int[] codes = new int[features.categories().size()];
         var result = EncodedExamples.builder(set.schema());
@@ -112,7 +111,7 @@ final class CrossFitting {
                     numbers[column.first() + input] = lookup.mean(column, number, input);
                 }
             }
-            result.addFeatures(numbers, codes, classifies ? set.label(row) : set.target(row))
+            result.withTargetOf(set, row).addFeatures(numbers, codes, 0)
                     .weigh(set.weight(row));
         }
         return result.build();

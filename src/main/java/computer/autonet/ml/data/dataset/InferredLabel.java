@@ -1,16 +1,19 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataLimits;
 import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.column.ColumnProfile;
 import computer.autonet.ml.data.column.ColumnProfile.Occurrence;
 import computer.autonet.ml.data.column.ColumnValues;
 import computer.autonet.ml.data.column.NumberFit;
+import computer.autonet.ml.data.column.ValueAdjustment;
 import computer.autonet.ml.data.dataset.DataSummary.ColumnUse;
 import computer.autonet.ml.data.dataset.Preprocessing.ClassTarget;
 import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
 import computer.autonet.ml.data.dataset.Preprocessing.TargetEncoding;
 import computer.autonet.ml.data.table.TableFile;
+import computer.autonet.port.training.Distribution;
 import java.util.function.Consumer;
 
 /**
@@ -22,9 +25,18 @@ record InferredLabel(TargetEncoding target, ColumnFormat format, ColumnUse use, 
     static InferredLabel of(
             TableFile table, TrainingColumn column, ReadOptions options, TextUse textUse, Consumer<String> progress) {
         ColumnValues values = column.values;
-        if (values.cardinality() > 1
-                && options.task().orElseGet(() -> task(column, options, textUse)) == LearningTask.REGRESSION) {
-            return regression(table, column, progress);
+        boolean declared = options.task().isPresent() || column.declaredCategorical;
+        var advice = new LabelAdvice(column.place(), declared ? line -> {} : progress);
+        if (column.profile.texts().count() > 0) {
+            advice.aboutLists(values.byFrequency());
+        }
+        if (values.cardinality() > 1) {
+            LearningTask task = options.task().orElseGet(() -> task(column, options, textUse));
+            if (task.isRegression()) {
+                NumberFit fit = fit(table, column, progress);
+                advice.aboutNumbers(fit, isWhole(column));
+                return task == LearningTask.REGRESSION ? regression(column, fit) : withLogLink(column, fit, task);
+            }
         }
         if (values.cardinality() > DataLimits.MAX_CLASSES) {
             throw ClassTarget.tooManyClasses(column.place());
@@ -41,6 +53,7 @@ record InferredLabel(TargetEncoding target, ColumnFormat format, ColumnUse use, 
                 values.byFrequency().stream().map(Occurrence::value).toList(),
                 column.place(),
                 values::key);
+        advice.aboutClasses(column.key(), values.byFrequency());
         return new InferredLabel(classes, format, DataSummary.classes(column.name, classes.labels()), values.missing());
     }
 
@@ -85,13 +98,35 @@ record InferredLabel(TargetEncoding target, ColumnFormat format, ColumnUse use, 
         return column.profile.numbers().isWhole(column.mark());
     }
 
-    private static InferredLabel regression(TableFile table, TrainingColumn column, Consumer<String> progress) {
+    private static NumberFit fit(TableFile table, TrainingColumn column, Consumer<String> progress) {
         NumberFit fit = column.asNumbers(false);
         if (fit.needsRows()) {
             table.forEach("measuring", fit::add);
         }
         column.requireValues(fit);
         fit.notes().report(progress);
+        return fit;
+    }
+
+    private static InferredLabel withLogLink(TrainingColumn column, NumberFit fit, LearningTask task) {
+        if (fit.min() < 0) {
+            throw DataException.malformed(
+                    column.place() + " has the negative value " + fit.min() + ", which --task " + task + " cannot predict",
+                    "correct it, or use --task regression");
+        }
+        if (fit.mean() == 0 || fit.adjustment().flatMap(ValueAdjustment::exactOffset).isPresent()) {
+            throw DataException.malformed(column.place() + " varies too little for --task " + task, "use --task regression");
+        }
+        Distribution amounts = fit.min() > 0 ? Distribution.GAMMA : Distribution.TWEEDIE;
+        Distribution distribution = task == LearningTask.COUNT ? Distribution.POISSON : amounts;
+        return new InferredLabel(
+                new NumberTarget(column.key(), 0, fit.mean(), fit.adjustment().orElse(null), distribution),
+                fit.format(),
+                column.use("label", task + " (" + distribution + " regression), " + fit.describe(), 0),
+                fit.missing());
+    }
+
+    private static InferredLabel regression(TrainingColumn column, NumberFit fit) {
         String detail =
                 "regression, " + fit.describe() + (isWhole(column) ? " (for classes, give --task classification)" : "");
         return new InferredLabel(

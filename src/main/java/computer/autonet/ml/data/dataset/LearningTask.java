@@ -1,5 +1,7 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.port.training.Distribution;
+import computer.autonet.port.training.ExampleSchema;
 import java.util.Locale;
 
 /** What a model predicts. */
@@ -14,6 +16,17 @@ public enum LearningTask {
     AMOUNT,
     /** Multi-label classification. */
     TAGS;
+
+    /** Whether it asks for counts, amounts or tags, and a model with this target learned something else. */
+    boolean contradicts(ExampleSchema.Target target) {
+        Distribution learned = target instanceof ExampleSchema.Regression number ? number.distribution() : Distribution.NORMAL;
+        return switch (this) {
+            case COUNT -> learned != Distribution.POISSON;
+            case AMOUNT -> learned != Distribution.GAMMA && learned != Distribution.TWEEDIE;
+            case TAGS -> !(target instanceof ExampleSchema.Tags);
+            default -> false;
+        };
+    }
 
     /** Whether the label is a number. */
     public boolean isRegression() {

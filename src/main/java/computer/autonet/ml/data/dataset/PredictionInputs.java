@@ -66,7 +66,7 @@ public final class PredictionInputs {
 
     private static InputBatch batch(ExampleSchema schema, List<RawExample> examples, KeptColumns kept) {
         var inputs = EncodedExamples.builder(schema);
-        examples.forEach(example -> RawExample.append(example.toRecord(0), schema.input(), inputs));
+        examples.forEach(example -> example.appendInput(inputs));
         return new InputBatch(
                 inputs.build(),
                 examples.stream().map(example -> example.name).toList(),

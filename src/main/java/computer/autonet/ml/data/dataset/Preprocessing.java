@@ -428,7 +428,7 @@ public record Preprocessing(
 
         static DataException tooManyClasses(String source) {
             return DataLimits.exceeded(
-                    source, DataLimits.MAX_CLASSES, "classes", "check the label, or merge rare classes");
+                    source, DataLimits.MAX_CLASSES, "classes", "check the label, or merge rare classes; for lists of tags, add --task tags");
         }
 
         @Override

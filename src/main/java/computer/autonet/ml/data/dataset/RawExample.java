@@ -6,6 +6,7 @@ import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -17,7 +18,7 @@ final class RawExample {
     /** Where the label is, for messages. */
     final Supplier<String> place;
 
-    /** A class name or a number in Java's syntax; empty if there is none. */
+    /** A class name, tags as in {@link TagSets}, or a number in Java's syntax; empty if there is none. */
     final String label;
 
     /** The table row that it was read from, if any. */
@@ -76,6 +77,20 @@ final class RawExample {
     /** Adds a record to a set whose inputs have the given shape. */
     static void append(byte[] record, ExampleSchema.Input shape, EncodedExamples.Builder set) {
         ByteBuffer in = ByteBuffer.wrap(record);
+        if (set.schema().target() instanceof ExampleSchema.Tags tags) {
+            int end = record.length - tags.bytes();
+            set.withTags(BitSet.valueOf(in.slice(end, tags.bytes())));
+            in.limit(end);
+        }
+        add(in, shape, set);
+    }
+
+    /** Adds the input alone, for a prediction. */
+    void appendInput(EncodedExamples.Builder set) {
+        add(ByteBuffer.wrap(toRecord(0)), set.schema().input(), set);
+    }
+
+    private static void add(ByteBuffer in, ExampleSchema.Input shape, EncodedExamples.Builder set) {
         float target = in.getFloat();
         if (shape instanceof ExampleSchema.Features features) {
             set.addFeatures(floats(in, features.numeric()), remainingInts(in), target);
@@ -84,7 +99,7 @@ final class RawExample {
         } else if (shape instanceof ExampleSchema.Tokens) {
             set.addTokens(remainingInts(in), target);
         } else {
-            set.addImage(Arrays.copyOfRange(record, Float.BYTES, record.length), target);
+            set.addImage(Arrays.copyOfRange(in.array(), Float.BYTES, in.limit()), target);
         }
     }
 

@@ -8,24 +8,36 @@ import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.dataset.Preprocessing.NumberTarget;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.TableFile;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.TagSets;
 import computer.autonet.support.ProgressMeter;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 
-/** Encodes the labels of examples, which turns them into records: the target as a float, followed by the input. */
+/**
+ * Encodes the labels of examples, which turns them into records: the target as a float, followed by the input. Tags follow the input,
+ * and the float has a bit for each of the most frequent ones.
+ */
 record RecordEncoder(Preprocessing preprocessing) {
+    /** The bits that a float holds exactly. */
+    static final int LEADING_TAGS = 24;
+
     /** Returns the number of examples, which is at least one. */
     long encode(Path path, ExampleSource source, BiConsumer<RawExample, byte[]> records) {
-        Map<String, Integer> classes = Preprocessing.indexOf(preprocessing.labels());
+        Map<String, Integer> classes = Preprocessing.indexOf(preprocessing.outputNames());
         long expected = source.table().map(TableFile::expectedRows).orElse(ProgressMeter.UNKNOWN);
         var count = new AtomicLong();
         var bytes = new AtomicLong();
         try (var meter = ProgressMeter.start("encoding " + ScratchFolder.nameOf(path), expected, "examples")) {
             source.forEach(example -> {
                 Cancellation.check();
-                byte[] record = example.toRecord(target(example, classes));
+                byte[] record = toRecord(example, classes);
                 if (bytes.addAndGet(record.length) > DataLimits.MAX_BYTES) {
                     throw DataLimits.exceeded(path, DataLimits.MAX_BYTES, "bytes once encoded", "use a sample of it");
                 }
@@ -40,12 +52,37 @@ record RecordEncoder(Preprocessing preprocessing) {
         return count.get();
     }
 
+    /** @param outputs the index of each class or tag */
+    byte[] toRecord(RawExample example, Map<String, Integer> outputs) {
+        if (!(preprocessing.target() instanceof Preprocessing.TagTarget target)) {
+            return example.toRecord(target(example, outputs));
+        }
+        var tags = new BitSet();
+        TagSets.split(example.label).forEach(tag -> tags.set(Objects.requireNonNull(outputs.get(tag))));
+        byte[] start = example.toRecord((float) tags.get(0, LEADING_TAGS).stream().map(tag -> 1 << tag).sum());
+        return ByteBuffer.allocate(start.length + target.schema().bytes()).put(start).put(tags.toByteArray()).array();
+    }
+
+    /** A record's float and input. */
+    byte[] withoutTags(byte[] record) {
+        return preprocessing.target() instanceof Preprocessing.TagTarget target
+                ? Arrays.copyOf(record, record.length - target.schema().bytes())
+                : record;
+    }
+
     float target(RawExample example, Map<String, Integer> classes) {
         if (preprocessing.input() instanceof Preprocessing.CorpusInput) {
             return Float.parseFloat(example.label);
         }
         if (preprocessing.target() instanceof NumberTarget number) {
-            return (float) ((Float.parseFloat(example.label) - number.mean()) / number.scale());
+            float target = (float) ((Float.parseFloat(example.label) - number.mean()) / number.scale());
+            if (number.distribution() != null && (target < 0 || target > EncodedExamples.MAX_AMOUNT)) {
+                throw new DataException(
+                        Reason.DATA_MISMATCH,
+                        example.place.get() + ": " + example.label + (target < 0 ? " is negative" : " is far too large") + ", and the model predicts " + number.schema(),
+                        "correct it, or train with --task regression");
+            }
+            return target;
         }
         if (preprocessing.target() instanceof Preprocessing.NoTarget) {
             return 0;

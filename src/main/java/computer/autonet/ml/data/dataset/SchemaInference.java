@@ -64,9 +64,11 @@ final class SchemaInference {
         Optional<Integer> labelIndex = options.label().map(table::require);
         Optional<Integer> text = options.text().map(table::require);
         List<Integer> inputs = chooseInputs(labelIndex, text);
-        List<Integer> wanted =
-                Stream.concat(inputs.stream(), labelIndex.stream()).toList();
-        labelIndex.ifPresent(index -> labelled = row -> !Cells.isMissing(row.cell(index)));
+        boolean tags = TagColumn.namedIn(options).isPresent();
+        // Tags such as 1,2 say nothing about the file's decimal mark, so they are not profiled.
+        List<Integer> wanted = tags ? inputs : Stream.concat(inputs.stream(), labelIndex.stream()).toList();
+        Predicate<String> isLabel = tags ? TagColumn::isLabelled : cell -> !Cells.isMissing(cell);
+        labelIndex.ifPresent(index -> labelled = row -> isLabel.test(row.cell(index)));
         profile = scan(wanted, labelIndex);
         if (profile.totals().leaveOut(progress)) {
             profile = scan(wanted, labelIndex);
@@ -74,7 +76,11 @@ final class SchemaInference {
         if (text.isEmpty() && options.categorical().stream().noneMatch(name -> table.require(name) == 0)) {
             profile.refuseTotalRow();
         }
-        labelIndex.ifPresent(index -> useLabel(index, wanted));
+        if (tags) {
+            label = labelIndex.map(index -> new TagColumn(table, index).infer(progress));
+        } else {
+            labelIndex.ifPresent(index -> useLabel(index, wanted));
+        }
         var conventions = new FileConventions(profile, options, progress);
         for (int index : inputs) {
             var column = new TrainingColumn(profile, index, conventions, options);

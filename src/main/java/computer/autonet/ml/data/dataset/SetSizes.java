@@ -40,7 +40,7 @@ record SetSizes(DataAnalysis data, int solvers, boolean shared, int shardsPerSol
         return Math.min(
                 EncodedExamples.MAX_COUNT,
                 (bytes - EncodedExamples.maxBytes(schema, 0))
-                        / (Float.BYTES + schema.input().maxBytes()));
+                        / (EncodedExamples.targetBytes(schema) + schema.input().maxBytes()));
     }
 
     long validationLimit() {

@@ -41,6 +41,9 @@ final class TableSource implements ExampleSource {
     private final RowCounts rows = new RowCounts();
     private final SortedMap<String, CellTally> unknownCategories = new TreeMap<>();
 
+    /** A label column that is empty throughout awaits predictions, and does not say that no row has tags. */
+    private boolean labelsEmpty;
+
     TableSource(
             TableFile table,
             CellReaders cells,
@@ -80,6 +83,11 @@ final class TableSource implements ExampleSource {
         if (options.text().isPresent() && model.input().textPart().isEmpty()) {
             throw new DataException(Reason.OPTIONS_INVALID, "the model does not read text", "leave out --text");
         }
+        if (options.task().filter(task -> task.contradicts(model.target().schema())).isPresent()) {
+            throw new DataException(
+                    Reason.OPTIONS_INVALID, "the model predicts " + model.target().schema(), "leave out --task, or train a new model");
+        }
+        boolean tags = model.task() == LearningTask.TAGS;
         List<String> inputs = Stream.concat(
                         textColumn(model, options).stream(),
                         model.input().tablePart().stream().flatMap(features -> features.columns().stream()))
@@ -88,7 +96,7 @@ final class TableSource implements ExampleSource {
         DataFile encoded = options.withDefaultEncoding(Optional.ofNullable(model.encoding())
                         .filter(name -> !file.options().rowByRow()))
                 .atMost(model.revision())
-                .file(file.path(), file.name(), progress);
+                .file(file.path(), file.name(), progress).withListColumn(Optional.of(labelName).filter(name -> tags));
         TableFile table = TableFile.open(
                 encoded, Stream.concat(inputs.stream(), Stream.of(labelName)).toList());
         opened.accept(table);
@@ -96,7 +104,7 @@ final class TableSource implements ExampleSource {
                 ? Optional.of(table.require(labelName))
                 : table.find(labelName);
         Map<Integer, ColumnFormat> formats = new TreeMap<>();
-        label.ifPresent(index -> formats.put(index, model.format(model.target().column())));
+        label.filter(index -> !tags).ifPresent(index -> formats.put(index, model.format(model.target().column())));
         // A JSON row that omits a missing value must be read alone as it is beside other rows.
         boolean sparse = table.format().contains("JSON")
                 && inputs.stream().anyMatch(name -> table.find(name).isPresent());
@@ -160,7 +168,7 @@ final class TableSource implements ExampleSource {
                             }
                             var example = new RawExample("", () -> table.locate(row.line()), value, input.apply(row));
                             var set = EncodedExamples.builder(schema);
-                            RawExample.append(example.toRecord(records.target(example, classes)), schema.input(), set);
+                            RawExample.append(records.toRecord(example, classes), schema.input(), set);
                             return set.build();
                         },
                         progress));
@@ -172,7 +180,9 @@ final class TableSource implements ExampleSource {
         var labelNotes = new ColumnNotes(table, label.orElse(0));
         Function<TableRow, String> labels = labels(labelNotes);
         Set<String> classes = Set.copyOf(preprocessing.labels());
+        labelsEmpty = true;
         table.forEach("checking", row -> {
+            labelsEmpty &= label.map(row::cell).orElse("").isEmpty();
             String value = labels.apply(row);
             if (value.isEmpty() && labelledOnly) {
                 rows.leaveOut(row, label.orElseThrow());
@@ -242,6 +252,7 @@ final class TableSource implements ExampleSource {
                 return features.map(encoder -> concat(encoder.encode(row), ids)).orElse(ids);
             });
             texts.cutNote(table.name()).ifPresent(notes);
+            texts.coverageWarning(table.name()).ifPresent(notes);
         }
     }
 
@@ -294,7 +305,7 @@ final class TableSource implements ExampleSource {
     }
 
     private Function<TableRow, String> labels(ColumnNotes notes) {
-        return label.map(index -> cells.labels(index, preprocessing.target(), notes))
+        return label.filter(index -> !labelsEmpty).map(index -> cells.labels(index, preprocessing.target(), notes))
                 .orElse(row -> "");
     }
 }

@@ -2,7 +2,9 @@ package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.dataset.Preprocessing.TextInput;
 import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.data.hub.PretrainedModel;
 import computer.autonet.ml.data.text.TextTokenizer;
+import computer.autonet.ml.data.text.TokenCoverage;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Locale;
@@ -22,6 +24,7 @@ final class TextEncoder implements AutoCloseable {
     private static final Pattern WORD = Pattern.compile("(?U)\\w+|\\S");
 
     private final Optional<TextTokenizer> tokenizer;
+    private final Optional<TokenCoverage> coverage;
     private final int maxTokens;
     private final LineTally cut = new LineTally();
     private long texts;
@@ -30,13 +33,14 @@ final class TextEncoder implements AutoCloseable {
         this.maxTokens = input.maxTokens();
         byte[] definition = files.getOrDefault(ModelHub.TOKENIZER, new byte[0]);
         this.tokenizer = definition == WORDS ? Optional.empty() : Optional.of(new TextTokenizer(definition, maxTokens));
+        this.coverage = tokenizer.map(known -> new TokenCoverage(known, definition));
     }
 
     /** The token ids as big-endian ints. */
     byte[] encode(String text, long line) {
         texts++;
         int[] ids =
-                tokenizer.map(known -> known.encode(text, () -> cut.add(line))).orElseGet(() -> words(text, line));
+                coverage.map(known -> known.encode(text, () -> cut.add(line))).orElseGet(() -> words(text, line));
         byte[] bytes = new byte[Integer.BYTES * ids.length];
         ByteBuffer.wrap(bytes).asIntBuffer().put(ids);
         return bytes;
@@ -61,6 +65,12 @@ final class TextEncoder implements AutoCloseable {
                 : Optional.of("note: " + file + (tokenizer.isPresent() ? ": " : ": at least ")
                         + cut.outOf(texts, "texts") + " are cut to their first " + maxTokens
                         + " tokens; --max-tokens sets that length for a new model");
+    }
+
+    /** Empty if the encoder knows the words of the texts so far. */
+    Optional<String> coverageWarning(String file) {
+        return coverage.flatMap(TokenCoverage::problem)
+                .map(problem -> "warning: " + file + ": " + problem + "; train with a model for this language, such as " + PretrainedModel.MULTILINGUAL);
     }
 
     @Override

@@ -62,7 +62,11 @@ final class TrainingColumn {
     }
 
     String place() {
-        return table.name() + ", column " + (index + 1) + " (" + Cells.quote(name) + ")";
+        return place(table, index);
+    }
+
+    static String place(TableFile table, int index) {
+        return table.name() + ", column " + (index + 1) + " (" + Cells.quote(table.columns().get(index)) + ")";
     }
 
     DecimalMark mark() {

@@ -42,7 +42,7 @@ public final class LocalModelFiles implements ModelFiles {
                     "the model's preprocessing does not match its manifest",
                     "use a model that train created");
         }
-        return preprocessing.labels();
+        return preprocessing.outputNames();
     }
 
     @Override

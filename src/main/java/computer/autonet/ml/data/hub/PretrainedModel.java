@@ -6,6 +6,7 @@ import computer.autonet.ml.data.text.SentenceTokenizer;
 import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.model.bert.BertConfig;
 import computer.autonet.ml.model.bert.SentenceModules;
+import computer.autonet.port.training.ExampleSchema;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,12 @@ import java.util.function.Consumer;
 public record PretrainedModel(Path folder) {
     /** A small English sentence encoder under the Apache licence. */
     public static final String DEFAULT = "sentence-transformers/all-MiniLM-L6-v2";
+
+    /** A sentence encoder for about 50 languages, under the same licence. */
+    public static final String MULTILINGUAL = "sentence-transformers/paraphrase-multilingual-MiniLM-L12-v2";
+
+    /** The size of its vocabulary, by which a model shows that it is not built on {@link #DEFAULT}. */
+    public static final int MULTILINGUAL_VOCABULARY = 250_037;
 
     private static final String TOKENIZER_CONFIG = "tokenizer_config.json";
     private static final long MAX_CONFIG_BYTES = 4 << 20;
@@ -42,6 +49,11 @@ public record PretrainedModel(Path folder) {
         }
         hub.file(nameOrFolder, ModelHub.WEIGHTS);
         return config.resolveSibling("");
+    }
+
+    /** The encoder of a text model for which the user named none. */
+    public static String chosenFor(ExampleSchema schema) {
+        return schema.input().textPart().filter(text -> text.vocabulary() == MULTILINGUAL_VOCABULARY).isPresent() ? MULTILINGUAL : DEFAULT;
     }
 
     /** The content of tokenizer.json. */

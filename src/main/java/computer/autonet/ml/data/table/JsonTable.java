@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.NoteTally;
@@ -182,7 +183,8 @@ final class JsonTable extends TableFile {
     }
 
     private void flatten(JsonParser json, String path, RowBuilder cells) throws IOException {
-        if (json.currentToken().isStructStart()) {
+        boolean list = json.currentToken() == JsonToken.START_ARRAY && isListColumn(path);
+        if (json.currentToken().isStructStart() && !list) {
             int index = 0;
             for (; !json.nextValue().isStructEnd(); index++) {
                 String key = json.currentName() == null ? Integer.toString(index) : json.currentName();
@@ -207,7 +209,18 @@ final class JsonTable extends TableFile {
             case VALUE_TRUE, VALUE_FALSE -> CellType.BOOLEAN;
             default -> CellType.STRING;
         };
-        cells.set(column, type, json.getText());
+        cells.set(column, type, list ? listText(json, path) : json.getText());
+    }
+
+    private String listText(JsonParser json, String path) throws IOException {
+        var items = JsonNodeFactory.instance.arrayNode();
+        while (json.nextToken() != JsonToken.END_ARRAY) {
+            if (json.currentToken().isStructStart()) {
+                throw nestedList(path);
+            }
+            items.add(json.getValueAsString(""));
+        }
+        return items.toString();
     }
 
     private static boolean isDuration(JsonParser json) throws IOException {

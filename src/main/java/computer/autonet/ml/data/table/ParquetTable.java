@@ -108,6 +108,11 @@ final class ParquetTable extends TableFile {
                         name() + " has two columns called " + Cells.quote(path), "rename one of them");
             }
             cells.set(column, value instanceof TypedText typed ? typed.cellType() : CellType.NULL, value.asText());
+        } else if (value.isArray() && isListColumn(path)) {
+            if (value.valueStream().anyMatch(JsonNode::isContainerNode)) {
+                throw nestedList(path);
+            }
+            cells.set(columns.index(path), CellType.STRING, value.toString());
         } else if (value.isEmpty()) {
             columns.addEmpty(path);
         } else if (value.isObject()) {

@@ -89,11 +89,11 @@ public final class TextTokenizer implements AutoCloseable {
                 .map(TextTokenizer::ids);
     }
 
-    private static int[] ids(Encoding encoding) {
+    static int[] ids(Encoding encoding) {
         return Arrays.stream(encoding.getIds()).mapToInt(Math::toIntExact).toArray();
     }
 
-    private Encoding encoding(String text) {
+    Encoding encoding(String text) {
         try {
             return tokenizer.encode(text);
         } catch (RuntimeException e) {

@@ -26,9 +26,9 @@ record JointHead(ExampleSchema.Features features, int width, int linearPercent, 
     private static final String LINEAR_PERCENT = "text_linear_percent";
     private static final String HIDDEN_PERCENT = "text_hidden_percent";
 
-    /** Many classes need large logits, which the narrow perceptron cannot supply. */
+    /** Many classes or tags need large logits, which the narrow perceptron cannot supply. */
     static Map<String, Integer> defaultSettings(ExampleSchema.Target target) {
-        int classes = target instanceof ExampleSchema.Classes labels ? labels.count() : 0;
+        int classes = target.probabilities();
         return Map.of(WIDTH, 48, LINEAR_PERCENT, classes == 0 ? 50 : Math.min(700, 25 * classes), HIDDEN_PERCENT, 30);
     }
 

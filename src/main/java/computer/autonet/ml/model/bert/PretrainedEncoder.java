@@ -92,8 +92,7 @@ final class PretrainedEncoder {
 
     private float[] rows(String name, int total, int first, int count) {
         int width = shape().width();
-        return Arrays.copyOfRange(
-                file.tensor(storedName(name), total, width).values(), first * width, (first + count) * width);
+        return file.stored(storedName(name), new int[] {total, width}, first * width, count * width).values();
     }
 
     private String storedName(String name) {

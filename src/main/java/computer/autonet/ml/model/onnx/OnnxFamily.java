@@ -47,6 +47,9 @@ public final class OnnxFamily extends CpuFamily {
 
     /** The model for a graph, which must fit the request's examples. */
     public Design design(Request request, UserGraph graph) {
+        if (request.sample().schema().hasTags()) {
+            throw OnnxFile.invalid("cannot learn tags", "use --model auto, trees, mlp or a text encoder");
+        }
         requireSupported(request.sample().schema());
         Map<String, byte[]> parts = new TreeMap<>();
         graph.file()

@@ -2,24 +2,31 @@ package computer.autonet.ml.model.trees;
 
 import computer.autonet.ml.model.ClassWeights;
 import computer.autonet.ml.tensor.ScalarMath;
+import computer.autonet.port.training.Distribution;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.protocol.learning.Tree;
 import java.util.Arrays;
 
-/** The squared, logistic or softmax loss of some examples, and its derivatives (TREE-05). Scores are indexed by output, then row. */
+/** The loss of some examples, and its derivatives (TREE-05). Scores are indexed by output, then row. */
 final class BoostingLoss {
     /** A rare class has almost no curvature, so its Newton step would overshoot. */
     private static final double MAX_LOGIT_STEP = 4;
 
     private static final float MAX_LOGIT = 50;
 
+    /** Under a log link, the Newton step for a label far above its prediction would overshoot. */
+    private static final double MAX_LOG_STEP = 2;
+
+    private final EncodedExamples examples;
+    private final Distribution distribution;
+    private final boolean tags;
     private final int outputs;
     private final boolean regression;
 
     /** Each row's own weight times that of its class. */
     private final float[] weights;
-    /** Each row's standardized number, or its class. */
+    /** Each row's standardized number, its class, or whether it has the selected tag. */
     private final float[] targets;
 
     private final float[] gradients;
@@ -29,6 +36,9 @@ final class BoostingLoss {
     private final float[] softmaxSums;
 
     BoostingLoss(EncodedExamples examples, ClassWeights classWeights) {
+        this.examples = examples;
+        distribution = examples.schema().target() instanceof ExampleSchema.Regression number ? number.distribution() : Distribution.NORMAL;
+        tags = examples.schema().hasTags();
         weights = new float[examples.count()];
         outputs = outputs(examples.schema());
         regression = examples.schema().target() instanceof ExampleSchema.Regression;
@@ -40,35 +50,71 @@ final class BoostingLoss {
         gradients = new float[targets.length];
         hessians = new float[targets.length];
         packed = new long[targets.length];
-        largestScores = new float[outputs > 1 ? targets.length : 0];
+        largestScores = new float[outputs > 1 && !tags ? targets.length : 0];
         softmaxSums = new float[largestScores.length];
     }
 
     /** The trees of one step. Two classes share one, whose score is the second class's log odds. */
     static int outputs(ExampleSchema schema) {
+        if (schema.target() instanceof ExampleSchema.Tags target) {
+            return target.count();
+        }
         return schema.target() instanceof ExampleSchema.Classes classes && classes.count() > 2 ? classes.count() : 1;
     }
 
     /** The bound on a leaf's value before the learning rate. */
     double maxStep() {
+        if (distribution.hasLogLink()) {
+            return MAX_LOG_STEP;
+        }
         return regression ? Tree.MAX_VALUE : MAX_LOGIT_STEP;
     }
 
     /** The best constant score of each output. Every class counts half a row more, so that an absent one stays finite. */
     float[] priors() {
         float[] priors = new float[outputs];
-        if (!regression) {
-            double[] totals = new double[Math.max(2, outputs)];
-            Arrays.fill(totals, 0.5);
-            for (int row = 0; row < targets.length; row++) {
-                totals[(int) targets[row]] += weights[row];
+        if (tags) {
+            for (int tag = 0; tag < outputs; tag++) {
+                selectTag(tag);
+                double[] totals = classTotals(2);
+                priors[tag] = (float) StrictMath.log(totals[1] / totals[0]);
             }
+        } else if (distribution.hasLogLink()) {
+            priors[0] = (float) StrictMath.log(meanTarget());
+        } else if (!regression) {
+            double[] totals = classTotals(Math.max(2, outputs));
             for (int output = 0; output < outputs; output++) {
                 priors[output] =
                         (float) StrictMath.log(outputs == 1 ? totals[1] / totals[0] : totals[output] / targets.length);
             }
         }
         return priors;
+    }
+
+    private double[] classTotals(int classes) {
+        double[] totals = new double[classes];
+        Arrays.fill(totals, 0.5);
+        for (int row = 0; row < targets.length; row++) {
+            totals[(int) targets[row]] += weights[row];
+        }
+        return totals;
+    }
+
+    /** With half a row of the average label, so that it is positive. */
+    private double meanTarget() {
+        double sum = 0.5;
+        double weight = 0.5;
+        for (int row = 0; row < targets.length; row++) {
+            sum += (double) weights[row] * targets[row];
+            weight += weights[row];
+        }
+        return sum / weight;
+    }
+
+    private void selectTag(int tag) {
+        for (int row = 0; row < targets.length; row++) {
+            targets[row] = examples.hasTag(row, tag) ? 1 : 0;
+        }
     }
 
     /** Fixes the softmax's denominators, so that all trees of a step fit the same probabilities. */
@@ -89,7 +135,12 @@ final class BoostingLoss {
 
     /** The derivatives by one output's scores, which must be those of {@link #beginStep}. They are valid until the next call. */
     Gradients gradients(int output, float[] scores) {
-        if (regression) {
+        if (tags) {
+            selectTag(output);
+            logistic(scores);
+        } else if (distribution.hasLogLink()) {
+            deviance(scores);
+        } else if (regression) {
             squared(scores);
         } else if (outputs == 1) {
             logistic(scores);
@@ -103,6 +154,16 @@ final class BoostingLoss {
         for (int row = 0; row < targets.length; row++) {
             gradients[row] = weights[row] * (scores[row] - targets[row]);
             hessians[row] = weights[row];
+        }
+    }
+
+    /** The gamma loss is flat above a small label, so it takes the mean of its observed and its expected curvature. */
+    private void deviance(float[] scores) {
+        for (int row = 0; row < targets.length; row++) {
+            double mean = distribution.inverseLink(scores[row]);
+            double weight = weights[row] * distribution.errorWeight(mean);
+            gradients[row] = (float) (weight * (mean - targets[row]));
+            hessians[row] = (float) (weight * (distribution == Distribution.POISSON ? mean : (mean + targets[row]) / 2));
         }
     }
 

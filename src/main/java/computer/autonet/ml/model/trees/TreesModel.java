@@ -1,6 +1,7 @@
 package computer.autonet.ml.model.trees;
 
 import computer.autonet.ml.model.ClassWeights;
+import computer.autonet.ml.model.HostObjective;
 import computer.autonet.ml.model.Objective;
 import computer.autonet.ml.tensor.ParallelLoop;
 import computer.autonet.ml.tensor.ScalarMath;
@@ -160,7 +161,7 @@ final class TreesModel implements TrainableModel {
         for (int row = 0; row < losses.length; row++) {
             float[] output = output(scores, row);
             losses[row] = loss(output, examples, row);
-            outcomes[row] = objective.outcome(output);
+            outcomes[row] = objective.outcome(output, examples, row);
         }
         return objective.summarize(losses, outcomes, examples);
     }
@@ -203,6 +204,9 @@ final class TreesModel implements TrainableModel {
     }
 
     private double loss(float[] output, EncodedExamples examples, int row) {
+        if (objective instanceof HostObjective host) {
+            return Math.min(objective.maxLoss(), host.losses(output, examples, new int[] {row})[0]);
+        }
         if (output.length == 1) {
             double error = (double) output[0] - examples.target(row);
             return Math.min(objective.maxLoss(), error * error);

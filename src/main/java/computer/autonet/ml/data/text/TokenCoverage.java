@@ -1,0 +1,103 @@
+package computer.autonet.ml.data.text;
+
+import ai.djl.huggingface.tokenizers.Encoding;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.Set;
+
+/** Measures how much of a file's text a tokenizer cannot read (DATA-42). */
+public final class TokenCoverage {
+    private static final double MAX_UNKNOWN = 0.1;
+
+    /** Fewer unknown tokens, such as the emoji of one request, are reported only if they are the majority. */
+    private static final int FEW_TOKENS = 20;
+
+    /** A vocabulary that has a script's letters and none of its words gives a token for each letter. */
+    private static final double MAX_TOKENS_PER_LETTER = 0.75;
+
+    private static final int PROBED_CHARS = 40;
+
+    /** From here on, most characters are syllables or ideographs, which count as two letters. */
+    private static final int FIRST_WIDE = 0x2E80;
+
+    private final TextTokenizer tokenizer;
+    private String unknownToken = "";
+    private long unknownId = -1;
+    private long tokens;
+    private long unknown;
+    private long texts;
+    private long spelledOut;
+
+    /** @param definition the tokenizer's {@code tokenizer.json} */
+    public TokenCoverage(TextTokenizer tokenizer, byte[] definition) {
+        this.tokenizer = tokenizer;
+        try (JsonParser json = new JsonFactory().createParser(definition)) {
+            json.nextToken();
+            if (seek(json, Set.of("model")) && seek(json, Set.of("unk_token", "unk_id"))) {
+                if (json.currentToken().isNumeric()) {
+                    unknownId = json.getLongValue();
+                } else {
+                    unknownToken = json.getValueAsString("");
+                }
+            }
+        } catch (IOException e) {
+            tokenizer.close();
+            throw TextTokenizer.unusable(e);
+        }
+    }
+
+    /** Moves to the value of the current object's first field with one of these names. */
+    private static boolean seek(JsonParser json, Set<String> names) throws IOException {
+        while (json.nextToken() == JsonToken.FIELD_NAME) {
+            json.nextToken();
+            if (names.contains(json.currentName())) {
+                return true;
+            }
+            json.skipChildren();
+        }
+        return false;
+    }
+
+    /** Tokenizes and counts a text, and runs {@code onTruncation} if it is too long. */
+    public int[] encode(String text, Runnable onTruncation) {
+        Encoding encoding = tokenizer.encoding(text);
+        if (encoding.exceedMaxLength()) {
+            onTruncation.run();
+        }
+        int[] ids = TextTokenizer.ids(encoding);
+        for (int i = 0; i < ids.length; i++) {
+            unknown += ids[i] == unknownId || encoding.getTokens()[i].equals(unknownToken) ? 1 : 0;
+        }
+        tokens += ordinaryTokens(encoding);
+        texts++;
+        spelledOut += isSpelledOut(text) ? 1 : 0;
+        return ids;
+    }
+
+    private static long ordinaryTokens(Encoding encoding) {
+        return Arrays.stream(encoding.getSpecialTokenMask()).filter(special -> special == 0).count();
+    }
+
+    private boolean isSpelledOut(String text) {
+        int[] start = text.codePoints().filter(c -> c == ' ' || c > '~' || Character.isLetter(c)).limit(PROBED_CHARS).toArray();
+        var probe = new String(start, 0, start.length);
+        int letters = Arrays.stream(start).filter(c -> c != ' ').map(c -> c < FIRST_WIDE ? 1 : 2).sum();
+        return letters >= PROBED_CHARS / 4
+                && TextLanguage.hasOtherScript(probe)
+                && ordinaryTokens(tokenizer.encoding(probe)) > MAX_TOKENS_PER_LETTER * letters;
+    }
+
+    /** Empty if the tokenizer reads the texts so far well enough. */
+    public Optional<String> problem() {
+        if (unknown > (unknown < FEW_TOKENS ? 0.5 : MAX_UNKNOWN) * tokens) {
+            return Optional.of(Math.round(100.0 * unknown / tokens) + "% of the tokens are unknown to the encoder");
+        }
+        return 5 * spelledOut > texts
+                ? Optional.of("the encoder does not know the words of " + Math.round(100.0 * spelledOut / texts) + "% of the texts, and reads them letter by letter")
+                : Optional.empty();
+    }
+}
