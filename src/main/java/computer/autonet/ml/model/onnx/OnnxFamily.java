@@ -16,6 +16,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.OptionalLong;
+import computer.autonet.ml.model.FeatureCache;
 import java.util.TreeMap;
 
 /** The family {@code onnx}: a user's own graph. The frozen blobs are the parts of the file, with the initial weights (ONNX-04). */
@@ -73,6 +75,13 @@ public final class OnnxFamily extends CpuFamily {
         return manifest.parameterCount() <= SMALL_MODEL
                 ? schedule(6, 3 * exampleCount / solvers, GraphReport.DEFAULT_BATCH, 50, 2_000, 3_000)
                 : schedule(4, exampleCount / solvers, GraphReport.DEFAULT_BATCH, 12, 500, 200);
+    }
+
+    /** A lower bound. The manifest does not say how large the features are, but only features that are small for their cost are cached. */
+    @Override
+    public OptionalLong cacheCapacity(ModelManifest manifest) {
+        long values = manifest.costPerExample() / CompiledGraph.MIN_COST_PER_FEATURE;
+        return OptionalLong.of(FeatureCache.capacity((int) Math.min(values, Integer.MAX_VALUE)));
     }
 
     @Override
