@@ -22,6 +22,7 @@ if TYPE_CHECKING:
     import pandas as pd
 
 FORMAT = "autonet-model-1"
+BASE = "(base)"
 
 
 def is_frame(data: object) -> TypeGuard[pd.DataFrame]:
@@ -52,7 +53,7 @@ class TrainedModel:
     Attributes:
         folder: None if the model is held in memory, as an estimator's is.
         hash: The SHA-256 of the model's parameters, in hex.
-        task: classification, regression, embedding or generation.
+        task: classification, regression, tags, embedding or generation.
         result: The output of train --json; empty for a loaded model.
     """
 
@@ -82,7 +83,7 @@ class TrainedModel:
 
     @property
     def classes(self) -> list[Any]:
-        """The labels in the order of predict_proba; empty unless the task is classification."""
+        """The labels in the order of predict_proba; empty unless the task is classification or tags."""
         return list(self._labels.values)
 
     @property
@@ -95,13 +96,20 @@ class TrainedModel:
     @overload
     def predict(self, data: pd.DataFrame, **options: Any) -> pd.Series: ...
     def predict(self, data: PathLike | pd.DataFrame, **options: Any) -> list[Any] | pd.Series:
-        """A class, number or embedding for each row: a Series with the index of a frame, or a list for a path."""
+        """A class, number, list of tags or embedding for each row: a Series for a frame, or a list for a path.
+
+        threshold=0.3 predicts the second of two classes, or each tag, from that probability on. {label: 0.3} names
+        the class.
+        """
+        _refuse(options, explain="explain", interval="predict_interval")
         outputs = self._outputs(data, options)
         if self.task == "classification":
-            best = [row.index(max(row)) for row in outputs]
+            best = [self._names.index(r["class"]) if isinstance(r, dict) else r.index(max(r)) for r in outputs]
             if not is_frame(data):
                 return [self._labels.values[index] for index in best]
             return self._labels.series().take(best).set_axis(data.index).rename(self._label)
+        if self.task == "tags":
+            outputs = [row["tags"] for row in outputs]
         values = [row[0] for row in outputs] if self.task == "regression" else outputs
         if not is_frame(data):
             return values
@@ -115,14 +123,49 @@ class TrainedModel:
     def predict_proba(self, data: pd.DataFrame, **options: Any) -> pd.DataFrame: ...
     def predict_proba(self, data: PathLike | pd.DataFrame, **options: Any) -> list[list[float]] | pd.DataFrame:
         """Each row's probabilities in the order of classes: a frame for a frame, or lists for a path."""
-        if self.task != "classification":
+        if self.task not in ("classification", "tags"):
             raise AutonetError("OPTIONS_INVALID", f"a model for {self.task} has no probabilities; call predict")
-        outputs = self._outputs(data, options)
+        _refuse(options, explain="explain", threshold="predict")
+        outputs = [row["probabilities"] if self.task == "tags" else row for row in self._outputs(data, options)]
         if not is_frame(data):
             return outputs
         import pandas as pd
 
         return pd.DataFrame(outputs, index=data.index, columns=pd.Index(self._labels.series()), dtype=float)
+
+    def predict_interval(
+        self, data: PathLike | pd.DataFrame, percent: float = 90, **options: Any
+    ) -> list[dict[str, float]] | pd.DataFrame:
+        """A regression's value, low and high for each row: a frame for a frame, or dicts for a path."""
+        _refuse(options, explain="explain", interval="percent")
+        names = ["value", "low", "high"]
+        rows = self._outputs(data, {**options, "interval": percent})
+        return _table(data, [{name: row[name] for name in names} for row in rows], names)
+
+    def explain(
+        self, data: PathLike | pd.DataFrame, label: object = None, **options: Any
+    ) -> list[dict[str, float]] | pd.DataFrame:
+        """A tree model's SHAP values by column, and last "(base)": a frame for a frame, or dicts for a path.
+
+        A row adds up to the predicted value, the logarithm of a count or amount, or the logit of a class or tag.
+
+        Args:
+            data: The rows to explain.
+            label: The class or tag. Default: the second of two classes, otherwise each row's most probable one.
+            **options: As for predict.
+        """
+        _refuse(options, interval="predict_interval", threshold="predict")
+        index = None if label is None else self._class_index(label)
+        names = {column_key(name): name for name in data.columns} if is_frame(data) else {}
+        rows = []
+        for row in self._outputs(data, {**options, "explain": True}):
+            score = row["explanations"][index] if index is not None and "explanations" in row else row
+            # The log odds of two classes differ only in their sign.
+            sign = 1 if index is None or score["explained"] == self._names[index] else -1
+            terms = {names.get(key, key): sign * value for key, value in score["contributions"].items()}
+            rows.append({**terms, BASE: sign * score["base"]})
+        used = self._columns()
+        return _table(data, rows, [*(name for key, name in names.items() if key in used), BASE])
 
     def report(self, data: PathLike | pd.DataFrame, **options: Any) -> dict[str, Any]:
         """The output of predict --json, with each input's line or file name, and the score if the data has labels."""
@@ -193,6 +236,11 @@ class TrainedModel:
         table = inputs.get("table", inputs)
         return {column["column"] for use in ("numeric", "categorical") for column in table.get(use, [])}
 
+    def _class_index(self, label: object) -> int:
+        if label in self.classes:
+            return self.classes.index(label)
+        raise AutonetError("OPTIONS_INVALID", f"{label!r} is not a class of the model; name one of {self.classes}")
+
     def _learn_labels(self, frame: pd.DataFrame) -> None:
         """Saves the types of the training labels beside the model."""
         for name, column in frame.items():
@@ -220,6 +268,8 @@ class TrainedModel:
     def _run(self, inputs: list[str | Piped], options: Mapping[str, Any], outputs: bool = False) -> dict[str, Any]:
         self._require_unchanged()
         flags = dict(options)
+        if isinstance(threshold := flags.get("threshold"), Mapping):
+            flags["threshold"] = [f"{self._names[self._class_index(label)]}={p}" for label, p in threshold.items()]
         show = listener(flags.pop("progress", False))
         result = run(find_program(self._program), "predict", [self._argument(), *inputs], flags, show, outputs=outputs)
         self._require_unchanged()  # Another training may have ended meanwhile.
@@ -227,13 +277,29 @@ class TrainedModel:
             warn(message)
         return result
 
-    def _outputs(self, data: object, options: Mapping[str, Any]) -> list[list[float]]:
-        """The model's output vector for each input."""
+    def _outputs(self, data: object, options: Mapping[str, Any]) -> list[Any]:
+        """Each input's output vector; for tags, and with explain, interval or threshold, its row of report."""
         if unusable := sorted({"out", "keep"} & options.keys()):
             raise AutonetError("OPTIONS_INVALID", f"{unusable[0]} does not apply to returned predictions; use report")
         if is_frame(data) and len(data) == 0:
             return []
         return list(self._run([data_argument(data, "frame", keep_empty_rows=True)], options, outputs=True)["outputs"])
+
+
+def _refuse(options: Mapping[str, Any], **alternatives: str) -> None:
+    for name, alternative in alternatives.items():
+        if options.get(name) is not None and options[name] is not False:
+            raise AutonetError("OPTIONS_INVALID", f"{name} does not apply to this method; use {alternative}")
+
+
+def _table(data: object, rows: list[dict[str, float]], columns: list[str]) -> list[dict[str, float]] | pd.DataFrame:
+    """The rows as they are for a path. A frame gets these columns, and before the last one any others."""
+    if not is_frame(data):
+        return rows
+    import pandas as pd
+
+    others = [name for row in rows[:1] for name in row if name not in columns]
+    return pd.DataFrame(rows, index=data.index, columns=[*columns[:-1], *others, columns[-1]], dtype=float)
 
 
 def model_changed(folder: PathLike) -> AutonetError:

@@ -1,5 +1,6 @@
 package computer.autonet.api;
 
+import computer.autonet.ml.prediction.ModelStatistics;
 import static computer.autonet.api.AutonetException.guard;
 
 import computer.autonet.ml.data.Cancellation;
@@ -39,8 +40,8 @@ public final class Model implements AutoCloseable {
     private final LearningTask task;
     private final List<String> classes;
 
-    private Model(SavedModel saved) {
-        shared = new SharedModel(saved);
+    private Model(SavedModel saved, Optional<byte[]> statistics) {
+        shared = new SharedModel(saved, statistics.flatMap(content -> ModelStatistics.parse(content, saved)));
         manifest = saved.manifest();
         hash = saved.id().toString();
         task = Preprocessing.from(saved.preprocessing()).task();
@@ -54,13 +55,13 @@ public final class Model implements AutoCloseable {
      * 128 MiB are read on first use, so their folder must stay.
      */
     public static Model load(Path folder) {
-        return guard(() -> new Model(ModelFolder.read(folder)));
+        return guard(() -> new Model(ModelFolder.read(folder), Optional.empty()));
     }
 
     /** Like {@link #load}, but also takes a Hugging Face language model: its folder, or OWNER/NAME to download it. */
     public static Model loadLanguageModel(String nameOrFolder, Consumer<Progress> progress) {
         try (var scope = phases(progress)) {
-            return guard(() -> new Model(LanguageModels.load(nameOrFolder, lines(progress))));
+            return guard(() -> new Model(LanguageModels.load(nameOrFolder, lines(progress)), Optional.empty()));
         }
     }
 
@@ -69,12 +70,12 @@ public final class Model implements AutoCloseable {
         return hash;
     }
 
-    /** {@code classification}, {@code regression}, {@code embedding} or {@code generation}. */
+    /** {@code classification}, {@code regression}, {@code tags}, {@code embedding} or {@code generation}. */
     public String task() {
         return task.toString();
     }
 
-    /** The labels in the order of {@link Prediction#probabilities}; empty unless the task is classification. */
+    /** The labels in the order of {@link Prediction#probabilities}; empty unless the task is classification or tags. */
     public List<String> classes() {
         return classes;
     }
@@ -122,9 +123,7 @@ public final class Model implements AutoCloseable {
             ModelFiles.InputFile file = options.file(input);
             Predictor.requireKeepable(file.keep(), readsImages());
             try (var scope = phases(progress)) {
-                shared.predictor(options.computeEngine())
-                        .predict(
-                                file, lines(progress), result -> results.accept(new Prediction(result, task, classes)));
+                shared.predict(options.computeEngine(), file, options.details(), lines(progress), result -> results.accept(new Prediction(result, task, classes)));
             }
         }));
     }

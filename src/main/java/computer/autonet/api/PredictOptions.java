@@ -1,5 +1,7 @@
 package computer.autonet.api;
 
+import computer.autonet.ml.prediction.DecisionThreshold;
+import computer.autonet.ml.prediction.DetailRequest;
 import computer.autonet.ml.data.column.DateOrder;
 import computer.autonet.ml.data.table.DecimalMark;
 import computer.autonet.ml.training.ComputeEngine;
@@ -29,6 +31,9 @@ public final class PredictOptions {
         Optional<String> sheet = Optional.empty();
         List<String> keep = List.of();
         ComputeEngine engine = ComputeEngine.CPU;
+        boolean explain = false;
+        Optional<Double> interval = Optional.empty();
+        Optional<DecisionThreshold> threshold = Optional.empty();
         boolean chat = false;
         Optional<String> system = Optional.empty();
         int maxTokens = 128;
@@ -46,6 +51,9 @@ public final class PredictOptions {
             copy.sheet = sheet;
             copy.keep = keep;
             copy.engine = engine;
+            copy.explain = explain;
+            copy.interval = interval;
+            copy.threshold = threshold;
             copy.chat = chat;
             copy.system = system;
             copy.maxTokens = maxTokens;
@@ -59,9 +67,11 @@ public final class PredictOptions {
 
     private final Values values;
     private final GenerationSettings generation;
+    private final DetailRequest details;
 
     private PredictOptions(Values values) {
         this.values = values;
+        details = new DetailRequest(values.explain, values.interval, values.threshold);
         generation =
                 new GenerationSettings(values.maxTokens, values.temperature, values.topP, values.seed, values.stop, 0);
     }
@@ -98,6 +108,26 @@ public final class PredictOptions {
     /** The columns to copy to {@link Prediction#kept}. */
     public PredictOptions keep(String... columns) {
         return with(copy -> copy.keep = List.of(columns));
+    }
+
+    /** Trees: computes {@link Prediction#explanations}. */
+    public PredictOptions explain(boolean enabled) {
+        return with(copy -> copy.explain = enabled);
+    }
+
+    /** Regression: computes {@link Prediction#low} and {@link Prediction#high} for this percentage of true values, from 50 to 99. */
+    public PredictOptions interval(double percent) {
+        return with(copy -> copy.interval = Optional.of(percent));
+    }
+
+    /** Predicts the second of two classes from this probability on, or each tag above it. */
+    public PredictOptions threshold(double probability) {
+        return with(copy -> copy.threshold = Optional.of(new DecisionThreshold(Optional.empty(), probability)));
+    }
+
+    /** Predicts this one of two classes from this probability on. */
+    public PredictOptions threshold(String label, double probability) {
+        return with(copy -> copy.threshold = Optional.of(new DecisionThreshold(Optional.of(label), probability)));
     }
 
     /** {@code cpu}, the default, which gives the same bits on every machine, or {@code djl} for PyTorch. */
@@ -171,6 +201,10 @@ public final class PredictOptions {
                 values.sheet,
                 Optional.empty(),
                 values.keep);
+    }
+
+    DetailRequest details() {
+        return details;
     }
 
     ComputeEngine computeEngine() {

@@ -1,5 +1,7 @@
 package computer.autonet.api;
 
+import computer.autonet.port.training.PredictionDetails;
+import computer.autonet.port.training.TagSets;
 import computer.autonet.ml.data.dataset.LearningTask;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.service.serve.Predictor;
@@ -32,14 +34,24 @@ public final class Prediction {
         return Collections.unmodifiableMap(result.kept());
     }
 
-    /** Classification: the most probable class. */
+    /** Classification: the most probable class, or the one that {@link PredictOptions#threshold} selects. */
     public String label() {
-        return classes.get(TrainableModel.mostProbable(probabilities()));
+        return result.details().label(of(LearningTask.CLASSIFICATION).output(), classes);
     }
 
-    /** Classification: a new array in the order of {@link Model#classes}. */
+    /** Classification and tags: a new array in the order of {@link Model#classes}. */
     public float[] probabilities() {
-        return of(LearningTask.CLASSIFICATION).output().clone();
+        return (task == LearningTask.TAGS ? result : of(LearningTask.CLASSIFICATION)).output().clone();
+    }
+
+    /** Tags: those with a probability above one half, or above {@link PredictOptions#threshold}. */
+    public List<String> tags() {
+        return result.details().tags(of(LearningTask.TAGS).output(), classes);
+    }
+
+    /** Tags: the input's own, if it has a label. */
+    public Optional<List<String>> trueTags() {
+        return Optional.of(of(LearningTask.TAGS).truth()).filter(truth -> !truth.isEmpty()).map(TagSets::split);
     }
 
     /** Classification: the input's own label, or the name of an image's folder. It need not be one of the classes. */
@@ -62,9 +74,28 @@ public final class Prediction {
         return number().residual();
     }
 
+    /** Regression with {@link PredictOptions#interval}: the lower end, in the precision of {@link #value}. */
+    public Number low() {
+        return interval().low();
+    }
+
+    /** Regression with {@link PredictOptions#interval}: the upper end. */
+    public Number high() {
+        return interval().high();
+    }
+
+    /** One for a regression or two classes, otherwise one for each of {@link Model#classes}. Empty without {@link PredictOptions#explain}. */
+    public List<Explanation> explanations() {
+        return result.details().explanations().stream().map(score -> new Explanation(score.label(), score.base(), score.byColumn())).toList();
+    }
+
     /** Embedding: the vector, as a new array. */
     public float[] embedding() {
         return of(LearningTask.EMBEDDING).output().clone();
+    }
+
+    private PredictionDetails.Bounds interval() {
+        return result.details().interval().orElseThrow(() -> new IllegalStateException("the options ask for no interval"));
     }
 
     private Predictor.Value number() {
@@ -83,6 +114,7 @@ public final class Prediction {
         return switch (task) {
             case CLASSIFICATION -> label();
             case REGRESSION -> value().toString();
+            case TAGS -> tags().toString();
             default -> Arrays.toString(result.output());
         };
     }

@@ -63,7 +63,7 @@ public final class Report {
     }
 
     /** An object in JSON only, whose keys come from the user's data and are not respelled. Left out if empty. */
-    public Report withObject(String name, Map<String, String> fields) {
+    public Report withObject(String name, Map<String, ?> fields) {
         if (!fields.isEmpty()) {
             jsonOnly.put(name, fields);
         }

@@ -64,6 +64,9 @@ record DataTools(AgentRoot root) {
                             PROMPT,
                             MAX_TOKENS,
                             ToolParameter.of("chat", "Send the prompt as a chat message.", Map.of("type", "boolean")),
+                            ToolParameter.of("explain", "Trees: add each column's contribution.", Map.of("type", "boolean")),
+                            integer("interval", 50, 99, "Regression: add a range with this percentage of true values."),
+                            text("threshold", "Two classes or tags: the probability that decides, as \"0.3\" or \"CLASS=0.3\"."),
                             list("keep", "string", "Columns to copy to the result.")),
                     FORMAT.stream())
             .toList();

@@ -1,5 +1,8 @@
 package computer.autonet.cli.pipe;
 
+import java.nio.file.Files;
+import java.io.IOException;
+import computer.autonet.ml.prediction.ModelStatistics;
 import computer.autonet.api.Model;
 import computer.autonet.base.Hash;
 import computer.autonet.ml.data.folder.ModelFolder;
@@ -20,8 +23,8 @@ final class LoadedModels {
         void run() throws InterruptedException;
     }
 
-    /** The folder counts too, because large weights are read from it on first use. */
-    private record Key(String folder, Hash config) {}
+    /** The folder counts too, because large weights are read from it on first use. Training again may change only the statistics. */
+    private record Key(String folder, Hash config, long statisticsWritten) {}
 
     private static final class Entry {
         final Model model;
@@ -43,7 +46,7 @@ final class LoadedModels {
     }
 
     void use(Path folder, Fetch fetch, Consumer<Model> work) throws InterruptedException {
-        var key = new Key(folder.toString(), ModelFolder.configHash(folder));
+        var key = new Key(folder.toString(), ModelFolder.configHash(folder), statisticsWritten(folder));
         Entry entry = find(key);
         if (entry == null) {
             fetch.run();
@@ -57,6 +60,14 @@ final class LoadedModels {
             work.accept(entry.model);
         } finally {
             release(entry);
+        }
+    }
+
+    private static long statisticsWritten(Path folder) {
+        try {
+            return Files.getLastModifiedTime(folder.resolve(ModelStatistics.FILE)).toMillis();
+        } catch (IOException absent) {
+            return 0;
         }
     }
 

@@ -93,20 +93,23 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
                 folder.getFileSystem().equals(FileSystems.getDefault()) ? () -> {} : call::fetchModel;
         models.use(folder, fetch, model -> {
             if (request.path("outputs").asBoolean()) {
-                printOutputs(model, command.input().orElseThrow(), options, out);
+                printOutputs(model, command.input().orElseThrow(), options, command.detailedRows(model).orElseGet(() -> vectors(model)), out);
             } else {
                 command.print(model, options);
             }
         });
     }
 
-    /** Streams each input's vector. The command's own result is held in memory, and so has a limit. */
-    private void printOutputs(Model model, Path input, PredictOptions options, PrintWriter out) {
-        Function<Prediction, String> vector = switch (model.task()) {
+    private static Function<Prediction, String> vectors(Model model) {
+        return switch (model.task()) {
             case "classification" -> row -> Arrays.toString(row.probabilities());
             case "regression" -> row -> "[" + row.value() + "]";
             default -> row -> Arrays.toString(row.embedding());
         };
+    }
+
+    /** Streams each input's vector or row. The command's own result is held in memory, and so has a limit. */
+    private void printOutputs(Model model, Path input, PredictOptions options, Function<Prediction, String> json, PrintWriter out) {
         Set<String> warnings = new LinkedHashSet<>();
         var started = new AtomicBoolean();
         out.print("{\"outputs\":[");
@@ -122,7 +125,7 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
                         call.report(event);
                     }
                 },
-                row -> out.append(started.getAndSet(true) ? "," : "").append(vector.apply(row)));
+                row -> out.append(started.getAndSet(true) ? "," : "").append(json.apply(row)));
         out.print("],\"warnings\":" + JsonMappers.JSON.valueToTree(warnings) + "}");
     }
 }

@@ -1,5 +1,9 @@
 package computer.autonet.cli.project;
 
+import computer.autonet.service.serve.PredictionCsv;
+import computer.autonet.service.serve.PredictionOutput;
+import computer.autonet.service.serve.PredictionTable;
+import computer.autonet.service.serve.PrintLimits;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.ModelFiles;
@@ -21,23 +25,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import computer.autonet.service.serve.PredictionOutput.Shape;
+import computer.autonet.service.serve.PredictionOutput.ResultSource;
 import picocli.CommandLine.Option;
 
 /** The flags and the output that {@code predict} and {@code infer} share. */
 public final class PredictionOptions {
-    /** Produces the predictions in the order of their inputs. */
-    public interface ResultSource {
-        void forEach(Consumer<String> progress, Consumer<Predictor.Result> results);
-    }
-
-    /** The properties of a model that decide the result's columns. */
-    public record Shape(List<String> labels, boolean embeddings, boolean images) {
-        static Shape of(Predictor model) {
-            ExampleSchema schema = model.manifest().schema();
-            return new Shape(model.labels(), schema.learnsEmbeddings(), schema.input() instanceof ExampleSchema.Pixels);
-        }
-    }
-
     enum Mark {
         POINT,
         COMMA
@@ -104,7 +97,7 @@ public final class PredictionOptions {
                     "Copy this column of the input, such as an id, to the result. Repeat it, or separate names by commas.")
     List<String> keep = new ArrayList<>();
 
-    boolean anyGiven() {
+    public boolean anyGiven() {
         return text != null || decimal != null || dateOrder != null || out != null || !keep.isEmpty();
     }
 
@@ -120,12 +113,8 @@ public final class PredictionOptions {
                 keep);
     }
 
-    private void requireApplicable(Shape model) {
-        if (probabilities && model.labels().isEmpty()) {
-            throw CliException.users(
-                    "OPTIONS_INVALID", "--probabilities needs a model that predicts classes", "leave it out");
-        }
-        Predictor.requireKeepable(keep, model.images());
+    public PredictionOutput output(boolean json) {
+        return new PredictionOutput(Optional.ofNullable(out), probabilities, json, false);
     }
 
     void run(Predictor model, Path input, Report report, OutputOptions output) {
@@ -139,18 +128,17 @@ public final class PredictionOptions {
 
     /** Predicts every input, adds the results to {@code report} and prints it. */
     public void run(Shape model, ResultSource source, Path input, Report report, OutputOptions output) {
-        var limits = new PrintLimits(output.json(), probabilities);
-        deliver(
-                model,
-                input,
-                report,
-                output,
-                (progress, results) -> source.forEach(progress, result -> {
-                    if (out == null) {
-                        limits.add(result.kept(), result.output().length);
-                    }
-                    results.accept(result);
-                }));
+        output(output.json()).deliver(model, file(input), report, output::progress, source);
+        Path csv = out;
+        if (csv == null) {
+            output.print(report);
+            return;
+        }
+        try {
+            output.print(report, csv);
+        } catch (IOException e) {
+            throw CliException.io("FILE_NOT_WRITTEN", csv, e);
+        }
     }
 
     /** CLI-15: like {@link #run}, but buys the outputs, and only after the whole input has passed every check. */
@@ -159,10 +147,10 @@ public final class PredictionOptions {
         Shape shape = Shape.of(model);
         Function<Float, Number> values = model.values();
         int classes = shape.labels().size();
-        var csv = new PredictionCsv(new PredictionTable(shape, probabilities || output.json(), note -> {}));
+        var csv = new PredictionCsv(new PredictionTable(shape, probabilities || output.json(), false, note -> {}));
         try (var inputs = new InputSpool();
                 var backup = new AnswerBackup(output)) {
-            deliver(shape, input, report, output, (progress, results) -> {
+            run(shape, (progress, results) -> {
                 model.read(file(input), progress, batch -> {
                     if (out == null) {
                         batch.kept().forEach(cells -> limits.add(cells, classes));
@@ -174,7 +162,7 @@ public final class PredictionOptions {
                     backup.add(csv.add(result));
                     results.accept(result);
                 }));
-            });
+            }, input, report, output);
             backup.delivered();
         }
     }
@@ -188,46 +176,5 @@ public final class PredictionOptions {
         seller.buy(
                 RemoteModel.samples(batch.inputs()),
                 output -> results.accept(Predictor.Result.of(batch, next.getAndIncrement(), output, values)));
-    }
-
-    private void deliver(Shape model, Path input, Report report, OutputOptions output, ResultSource source) {
-        requireApplicable(model);
-        var table = new PredictionTable(model, probabilities, output::progress);
-        Path csv = out;
-        if (csv == null) {
-            List<Report> rows = new ArrayList<>();
-            source.forEach(
-                    table::progress, result -> rows.add(output.json() ? table.addJson(result) : table.addText(result)));
-            table.summarize(report, output.json());
-            output.print(report.with("predictions", rows));
-            return;
-        }
-        try {
-            if (Files.exists(csv) && Files.exists(input) && Files.isSameFile(csv, input)) {
-                throw CliException.users("FILE_NOT_WRITTEN", csv + " is the input", "choose another --out");
-            }
-            OutputFile.write(csv, draft -> {
-                write(source, table, draft);
-                return draft;
-            });
-            table.summarize(report, output.json());
-            output.print(report.with("file", csv), csv);
-        } catch (IOException e) {
-            throw CliException.io("FILE_NOT_WRITTEN", csv, e);
-        }
-    }
-
-    private static void write(ResultSource source, PredictionTable table, Path draft) throws IOException {
-        var csv = new PredictionCsv(table);
-        try (var file = new BufferedOutputStream(Files.newOutputStream(draft))) {
-            source.forEach(table::progress, result -> {
-                try {
-                    file.write(csv.add(result).getBytes(StandardCharsets.UTF_8));
-                } catch (IOException e) {
-                    throw CliException.io("FILE_NOT_WRITTEN", draft, e);
-                }
-            });
-        }
-        csv.finish();
     }
 }

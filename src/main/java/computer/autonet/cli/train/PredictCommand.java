@@ -1,5 +1,8 @@
 package computer.autonet.cli.train;
 
+import computer.autonet.service.serve.PredictionOutput;
+import java.util.function.Function;
+import computer.autonet.support.UserError;
 import computer.autonet.api.Model;
 import computer.autonet.api.PredictOptions;
 import computer.autonet.api.Prediction;
@@ -31,6 +34,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "Example: autonet predict model new.csv",
             "         autonet predict model new.csv --keep id --probabilities --out predictions.csv",
+            "         autonet predict prices new.csv --interval 90 --explain",
             "         autonet predict tuned --prompt ROMEO:",
             "         autonet predict photos-model photos/ --out predictions.csv"
         })
@@ -40,6 +44,9 @@ public final class PredictCommand implements Callable<Integer> {
 
     @Mixin
     PredictionOptions prediction = new PredictionOptions();
+
+    @Mixin
+    DetailFlags details = new DetailFlags();
 
     @Mixin
     PromptFlags prompting = new PromptFlags();
@@ -91,6 +98,9 @@ public final class PredictCommand implements Callable<Integer> {
         prompting.check(output.command, input != null);
         PredictOptions options = prompting.options().engine(engine.name());
         if (input == null) {
+            if (details.anyGiven()) {
+                throw new UserError("OPTIONS_INVALID", "--explain, --interval and --threshold do not apply to a prompt", "leave them out");
+            }
             return options;
         }
         ModelFiles.InputFile file = prediction.file(input);
@@ -102,7 +112,7 @@ public final class PredictCommand implements Callable<Integer> {
         options = file.dateOrder().map(options::dateOrder).orElse(options);
         options = file.encoding().map(options::encoding).orElse(options);
         options = file.sheet().map(options::sheet).orElse(options);
-        return options.keep(file.keep().toArray(String[]::new));
+        return details.addTo(options).keep(file.keep().toArray(String[]::new));
     }
 
     /** Runs a loaded model, and prints the command's result. */
@@ -112,13 +122,13 @@ public final class PredictCommand implements Callable<Integer> {
             prompting.generate(model, options, output);
             return;
         }
-        var shape = new PredictionOptions.Shape(model.classes(), model.task().equals("embedding"), model.readsImages());
+        PredictionOutput.Shape shape = shape(model);
         prediction.run(
                 shape,
                 (progress, results) ->
-                        model.predict(file, options, shown(progress), each -> results.accept(row(shape, each))),
+                        model.predict(file, options, shown(progress), each -> results.accept(details.row(shape, each))),
                 file,
-                new Report().with("model", Hash.ofHex(model.hash())).with("shape", model.toString()),
+                new Report().with("model", Hash.ofHex(model.hash())).with("shape", model.toString()).with("interval", Optional.ofNullable(details.interval)).with("threshold", details.describeThreshold(model)),
                 output);
     }
 
@@ -134,16 +144,16 @@ public final class PredictCommand implements Callable<Integer> {
         };
     }
 
-    /** A prediction in the form that {@code infer} also prints. */
-    private static Predictor.Result row(PredictionOptions.Shape shape, Prediction each) {
-        if (shape.embeddings()) {
-            return new Predictor.Result(each.origin(), "", each.kept(), each.embedding(), Optional.empty());
+    /** Turns predictions into the rows of {@code --json}; empty if those say no more than the model's output. */
+    public Optional<Function<Prediction, String>> detailedRows(Model model) {
+        PredictionOutput.Shape shape = shape(model);
+        if (!details.anyGiven() && !shape.tags()) {
+            return Optional.empty();
         }
-        if (shape.labels().isEmpty()) {
-            var value = new Predictor.Value(each.value(), each.trueValue(), each.residual());
-            return new Predictor.Result(each.origin(), "", each.kept(), new float[0], Optional.of(value));
-        }
-        return new Predictor.Result(
-                each.origin(), each.trueLabel().orElse(""), each.kept(), each.probabilities(), Optional.empty());
+        return Optional.of(PredictionOutput.jsonRows(shape).compose(each -> details.row(shape, each)));
+    }
+
+    private static PredictionOutput.Shape shape(Model model) {
+        return new PredictionOutput.Shape(model.classes(), model.task().equals("embedding"), model.readsImages(), model.task().equals("tags"));
     }
 }

@@ -1,5 +1,11 @@
 package computer.autonet.service.predict;
 
+import java.util.function.Consumer;
+import computer.autonet.ml.prediction.DetailRequest;
+import computer.autonet.port.training.ModelFiles;
+import computer.autonet.ml.prediction.ModelStatistics;
+import java.util.Optional;
+import computer.autonet.ml.prediction.PredictionAnnotator;
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.training.ComputeEngine;
@@ -19,6 +25,7 @@ public final class SharedModel implements AutoCloseable {
     private static final int THREADS = Math.min(8, Runtime.getRuntime().availableProcessors());
 
     private final SavedModel saved;
+    private final PredictionAnnotator annotator;
 
     /** Guards the fields below, and each batch, because a {@link TrainableModel} serves one thread at a time. */
     private final Lock lock = new ReentrantLock(true);
@@ -28,12 +35,24 @@ public final class SharedModel implements AutoCloseable {
     private int generations;
     private boolean closed;
 
-    public SharedModel(SavedModel saved) {
+    public SharedModel(SavedModel saved, Optional<ModelStatistics> statistics) {
         this.saved = saved;
+        annotator = new PredictionAnnotator(saved, statistics, THREADS);
     }
 
-    /** Each call of the predictor has its own readers and tokenizer. */
-    public Predictor predictor(ComputeEngine engine) {
+    /** Streams the predictions with the requested details. Each call has its own readers and tokenizer. */
+    public void predict(ComputeEngine engine, ModelFiles.InputFile input, DetailRequest request, Consumer<String> progress, Consumer<Predictor.Result> results) {
+        Predictor predictor = predictor(engine);
+        PredictionAnnotator.Pass pass = annotator.start(request);
+        Function<Float, Number> values = predictor.values();
+        predictor.read(input, progress, batch -> {
+            float[][] outputs = predictor.outputs().apply(batch.inputs());
+            pass.add(batch, outputs, (details, row) -> results.accept(Predictor.Result.of(batch, row, outputs[row], values).with(details)));
+        });
+        pass.warning().ifPresent(progress);
+    }
+
+    private Predictor predictor(ComputeEngine engine) {
         return Cancellation.locked(lock, () -> {
             requireOpen();
             return predictors.computeIfAbsent(engine, this::open);

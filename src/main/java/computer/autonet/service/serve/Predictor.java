@@ -1,5 +1,6 @@
 package computer.autonet.service.serve;
 
+import computer.autonet.port.training.PredictionDetails;
 import computer.autonet.port.training.DataFileException;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
@@ -19,7 +20,21 @@ import java.util.function.Function;
 public record Predictor(
         ModelManifest manifest, Map<String, byte[]> preprocessing, Function<EncodedExamples, float[][]> outputs) {
     /** An input's origin, label and kept cells, as in {@link InputBatch}, with the model's output. */
-    public record Result(String origin, String truth, Map<String, String> kept, float[] output, Optional<Value> value) {
+    public record Result(String origin, String truth, Map<String, String> kept, float[] output, Optional<Value> value, PredictionDetails details, Optional<String> error) {
+        public Result(String origin, String truth, Map<String, String> kept, float[] output, Optional<Value> value) {
+            this(origin, truth, kept, output, value, PredictionDetails.NONE, Optional.empty());
+        }
+
+        public Result with(PredictionDetails added) {
+            return new Result(origin, truth, kept, output, value, added, error);
+        }
+
+        /** An input without a prediction. The length of the model's output decides how many empty cells its row has. */
+        public static Result failed(String origin, Map<String, String> kept, int outputs, String error) {
+            var none = new Value(0, Optional.empty(), OptionalDouble.empty());
+            return new Result(origin, "", kept, new float[outputs], Optional.of(none), PredictionDetails.NONE, Optional.of(error));
+        }
+
         /** @param values from {@link Predictor#values} */
         public static Result of(InputBatch batch, int index, float[] output, Function<Float, Number> values) {
             String truth = batch.truths().get(index);

@@ -68,20 +68,42 @@ final class TreeScorer {
                 scores[firstRow + rows[i]] += value;
             }
         } else if (from < to) {
-            int[] keys = column(tree.input(node));
-            float threshold = tree.threshold(node);
-            // Both kinds of split are a comparison with one exception: the missing value, or the category.
-            int middle = tree.input(node) < numeric
-                    ? partition(
-                            keys,
-                            from,
-                            to,
-                            BinnedColumn.orderKey(threshold),
-                            tree.missingLeft(node) == (threshold >= 0) ? Integer.MAX_VALUE : 0)
-                    : partition(keys, from, to, -1, BinnedColumn.orderKey((float) (int) threshold));
+            int middle = split(tree, node, from, to);
             descend(tree, tree.left(node), from, middle, scores);
             descend(tree, tree.right(node), middle, to, scores);
         }
+    }
+
+    /** The number of rows in each leaf of each tree. */
+    static List<int[]> leafCounts(List<Tree> trees, EncodedExamples examples) {
+        List<int[]> counts = trees.stream().map(tree -> new int[tree.splits() + 1]).toList();
+        for (int first = 0; first < examples.count(); first += BLOCK_ROWS) {
+            var scorer = new TreeScorer(examples, first);
+            for (int i = 0; i < trees.size(); i++) {
+                Tree tree = trees.get(i);
+                scorer.count(tree, tree.splits() == 0 ? ~0 : 0, 0, scorer.rows.length, counts.get(i));
+            }
+        }
+        return counts;
+    }
+
+    private void count(Tree tree, int node, int from, int to, int[] counts) {
+        if (node < 0) {
+            counts[~node] += to - from;
+        } else if (from < to) {
+            int middle = split(tree, node, from, to);
+            count(tree, tree.left(node), from, middle, counts);
+            count(tree, tree.right(node), middle, to, counts);
+        }
+    }
+
+    /** Both kinds of split are a comparison with one exception: the missing value, or the category. */
+    private int split(Tree tree, int node, int from, int to) {
+        int[] keys = column(tree.input(node));
+        float threshold = tree.threshold(node);
+        return tree.input(node) < numeric
+                ? partition(keys, from, to, BinnedColumn.orderKey(threshold), tree.missingLeft(node) == (threshold >= 0) ? Integer.MAX_VALUE : 0)
+                : partition(keys, from, to, -1, BinnedColumn.orderKey((float) (int) threshold));
     }
 
     /** Keys up to {@code limit} go left and others right, but {@code exception} changes sides. Returns where the right side starts. */

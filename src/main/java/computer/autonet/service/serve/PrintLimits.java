@@ -1,16 +1,16 @@
-package computer.autonet.cli.project;
+package computer.autonet.service.serve;
 
 import computer.autonet.terminal.CliException;
 import java.util.HashMap;
 import java.util.Map;
 
 /** Bounds the predictions that are printed, because they are held in memory; {@code --out} streams. */
-final class PrintLimits {
+public final class PrintLimits {
     private static final int MAX_PRINTED_ROWS = 100_000;
 
     private static final int MAX_PRINTED_PROBABILITIES = 10_000_000;
 
-    /** Limits on the columns that {@code --probabilities} and {@code --keep} add. */
+    /** Limits on the columns that {@code --probabilities}, {@code --explain} and {@code --keep} add. */
     private static final int MAX_PRINTED_CELLS = 1_000_000;
 
     private static final int MAX_PRINTED_CHARS = 20_000_000;
@@ -19,15 +19,20 @@ final class PrintLimits {
     private final boolean probabilities;
     private final Map<String, Integer> widths = new HashMap<>();
     private long keptChars;
+    private long contributions;
     private long count;
 
-    PrintLimits(boolean json, boolean probabilities) {
+    public PrintLimits(boolean json, boolean probabilities) {
         this.json = json;
         this.probabilities = probabilities;
     }
 
+    void addContributions(int added) {
+        contributions += added;
+    }
+
     /** Counts a row with these kept cells and this many output values, or refuses it. */
-    void add(Map<String, String> kept, int outputs) {
+    public void add(Map<String, String> kept, int outputs) {
         kept.forEach((column, cell) -> {
             keptChars += (long) column.length() + cell.length();
             widths.merge(column, Math.max(column.length(), cell.length()), Math::max);
@@ -38,7 +43,7 @@ final class PrintLimits {
                 : count * widths.values().stream().mapToLong(width -> width).sum();
         if (count == MAX_PRINTED_ROWS
                 || (json && count * outputs >= MAX_PRINTED_PROBABILITIES)
-                || count * (widths.size() + (probabilities && !json ? outputs : 0)) >= MAX_PRINTED_CELLS
+                || count * (widths.size() + (probabilities && !json ? outputs : 0)) + contributions >= MAX_PRINTED_CELLS
                 || chars > MAX_PRINTED_CHARS) {
             throw CliException.users(
                     "INPUT_INVALID",

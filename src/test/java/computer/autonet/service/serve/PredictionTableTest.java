@@ -1,8 +1,7 @@
-package computer.autonet.cli.project;
+package computer.autonet.service.serve;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import computer.autonet.service.serve.Predictor;
 import computer.autonet.terminal.Report;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +14,7 @@ class PredictionTableTest {
 
     private void score(boolean images, String... truths) {
         var table = new PredictionTable(
-                new PredictionOptions.Shape(List.of("cat", "dog"), false, images), false, notes::add);
+                new PredictionOutput.Shape(List.of("cat", "dog"), false, images, false), false, false, notes::add);
         for (String truth : truths) {
             table.addJson(new Predictor.Result("2", truth, Map.of(), new float[] {1, 0}, Optional.empty()));
         }

@@ -1,0 +1,81 @@
+package computer.autonet.ml.prediction;
+
+import java.util.Arrays;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ExampleSchema;
+import java.util.function.Function;
+import java.util.List;
+import java.util.Optional;
+import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.port.training.SavedModel;
+import java.util.SortedMap;
+import computer.autonet.protocol.learning.TreeEnsemble;
+import java.util.TreeMap;
+import computer.autonet.ml.model.trees.TreeShap;
+import computer.autonet.ml.model.trees.TreesFamily;
+/**
+ * What training measures for later predictions. It is a file beside the model, and no part of the model's hash.
+ *
+ * @param covers for each leaf of each tree, its sampled training rows in units of {@link #ROWS_PER_COVER}; empty for other families
+ * @param ranges by numeric column; empty if too few training rows were known
+ */
+public record ModelStatistics(List<int[]> covers, IntervalCalibration intervals, SortedMap<String, ColumnRange> ranges) {
+    public static final String FILE = "model-statistics.json";
+
+    /** Exact counts of small leaves would describe single rows. */
+    private static final int ROWS_PER_COVER = 5;
+
+    private static final int MIN_SAMPLE = 1_024;
+    private static final int MAX_SAMPLE = 16_384;
+
+    /** Sampled rows times trees. */
+    private static final int MAX_PATHS = 1 << 23;
+
+    /**
+     * The content of {@link #FILE}, which is the same on every machine; empty if there is nothing to save.
+     *
+     * @param training empty if this machine has only the validation rows, which then give the covers
+     * @param heldOut a regression's predictions, by a model that has not learned the validation rows
+     */
+    public static Optional<byte[]> measure(
+            SavedModel model, List<EncodedExamples> training, List<EncodedExamples> validation, Function<EncodedExamples, float[][]> heldOut) {
+        var intervals = model.manifest().schema().target() instanceof ExampleSchema.Regression && !validation.isEmpty()
+                ? IntervalCalibration.fit(validation.get(0), heldOut)
+                : IntervalCalibration.NONE;
+        SortedMap<String, ColumnRange> ranges = Preprocessing.from(model.preprocessing()).input().tablePart()
+                .filter(table -> !training.isEmpty())
+                .map(table -> ColumnRange.measure(table, training, validation))
+                .orElseGet(TreeMap::new);
+        List<EncodedExamples> known = training.isEmpty() ? validation : training;
+        List<int[]> covers = TreeExplainer.supports(model) && !known.isEmpty() ? measureCovers(model, known) : List.of();
+        return covers.isEmpty() && ranges.isEmpty() && intervals.rows() == 0
+                ? Optional.empty()
+                : Optional.of(StatisticsJson.write(model, new ModelStatistics(covers, intervals, ranges)));
+    }
+
+    /** Reads an untrusted file. It is ignored if it describes another model, as it does after an earlier release replaced the model. */
+    public static Optional<ModelStatistics> parse(byte[] content, SavedModel model) {
+        return StatisticsJson.read(content, model);
+    }
+
+    /** Shards are shuffled, so their first rows are a random sample. */
+    private static List<int[]> measureCovers(SavedModel model, List<EncodedExamples> shards) {
+        TreeEnsemble ensemble = TreesFamily.read(model.manifest(), model.parameters().toArray());
+        ExampleSchema schema = model.manifest().schema();
+        int size = Math.min(
+                Math.min(MAX_SAMPLE, EncodedExamples.maxCount(schema) / 2),
+                Math.max(MIN_SAMPLE, MAX_PATHS / Math.max(1, ensemble.trees().size())));
+        var sample = EncodedExamples.builder(schema);
+        for (int i = 0; i < shards.size() && sample.count() < size; i++) {
+            EncodedExamples shard = shards.get(i);
+            for (int row = 0; row < shard.count() && sample.count() < size; row++) {
+                sample.add(shard, row);
+            }
+        }
+        List<int[]> covers = TreeShap.leafCounts(ensemble, sample.build());
+        for (int[] leaves : covers) {
+            Arrays.setAll(leaves, leaf -> Math.max(1, (leaves[leaf] + ROWS_PER_COVER / 2) / ROWS_PER_COVER));
+        }
+        return covers;
+    }
+}

@@ -1,0 +1,100 @@
+package computer.autonet.service.serve;
+
+import java.util.ArrayList;
+import java.io.BufferedOutputStream;
+import computer.autonet.terminal.CliException;
+import java.util.function.Consumer;
+import computer.autonet.port.training.ExampleSchema;
+import java.nio.file.Files;
+import java.util.function.Function;
+import java.io.IOException;
+import java.util.List;
+import computer.autonet.port.training.ModelFiles;
+import java.util.Optional;
+import computer.autonet.terminal.OutputFile;
+import java.nio.file.Path;
+import computer.autonet.terminal.Report;
+import java.nio.charset.StandardCharsets;
+/**
+ * Where the predictions of {@code predict} and {@code infer} go, and in which form.
+ *
+ * @param out a CSV file; without it the rows become part of the report
+ * @param errors whether rows may have failed, so that the table has a column {@code error}
+ */
+public record PredictionOutput(Optional<Path> out, boolean probabilities, boolean json, boolean errors) {
+    /** Produces the predictions in the order of their inputs. */
+    public interface ResultSource {
+        void forEach(Consumer<String> progress, Consumer<Predictor.Result> results);
+    }
+
+    /** The properties of a model that decide the result's columns. */
+    public record Shape(List<String> labels, boolean embeddings, boolean images, boolean tags) {
+        public static Shape of(Predictor model) {
+            ExampleSchema schema = model.manifest().schema();
+            return new Shape(model.labels(), schema.learnsEmbeddings(), schema.input() instanceof ExampleSchema.Pixels, schema.hasTags());
+        }
+    }
+
+    /** Turns one input's results, in order, into the rows of {@code --json}. */
+    public static Function<Predictor.Result, String> jsonRows(Shape model) {
+        var table = new PredictionTable(model, false, false, note -> {});
+        return result -> table.addJson(result).json();
+    }
+
+    /** Adds the score to {@code report}, and the rows or the file that they were written to. */
+    public void deliver(Shape model, ModelFiles.InputFile input, Report report, Consumer<String> progress, ResultSource source) {
+        requireApplicable(model, input.keep());
+        var table = new PredictionTable(model, probabilities, errors, progress);
+        if (out.isPresent()) {
+            save(source, table, input.path(), out.get());
+            table.summarize(report, json);
+            report.with("file", out.get());
+            return;
+        }
+        var limits = new PrintLimits(json, probabilities);
+        List<Report> rows = new ArrayList<>();
+        source.forEach(table::progress, result -> {
+            limits.addContributions(ExplanationColumns.count(result, json));
+            limits.add(result.kept(), result.output().length);
+            rows.add(json ? table.addJson(result) : table.addText(result));
+        });
+        table.summarize(report, json);
+        report.with("predictions", rows);
+    }
+
+    private void requireApplicable(Shape model, List<String> keep) {
+        if (probabilities && model.labels().isEmpty()) {
+            throw CliException.users(
+                    "OPTIONS_INVALID", "--probabilities needs a model that predicts classes", "leave it out");
+        }
+        Predictor.requireKeepable(keep, model.images());
+    }
+
+    private static void save(ResultSource source, PredictionTable table, Path input, Path csv) {
+        try {
+            if (Files.exists(csv) && Files.exists(input) && Files.isSameFile(csv, input)) {
+                throw CliException.users("FILE_NOT_WRITTEN", csv + " is the input", "choose another --out");
+            }
+            OutputFile.write(csv, draft -> {
+                write(source, table, draft);
+                return draft;
+            });
+        } catch (IOException e) {
+            throw CliException.io("FILE_NOT_WRITTEN", csv, e);
+        }
+    }
+
+    private static void write(ResultSource source, PredictionTable table, Path draft) throws IOException {
+        var csv = new PredictionCsv(table);
+        try (var file = new BufferedOutputStream(Files.newOutputStream(draft))) {
+            source.forEach(table::progress, result -> {
+                try {
+                    file.write(csv.add(result).getBytes(StandardCharsets.UTF_8));
+                } catch (IOException e) {
+                    throw CliException.io("FILE_NOT_WRITTEN", draft, e);
+                }
+            });
+        }
+        csv.finish();
+    }
+}
