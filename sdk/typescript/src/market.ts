@@ -15,6 +15,7 @@ import { encodeCommand } from "./signer.js";
 
 const TAB_MILLIS = 30n * 24n * 3_600_000n;
 const GRACE_MS = 600_000;
+const FUNCTION_ROUND = 1;
 const MAX_PROVIDERS = 50;
 const DEFAULT_MAX_TOKENS = 128;
 const CHAT_TEMPLATE_TOKENS = 256;
@@ -151,7 +152,9 @@ export class Tab {
 
   async #ranked(state: proto.MarketState, maxPrice?: bigint, providers?: string[]): Promise<Offer[]> {
     const allowed = providers?.map(parseHash);
-    const models = await new Project(this.#client, toHex(state.terms!.project!.hash)).models();
+    const models: { round: number; rank: number; withdrawnBy?: unknown }[] = state.terms!.function
+      ? [{ round: FUNCTION_ROUND, rank: 0 }]
+      : await new Project(this.#client, toHex(state.terms!.project!.hash)).models();
     const offers = state.providers
       .filter(({ value }) => value?.status === proto.ProviderStatus.ACTIVE)
       .filter(({ key }) => allowed?.some((address) => address.equals(key)) ?? true)

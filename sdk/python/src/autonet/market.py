@@ -26,6 +26,7 @@ from .v1.market_pb2 import PROVIDER_STATUS_ACTIVE, MarketCommand, MarketEvent, M
 TAB_MILLIS = 30 * 24 * 3_600_000
 GRACE_SECONDS = 600
 MAX_PROVIDERS = 50
+FUNCTION_ROUND = 1
 DEFAULT_MAX_TOKENS = 128
 CHAT_TEMPLATE_TOKENS = 256
 AVOID_SECONDS = 600
@@ -137,8 +138,11 @@ class Tab:
         self, state: MarketState, max_price: int | None, providers: Collection[str] | None
     ) -> list[MarketState.ProvidersPair]:
         allowed = None if providers is None else set(map(parse_hash, providers))
-        models = Project(self._client, state.terms.project.hash.hex()).models()
-        ranks = {model.round: model.rank for model in models if not model.HasField("withdrawn_by")}
+        if state.terms.HasField("function"):
+            ranks = {FUNCTION_ROUND: 0}
+        else:
+            models = Project(self._client, state.terms.project.hash.hex()).models()
+            ranks = {model.round: model.rank for model in models if not model.HasField("withdrawn_by")}
         usable = [
             row
             for row in state.providers

@@ -30,6 +30,7 @@ public final class ConsoleApi {
     private final InstantSource clock;
     private final ProjectSummaries summaries;
     private final ProjectIndex projects;
+    private final MarketIndex markets;
     private final AccountEarnings earnings;
     private final Stakes stakes;
     private final ResultModels results;
@@ -50,6 +51,7 @@ public final class ConsoleApi {
         this.clock = clock;
         this.summaries = new ProjectSummaries(queries, log, materializer);
         this.projects = new ProjectIndex(log, summaries, law, materializer);
+        this.markets = new MarketIndex(log, clock, materializer);
         this.earnings = new AccountEarnings(genesis, log, materializer);
         this.stakes = new Stakes(queries, log, materializer);
         this.results = new ResultModels(queries, blobs);
@@ -60,6 +62,10 @@ public final class ConsoleApi {
 
     public CompletionStage<ListProjectsResponse> listProjects(ListProjectsRequest request) {
         return projects.list(request);
+    }
+
+    MarketIndex markets() {
+        return markets;
     }
 
     ProjectIndex projects() {

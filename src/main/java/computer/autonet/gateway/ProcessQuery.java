@@ -36,10 +36,10 @@ public record ProcessQuery(ListProcessesRequest request, Set<Kind> kinds, Set<Ha
                 request,
                 request.getKindsList().stream().map(ProcessQuery::kind).collect(Collectors.toSet()),
                 request.getMembersList().stream().map(Ids::hash).collect(Collectors.toSet()));
-        if (request.getOpenProjects() && query.wantsRevisions()) {
+        if ((request.getOpenProjects() || request.getOpenMarkets()) && query.wantsRevisions()) {
             throw Problem.of(
                     Code.INVALID_ARGUMENT,
-                    "open_projects gives no revisions or cursor",
+                    "open_projects and open_markets give no revisions or cursor",
                     "ask for them in a separate request");
         }
         if (request.getMaxRows() < 0 || (request.getMaxRows() > 0 && query.wantsCursor())) {
@@ -90,6 +90,11 @@ public record ProcessQuery(ListProcessesRequest request, Set<Kind> kinds, Set<Ha
                 .setCursor(Ids.bytes(cursor))
                 .setEverything(everything)
                 .build();
+    }
+
+    Source<ListProcessesResponse, NotUsed> answer(ProcessAccess log, ConsoleApi indexes) {
+        Source<ListProcessesResponse, NotUsed> rows = request.getOpenMarkets() ? indexes.markets().open().filter(this::matches).map(id -> row(id, 0)) : unlimited(log, indexes.projects());
+        return rows.take(limit());
     }
 
     Source<ListProcessesResponse, NotUsed> answer(ProcessAccess log, ProjectIndex projects) {

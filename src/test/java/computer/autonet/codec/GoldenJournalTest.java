@@ -1,5 +1,6 @@
 package computer.autonet.codec;
 
+import computer.autonet.protocol.market.SoldFunction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
@@ -92,6 +93,7 @@ class GoldenJournalTest {
             ContestedAnswer.class,
             Exhibit.class,
             MarketDebts.class,
+            SoldFunction.class,
             WithdrawalFrontier.class,
             PrunedHistory.class,
             ScalingTerms.class,
@@ -181,6 +183,17 @@ class GoldenJournalTest {
             "CourtTerms.images", false,
             "Exhibit.image", false,
             "Matter.recomputed", false);
+
+    /** The components that came with {@link SoldFunction}, and their earlier values. */
+    private static final Map<String, Object> WITH_FUNCTIONS = Map.of(
+            "MarketTerms.function", Optional.empty(),
+            "MarketTerms.blobPayloads", false,
+            "MarketCommand.Ask.inputBlob", Optional.empty(),
+            "MarketCommand.Ask.acceptsBlob", false,
+            "MarketCommand.Answer.outputBlob", Optional.empty(),
+            "MarketEvent.Answered.outputBlob", Optional.empty(),
+            "MarketRequest.acceptsBlob", false,
+            "MarketTrial.fees", Optional.empty());
 
     private Optional<Type> extension = Optional.empty();
     private Asset asset = Asset.ATN;
@@ -509,6 +522,11 @@ class GoldenJournalTest {
             }
             if (WITH_PROPOSERS.contains(name(c) + "." + component.getName()) && !hasProposers()) {
                 values.add(Optional.empty());
+                continue;
+            }
+            Object inline = WITH_FUNCTIONS.get(name(c) + "." + component.getName());
+            if (inline != null && !extension.equals(Optional.of(SoldFunction.class))) {
+                values.add(inline);
                 continue;
             }
             Object textOnly = WITH_IMAGES.get(name(c) + "." + component.getName());

@@ -1,5 +1,11 @@
 package computer.autonet.gateway;
 
+import computer.autonet.base.BlobId;
+import computer.autonet.client.market.MarketBuyer;
+import computer.autonet.client.market.MarketClient;
+import computer.autonet.client.market.MarketDirectory;
+import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.protocol.market.SoldFunction;
 import static computer.autonet.gateway.Settlers.ADA;
 import static computer.autonet.gateway.Settlers.account;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -158,6 +164,32 @@ class ListingTest {
                                 done(node.client.listProcesses(bad.build()).run(node.system)))
                         .hasMessageContaining("INVALID_ARGUMENT");
             }
+        }
+    }
+
+    @Test
+    void market21ANewClientReadsOnlyOpenMarketsAndCommandsShowAFunction() throws IOException {
+        try (LiveNode node = start("a")) {
+            NetworkClient client = client(node);
+            var court = new ProcessId(Kind.COURT, Hash.digest("court"));
+            BlobId description = BlobId.of(new byte[1]);
+            var terms = MarketTerms.ofFunction(SoldFunction.of(description, List.of()), court, ADA.identity().address(), Amount.ZERO, 1_000, 1_000);
+            MarketClient idle = MarketClient.create(client, ADA, terms);
+            MarketClient funded = MarketClient.create(client, ADA, terms);
+            var following = new MarketDirectory(client, court);
+            assertThat(following.funded(Set.of())).isEmpty();
+            MarketBuyer buyer = MarketBuyer.open(funded, ADA, Amount.ofTokens(1));
+            assertThat(following.funded(Set.of())).hasSize(1);
+
+            queried.clear();
+            assertThat(new MarketDirectory(client, court).findOrCreate(ADA, terms)).isEqualTo(funded);
+            assertThat(queried).doesNotContain(idle.id());
+            buyer.close();
+            assertThat(done(client.openMarkets())).isEmpty();
+
+            String gateway = "--gateway=127.0.0.1:" + node.binding.address().getPort();
+            assertThat(List.of(Printed.by("market", "list", gateway), Printed.by("market", "show", idle.id().toString(), gateway)))
+                    .allSatisfy(text -> assertThat(text).contains(description.hash().brief()).doesNotContain(MarketTerms.NO_PROJECT.brief()));
         }
     }
 

@@ -41,14 +41,15 @@ public final class MarketReport {
         return state.terms()
                 .map(terms -> new Report()
                         .with("market", id)
-                        .with("project", terms.project())
+                        .with("project", terms.soldProject())
                         .with("providers", state.ranking().size())
                         .with(
                                 "price",
                                 state.ranking().stream()
                                         .findFirst()
                                         .map(row ->
-                                                row.getValue().offer().price().toString())));
+                                                row.getValue().offer().price().toString()))
+.with("function", terms.function().map(sold -> sold.description().hash())));
     }
 
     /** The terms and providers. */
@@ -61,11 +62,12 @@ public final class MarketReport {
         return new Report()
                 .with("market", market.id())
                 .with("lua target", ProgramState.text(market.id().hash()))
-                .with("project", terms.project())
+                .with("project", terms.soldProject())
+.with("function", terms.function().map(sold -> sold.description().hash()))
                 .with("founder", state.founder())
                 .with(
                         "founder owns project",
-                        state.founder().equals(Optional.of(market.project().owner())))
+                        terms.soldProject().isPresent() && state.founder().equals(Optional.of(market.project().owner())))
                 .with("court", terms.court())
                 .with("royalty", Unit.SHARE.write(terms.royalty()))
                 .with(
@@ -86,6 +88,7 @@ public final class MarketReport {
                         terms.requiredStake(market.await(market.client().law())))
                 .with("answer time", Unit.TIME.write(terms.answerMillis()))
                 .with("window", Unit.TIME.write(terms.windowMillis()))
+.with("blob payloads", terms.blobPayloads())
                 .with("providers", rows(state.providers(), MarketReport::provider));
     }
 

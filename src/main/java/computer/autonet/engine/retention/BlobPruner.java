@@ -1,5 +1,10 @@
 package computer.autonet.engine.retention;
 
+import java.util.HashMap;
+import computer.autonet.client.market.MarketClient;
+import computer.autonet.protocol.market.MarketState;
+import computer.autonet.port.storage.RetentionTimes;
+import java.util.SortedMap;
 import computer.autonet.audit.LogSource;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
@@ -20,17 +25,21 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /**
- * Deletes the data, updates and intermediate models of projects whose retention time has passed. It has no thread of its own, and takes
- * all time from the client's timer. For one thread.
+ * Deletes the data, updates and intermediate models of projects, and the payloads of markets, whose retention time has passed.
+ * It has no thread of its own, and takes all time from the client's timer. For one thread.
  */
 public final class BlobPruner {
     /** The logs are read again after this many blobs, so that a decision rests on recent references. */
     private static final int BATCH = 256;
 
+    /** Of each table of a market's state. */
+    private static final int PAGE_ROWS = 1_000;
+
     private final NetworkClient client;
     private final PrunableBlobs blobs;
     private final BlobReferences references;
     private final ExpiryQueue queue;
+    private final MarketPayloads payloads;
     private final ReferenceIndexer indexer;
 
     /** Retention applies to the projects created after the first construction on these rows. */
@@ -39,7 +48,8 @@ public final class BlobPruner {
         this.blobs = blobs;
         this.references = new BlobReferences(rows);
         this.queue = new ExpiryQueue(rows, retention, client.timer().millis());
-        this.indexer = new ReferenceIndexer(client, rows, references, queue);
+        this.payloads = new MarketPayloads(rows, references, new RetentionTimes(rows, retention));
+        this.indexer = new ReferenceIndexer(client, rows, references, queue, payloads);
     }
 
     /** Prunes all that is due, and returns the number of blobs. After a failure, the next sweep continues the work. */
@@ -58,6 +68,45 @@ public final class BlobPruner {
                 pruned += prune(due.get());
             }
         }
+        return pruned + prunePayloads(nowMillis);
+    }
+
+    /** MARKET-23: a payload that is still needed stays in the queue for the next sweep. */
+    private long prunePayloads(long nowMillis) {
+        long count = 0;
+        List<MarketPayloads.Named> batch = payloads.due("", nowMillis, BATCH);
+        while (!batch.isEmpty()) {
+            indexer.catchUp();
+            Map<ProcessId, MarketState> markets = new HashMap<>();
+            for (MarketPayloads.Named payload : batch) {
+                long named = payload.namedMillis();
+                if (named + payloads.times().current().toMillis() <= nowMillis
+                        && isFinal(markets.computeIfAbsent(payload.market(), this::market), payload.request())
+                        && await(blobs.hasExpired(named, named))) {
+                    count += release(payload.holder(), payload.blob(), payload.dueMillis()) ? 1 : 0;
+                    payloads.remove(payload);
+                }
+            }
+            batch = payloads.due(batch.get(batch.size() - 1).position(), nowMillis, BATCH);
+        }
+        return count;
+    }
+
+    private MarketState market(ProcessId id) {
+        return new MarketClient(client, id).observe(PAGE_ROWS).state();
+    }
+
+    /** Whether no trial can need the request any more. A row beyond a full page may exist. */
+    private static boolean isFinal(MarketState page, long request) {
+        return Stream.<SortedMap<Long, ?>>of(page.pending(), page.answered(), page.trials())
+                .noneMatch(table -> table.containsKey(request) || (table.size() >= PAGE_ROWS && table.lastKey() < request));
+    }
+
+    /** Ends one hold, and returns whether the blob is pruned. */
+    private boolean release(ProcessId holder, BlobId blob, long uploadedByMillis) {
+        Map<Identity,Long> released = references.release(holder, blob, uploadedByMillis);
+        boolean pruned = !released.isEmpty() && await(blobs.prune(blob, released));
+        references.finish(holder, blob, pruned);
         return pruned;
     }
 
@@ -81,10 +130,7 @@ public final class BlobPruner {
         for (var batch = references.blobs(id, BATCH); !batch.isEmpty(); batch = references.blobs(id, BATCH)) {
             results(id, project).forEach(references::keep);
             for (BlobId blob : batch) {
-                Map<Identity, Long> released = references.release(id, blob, expiry.settledMillis());
-                boolean pruned = !released.isEmpty() && await(blobs.prune(blob, released));
-                references.finish(id, blob, pruned);
-                count += pruned ? 1 : 0;
+                count += release(id, blob, expiry.settledMillis()) ? 1 : 0;
             }
             indexer.catchUp();
         }

@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Reads new log entries into the references and the expiry queue. A position is saved after the rows that it covers. */
-record ReferenceIndexer(NetworkClient client, IndexStore rows, BlobReferences references, ExpiryQueue queue) {
+record ReferenceIndexer(NetworkClient client, IndexStore rows, BlobReferences references, ExpiryQueue queue, MarketPayloads payloads) {
     private static final String CURSOR = "cursor";
 
     /** PROCESS, with its next slot. */
@@ -51,7 +51,9 @@ record ReferenceIndexer(NetworkClient client, IndexStore rows, BlobReferences re
                             .toCompletableFuture());
             for (Bytes stored : part) {
                 var entry = EntryCodec.read(process, stored).draft();
-                entry.events().forEach(event -> index(process, event, entry.timestampMillis()));
+                if (!payloads.index(process, entry)) {
+entry.events().forEach(event -> index(process, event, entry.timestampMillis()));
+}
             }
             slot += part.size();
             rows.put(SLOT + process, Long.toString(slot));
@@ -83,10 +85,9 @@ record ReferenceIndexer(NetworkClient client, IndexStore rows, BlobReferences re
         } else if (event instanceof AggregatorEvent.Started started) {
             rows.put(PROJECT + process, started.project().toString());
         } else if (event instanceof MarketEvent.Founded founded) {
-            rows.put(PROJECT + process, founded.terms().project().toString());
+            founded.terms().soldProject().ifPresent(project -> rows.put(PROJECT + process, project.toString()));
         } else if (event instanceof MarketEvent.Offered offered) {
-            references.offered(
-                    projectOf(process).orElseThrow(), offered.state().offer().round());
+            projectOf(process).ifPresent(project -> references.offered(project, offered.state().offer().round()));
         }
     }
 

@@ -108,7 +108,7 @@ final class ChallengeCourt {
         return this;
     }
 
-    ChallengeCourt start() {
+    void enlist() {
         for (int juror : enlisted) {
             submit(
                     juror,
@@ -122,6 +122,10 @@ final class ChallengeCourt {
         restartJurors();
         // Longer than two hosts' clocks differ, so that the jurors count as enlisted before the first round.
         workshop.pass(10_000);
+    }
+
+    ChallengeCourt start() {
+        enlist();
         boolean replayed = !workshop.privateData;
         workshop.safeguards = new Safeguards(
                 replayed,

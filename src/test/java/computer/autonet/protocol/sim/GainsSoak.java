@@ -1,5 +1,7 @@
 package computer.autonet.protocol.sim;
 
+import java.util.Set;
+import java.util.TreeSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.engine.adversary.Behaviour;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.Test;
 /**
  * One to three participants of a project look for ways of cheating that together pay them more than honest work. They change one
  * after the other as long as it pays better. What they found is then judged by other seeds, as chance pays anybody on some.
- * Any gain there is a failure.
+ * Any gain there is a failure. Each seed also searches for profitable cheating at a market.
  */
 @Tag("soak")
 class GainsSoak {
@@ -68,8 +70,30 @@ class GainsSoak {
             String said = String.format(
                     Locale.ROOT, "%.2f, where found %.2f, by %s; at first %s", gained, most, names(found), first);
             assertThat(gained).as(said).isLessThanOrEqualTo(0);
-            return said;
+            return said + "; " + searchMarket(seed, random);
         });
+    }
+
+    /** A provider changes the pieces that it falsifies while that pays better. A buyer calls good answers unreadable. */
+    private static String searchMarket(long seed, SplittableRandom random) {
+        var market = new MarketCheating(seed, MarketCheating.MAX_COST.share(random.nextInt(50, 101), 100));
+        Set<Integer> best = Set.of();
+        double most = Double.NEGATIVE_INFINITY;
+        for (int change = 0; change < CHANGES; change++) {
+            Set<Integer> changed = new TreeSet<>(best);
+            changed.removeIf(piece -> random.nextBoolean());
+            random.ints(2, 0, MarketCheating.PIECES).forEach(changed::add);
+            double now = market.falsifying(changed);
+            if (now > most) {
+                most = now;
+                best = changed;
+            }
+        }
+        double withheld = market.withholding();
+        double denied = market.callingUnreadable(1 + random.nextInt(MOST_CHEATS), random.nextBoolean());
+        String said = String.format(Locale.ROOT, "%.2f ATN by falsifying pieces %s, %.2f by withholding, %.2f by calling answers unreadable", most, best, withheld, denied);
+        assertThat(List.of(most, withheld, denied)).as(said).allMatch(gain -> gain <= 0);
+        return said;
     }
 
     private static String names(SortedMap<Integer, Behaviour> cheats) {

@@ -1,5 +1,16 @@
 package computer.autonet.protocol.sim;
 
+import java.util.Set;
+import computer.autonet.base.BlobId;
+import computer.autonet.port.training.BlobRef;
+import java.util.concurrent.CompletionStage;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.client.market.MarketDirectory;
+import computer.autonet.protocol.market.MarketEvent;
+import computer.autonet.port.market.MarketFunction;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.client.market.RequestOutcome;
+import computer.autonet.protocol.market.SoldFunction;
 import static computer.autonet.protocol.sim.OwnerDataWorkshop.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -53,6 +64,9 @@ final class SimulatedMarket {
         return new MarketModel.Output(Bytes.of(Hash.digest(request.toArray()).toArray()), request.size());
     };
 
+    /** Its answers are as large as the requests. */
+    static final MarketModel ECHO = (request, maxUnits, cancelled) -> new MarketModel.Output(request, request.size());
+
     final ChallengeCourt court;
     final OwnerDataWorkshop workshop;
     final MarketClient market;
@@ -68,22 +82,40 @@ final class SimulatedMarket {
 
     /** Runs the court's project, and sells its models. */
     SimulatedMarket(ChallengeCourt court, World.Faults faults) {
-        this.court = court;
+        this(court, faults, trained(court));
+    }
 
+    private static MarketTerms trained(ChallengeCourt court) {
         court.start().finish();
+        return new MarketTerms(court.workshop.project(), court.court, 200_000, BENEFICIARY, Optional.empty(), Amount.ZERO, 60_000, 60_000);
+    }
+
+    /** Sells a project's models with blob payloads. */
+    static SimulatedMarket withBlobs(long seed) {
+        var court = new ChallengeCourt(seed);
+        return new SimulatedMarket(court, World.Faults.NONE, trained(court).withBlobsIfEnacted(court.workshop.world.genesis.law()));
+    }
+
+    /** Sells a base model on the default terms. */
+    static SimulatedMarket ofFunction(long seed) {
+        byte[] weights = {1, 2, 3};
+        var schema = new ExampleSchema(new ExampleSchema.Tokens(4, 32), new ExampleSchema.Classes(2));
+        var manifest = new ModelManifest("hash", schema, Map.of(), Map.of("weights", BlobRef.of(weights)), Map.of(), 1, 1);
+        return ofFunction(seed, new MarketFunction.Model(manifest), List.of(weights));
+    }
+
+    static SimulatedMarket ofFunction(long seed, MarketFunction function, List<byte[]> files) {
+        var court = new ChallengeCourt(seed);
+        court.enlist();
+        NetworkClient client = court.workshop.client();
+        var sold = SoldFunction.of(court.workshop.await(client.putBlob(key(0), function.toBytes())), files.stream().map(file -> court.workshop.await(client.putBlob(key(0), file))).toList());
+        return new SimulatedMarket(court, World.Faults.NONE, new MarketDirectory(client, court.court).defaultTerms(sold, address(0)));
+    }
+
+    private SimulatedMarket(ChallengeCourt court, World.Faults faults, MarketTerms terms) {
+        this.court = court;
         workshop = court.workshop;
-        market = MarketClient.create(
-                workshop.client(),
-                key(0),
-                new MarketTerms(
-                        workshop.project(),
-                        court.court,
-                        200_000,
-                        BENEFICIARY,
-                        Optional.empty(),
-                        Amount.ZERO,
-                        60_000,
-                        60_000));
+        market = MarketClient.create(workshop.client(), key(0), terms);
         IntStream.rangeClosed(0, BUYER).forEach(person -> before.put(address(person), total(address(person))));
         workshop.world.disturb(faults);
     }
@@ -137,6 +169,23 @@ final class SimulatedMarket {
                 Bytes.EMPTY,
                 secret.salt().hash(),
                 secret.seal(RequestSecret.Part.INPUT, Bytes.of(new byte[10])));
+    }
+
+    /** Sends a piece of so many units. */
+    CompletionStage<RequestOutcome> send(MarketBuyer buyer, int provider, int units) {
+        return buyer.send(address(provider), provider(provider).offer(), Bytes.of(new byte[units]), units, hash -> {});
+    }
+
+    /** Buys a piece whose answer the network then lacks. */
+    RequestOutcome.Unreadable buyWithheld(MarketBuyer buyer, int provider, int units) {
+        long request = ((RequestOutcome.Answered) market.await(send(buyer, provider, units))).answer().request();
+        List<MarketEvent.Answered> answers = logged(MarketEvent.Answered.class);
+        workshop.blobs.remove(answers.get(answers.size() - 1).outputBlob().orElseThrow().hash());
+        return (RequestOutcome.Unreadable) LoggedRequest.read(market, request).outcome(market, key(BUYER));
+    }
+
+    BlobId inputBlob(long request) {
+        return LoggedRequest.read(market, request).payload().blob().orElseThrow();
     }
 
     MarketCommand.ChallengeAnswer challenge(long request) {
@@ -194,7 +243,13 @@ final class SimulatedMarket {
             }
         });
         workshop.until(() -> state().providers().isEmpty() && state().tabs().isEmpty());
-        workshop.finish();
+        if (state().terms().orElseThrow().function().isEmpty()) {
+            workshop.finish();
+        } else {
+            var aftermath = new Aftermath(workshop.world);
+            workshop.until(() -> aftermath.isOver(Set.of()));
+            aftermath.check(Set.of());
+        }
         var invariants = new MoneyInvariants(workshop.world);
         invariants.assertReleasedBy(market.id());
         invariants.assertPaymentsCovered(market.id());

@@ -1,7 +1,7 @@
 // @ts-check
 // The list of inference markets, and the page of one.
 
-import { all, brief, get, process, processId, processes } from './api.js';
+import { all, brief, get, hex, process, processId, processes } from './api.js';
 import { amount, inAtn, named, sum, summaries } from './money.js';
 import { at } from './stakes.js';
 import { records } from './records.js';
@@ -25,7 +25,7 @@ import { cards, duration } from './widgets.js';
  * A MarketState of market.proto.
  * @typedef {object} Market
  * @property {string} founder
- * @property {{ project: Id, court: Id, royalty: string, beneficiary: string, chain?: { bridge: Id }, answerMillis: string, windowMillis: string }} terms
+ * @property {{ project: Id, function?: { description: string }, court: Id, royalty: string, beneficiary: string, chain?: { bridge: Id }, answerMillis: string, windowMillis: string }} terms
  * @property {{ key: string, value: Provider }[]} providers
  * @property {{ key: string, value: { available: string, closing: boolean } }[]} tabs
  * @property {{ key: string, value: Trial }[]} trials
@@ -140,6 +140,12 @@ const providerSection = state => section('Providers', state.providers.length ? [
 ] : el('p', {}, 'Nobody sells answers here now. A provider joins with ', el('code', {}, 'autonet market serve'), '.'));
 
 /**
+ * The name of the function that a market sells, unless it sells a project's models.
+ * @param {Market} state
+ */
+const functionName = ({ terms }) => terms.function && `function ${brief(hex(terms.function.description))}`;
+
+/**
  * The title and sections of a market's page.
  * @param {string} id
  */
@@ -148,28 +154,31 @@ export async function market(id) {
   const { state } = await process(id, STATE_ROWS);
   const { terms } = state;
   const [project, court] = [processId(terms.project), processId(terms.court)];
-  const [names, trials] = await Promise.all([summaries([project]), tried(id, court)]);
+  const [names, trials] = await Promise.all([summaries(terms.function ? [] : [project]), tried(id, court)]);
   const price = lowestPrice(state);
+  const unit = terms.function ? 'per input, token or million gas' : 'per input or token';
   const tabs = state.tabs.filter(({ value }) => !value.closing);
   return {
-    title: `Market for ${names.get(project)?.name ?? brief(project)}`,
+    title: `Market for ${functionName(state) ?? names.get(project)?.name ?? brief(project)}`,
     body: [
       cards([
-        ['lowest price', price ? inAtn(price) : 'none', price ? 'per input or token' : 'no active provider'],
+        ['lowest price', price ? inAtn(price) : 'none', price ? unit : 'no active provider'],
         ['providers', String(state.providers.filter(isActive).length), `active, of ${state.providers.length}`],
         ['answers', answers(state), 'by these providers'],
         ['open tabs', String(tabs.length), [inAtn(sum(tabs.map(({ value }) => value.available))), ' unspent']]]),
       providerSection(state),
       challengeSection(trials, state),
       section('Terms', facts([
-        ['model', named(project, names)],
+        ['model', functionName(state) ?? named(project, names)],
         ['royalty', [`${Number(terms.royalty) / 1e4}% of each payment, to `,
           terms.chain ? ['an address on the chain, through ', link(processId(terms.chain.bridge))] : person(terms.beneficiary)]],
         ['time to answer', duration(Number(terms.answerMillis))],
         ['challenge window', duration(Number(terms.windowMillis))],
         ['court', link(court)],
         ['founder', person(state.founder)],
-        ['to buy', el('code', {}, `autonet infer --market ${id} --budget 1 --input FILE`)]])),
+        ['to buy', terms.function
+          ? [el('code', {}, 'autonet infer --input'), ' or ', el('code', {}, 'autonet program map'), ' with this model or program']
+          : el('code', {}, `autonet infer --market ${id} --budget 1 --input FILE`)]])),
     ],
   };
 }
@@ -180,13 +189,13 @@ export async function markets() {
   /** @type {{ id: string, state: Market }[]} */
   const read = await Promise.all(ids.slice(0, MAX_MARKETS).map(async id => ({ id, ...await process(id, PROVIDER_ROWS) })));
   const founded = read.filter(({ state }) => state.terms);
-  const names = await summaries(founded.map(({ state }) => processId(state.terms.project)));
+  const names = await summaries(founded.filter(({ state }) => !state.terms.function).map(({ state }) => processId(state.terms.project)));
   return {
     title: 'Markets',
     body: [
       founded.length ? records('Markets', ['market', 'model', '#lowest price in ATN', '#active providers', '#answers'], founded.map(({ id, state }) => {
         const price = lowestPrice(state);
-        return [link(id), named(processId(state.terms.project), names), price ? amount(price) : 'none',
+        return [link(id), functionName(state) ?? named(processId(state.terms.project), names), price ? amount(price) : 'none',
           String(state.providers.filter(isActive).length), answers(state)];
       })) : el('p', {}, "There is no market yet. A market sells a published model's answers: ", el('code', {}, 'autonet market create'), '.'),
       ids.length > MAX_MARKETS ? el('p', {}, `The first ${MAX_MARKETS} of ${ids.length}. `, el('a', { href: '#/processes/market' }, 'Show more')) : undefined,

@@ -1,0 +1,101 @@
+package computer.autonet.protocol.sim;
+
+import computer.autonet.base.Amount;
+import java.util.ArrayList;
+import java.math.BigDecimal;
+import computer.autonet.base.Bytes;
+import java.util.stream.IntStream;
+import computer.autonet.codec.KnownVersions;
+import computer.autonet.protocol.law.Law;
+import java.util.List;
+import computer.autonet.client.market.MarketBuyer;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.protocol.market.MarketStakes;
+import computer.autonet.client.market.RequestOutcome;
+import java.util.Set;
+import java.util.TreeSet;
+import static computer.autonet.protocol.sim.SimulatedMarket.BUYER;
+import static computer.autonet.protocol.sim.SimulatedMarket.CHEAP;
+import static computer.autonet.protocol.sim.SimulatedMarket.DEAR;
+import static computer.autonet.protocol.sim.SimulatedMarket.ECHO;
+import static computer.autonet.protocol.sim.SimulatedMarket.address;
+import static computer.autonet.protocol.sim.SimulatedMarket.key;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/** What a cheat gains over honest work in a simulated batch job, in ATN. Computing a piece costs its whole price, which favours cheats most. */
+record MarketCheating(long seed, Amount pieceCost) {
+    static final int PIECES = 6;
+
+    private static final double CHECKED = 0.05;
+    private static final int LAG = 2;
+    private static final int UNITS = 1_000;
+
+    /** The dearest piece that MARKET-22 allows at the simulated stake. */
+    static final Amount MAX_COST = MarketStakes.maxPieceCost(Amount.ofTokens(200), KnownVersions.latest(), Math.round(CHECKED * Law.WHOLE), LAG);
+
+    /** The exact mean over the buyer's secret samples: one job for each false piece that can be the first one sampled, and one for none. */
+    double falsifying(Set<Integer> pieces) {
+        double mean = 0;
+        double unnoticed = 1;
+        for (int sampled : new TreeSet<>(pieces)) {
+            mean += unnoticed * CHECKED * falsifying(pieces, sampled);
+            unnoticed *= 1 - CHECKED;
+        }
+        return mean + unnoticed * falsifying(pieces, PIECES);
+    }
+
+    private double falsifying(Set<Integer> pieces, int sampled) {
+        var sim = SimulatedMarket.ofFunction(seed);
+        List<RequestOutcome.Answered> bought = new ArrayList<>();
+        MarketBuyer buyer = open(sim, (request, units, cancelled) -> new MarketModel.Output(pieces.contains(bought.size()) ? Bytes.of(new byte[UNITS - 1]) : request, units));
+        while (bought.size() < Math.min(PIECES, sampled + 1 + LAG)) {
+            bought.add((RequestOutcome.Answered) sim.market.await(sim.send(buyer, CHEAP, UNITS)));
+        }
+        if (sampled < PIECES) {
+            sim.atFault.add(CHEAP);
+            sim.file(BUYER, bought.get(sampled).challenge());
+        }
+        long computed = IntStream.range(0, bought.size()).filter(piece -> !pieces.contains(piece)).count();
+        return end(sim, CHEAP).subtract(cost(computed)).doubleValue();
+    }
+
+    /** A provider names an answer that it never computed or stored. */
+    double withholding() {
+        var sim = SimulatedMarket.ofFunction(seed);
+        sim.atFault.add(CHEAP);
+        sim.file(BUYER, sim.buyWithheld(open(sim, ECHO), CHEAP, UNITS).challenge());
+        return end(sim, CHEAP).doubleValue();
+    }
+
+    /** A buyer reads good answers, and challenges them as unreadable. If it hides its inputs, jurors cannot recompute them. */
+    double callingUnreadable(int answers, boolean hidesInputs) {
+        var sim = SimulatedMarket.ofFunction(seed);
+        MarketBuyer buyer = open(sim, ECHO);
+        for (int i = 0; i < answers; i++) {
+            var good = (RequestOutcome.Answered) sim.market.await(sim.send(buyer, CHEAP, UNITS));
+            if (hidesInputs) {
+                sim.workshop.blobs.remove(sim.inputBlob(good.answer().request()).hash());
+            }
+            sim.file(BUYER, good.challenge());
+        }
+        BigDecimal gain = end(sim, BUYER).add(cost(answers));
+        assertThat(sim.profit(CHEAP)).as("the honest provider's pay").isEqualByComparingTo(cost(answers));
+        return gain.doubleValue();
+    }
+
+    private MarketBuyer open(SimulatedMarket sim, MarketModel model) {
+        sim.serve(CHEAP, pieceCost.share(1, UNITS).toString(), model);
+        return sim.buyer(cost(PIECES).toPlainString());
+    }
+
+    private BigDecimal cost(long pieces) {
+        return new BigDecimal(pieceCost.share(1, UNITS).share(pieces * UNITS, 1).units(), Amount.DECIMALS);
+    }
+
+    private static BigDecimal end(SimulatedMarket sim, int person) {
+        sim.judge(ECHO);
+        sim.finish();
+        return sim.profit(person);
+    }
+}
