@@ -354,6 +354,10 @@ def decode(outputs, target):
     if target["type"] == "regression":
         offset = float(target.get("adjustment", {}).get("offset", 0))
         return outputs.astype(np.float64) * target["scale"] + target["mean"] + offset
+    if target["type"] == "log-regression":
+        return np.exp(np.clip(outputs.astype(np.float64), -30, 30)) * target["scale"]
+    if target["type"] == "tags":
+        return 1 / (1 + np.exp(-outputs))
     weights = np.exp(outputs - outputs.max(axis=1, keepdims=True))
     return weights / weights.sum(axis=1, keepdims=True)
 

@@ -43,6 +43,9 @@ class _DataError(AutonetError, ValueError):
 class _Estimator(BaseEstimator):  # type: ignore[misc]  # scikit-learn has no type annotations.
     model_: TrainedModel
 
+    # The values that the option task may have.
+    _tasks: tuple[str, ...] = ()
+
     # Pickles of earlier releases lack these parameters.
     random_state: int | np.random.RandomState | None = None
     n_jobs: int | None = None
@@ -107,7 +110,8 @@ class _Estimator(BaseEstimator):  # type: ignore[misc]  # scikit-learn has no ty
 
     def _train_options(self) -> dict[str, Any]:
         options = {name.rstrip("_"): value for name, value in self._options.items() if value is not None}
-        if reserved := [name for name in RESERVED_OPTIONS if name in options]:
+        allowed = ["task"] if options.get("task") in self._tasks else []
+        if reserved := [name for name in RESERVED_OPTIONS if name in options and name not in allowed]:
             raise AutonetError(
                 "OPTIONS_INVALID",
                 f"an estimator does not take {reserved[0]}; use autonet.train, or model_.save(folder) after fit",
@@ -144,7 +148,7 @@ class _Estimator(BaseEstimator):  # type: ignore[misc]  # scikit-learn has no ty
             numbers = [name for name in features if _is_number(frame[name])]
             uses["numeric"] += [name for name in numbers if column_key(name) not in declared]
             uses["categorical" if task == "classification" else "numeric"].append(label)
-            options |= {**uses, "task": task}
+            options |= {**uses, "task": options.get("task", task)}
         table = pd.concat([frame.reset_index(drop=True), pd.DataFrame(added)], axis="columns")
         self.model_ = self._train(table, {"label": label, **options})
         read = self.model_._columns()
@@ -255,9 +259,13 @@ class AutonetClassifier(ClassifierMixin, _Estimator):  # type: ignore[misc]  # A
 class AutonetRegressor(RegressorMixin, _Estimator):  # type: ignore[misc]  # As above.
     """A regressor that the autonet program trains. Further keywords are options of autonet.train.
 
+    With task="count" or task="amount", its predictions are positive.
+
     Attributes:
         model_: The TrainedModel, held in memory. model_.save(folder) writes it for predict and serve.
     """
+
+    _tasks = ("regression", "count", "amount")
 
     def fit(self, X: Any, y: Any, sample_weight: Any = None) -> Self:
         values = check_array(column_or_1d(y, warn=True), ensure_2d=False, input_name="y")

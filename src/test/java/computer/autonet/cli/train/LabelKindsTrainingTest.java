@@ -1,0 +1,63 @@
+package computer.autonet.cli.train;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.testkit.LocalModels;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Whole trainings on counts, amounts and tags. */
+@Tag("models")
+@Tag("computing")
+class LabelKindsTrainingTest {
+    @TempDir
+    Path folder;
+
+    private Path table(String task, int rows) throws IOException {
+        var random = new Random(rows);
+        var text = new StringBuilder("a,b,shop,w,y\n");
+        for (int row = 0; row < rows; row++) {
+            double a = random.nextGaussian();
+            double b = random.nextGaussian();
+            double mean = Math.exp(1.2 * a + 0.8 * b);
+            Object label = switch (task) {
+                case "count" -> random.doubles(400).filter(draw -> draw < mean / 1_000).count();
+                case "amount" -> 400 * mean * Math.exp(0.3 * random.nextGaussian());
+                default -> (a > 0 ? "bug;" : "") + (b > 0 ? "login;" : "") + (a + b > 1 ? "billing" : "");
+            };
+            text.append(a + "," + b + ",s" + random.nextInt(300) + "," + (1 + row % 2) + "," + label + "\n");
+        }
+        return Files.writeString(folder.resolve(rows + ".csv"), text);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"count, --model=trees", "amount, --model=trees", "amount, --ignore=shop", "tags, --model=trees", "tags, --ignore=shop"})
+    void aModelBeatsItsBaselineAndIsReproduced(String task, String flag) throws IOException {
+        var runs = new TrainRuns(folder);
+        Path data = table(task, 2_000);
+        Path test = table(task, 500);
+        JsonNode metrics = runs.train("model", data, "--label=y", "--task", task, flag, "--weight=w", "--test", test, "--rounds=2", "--solvers=1", "--steps=60").get("metrics");
+        JsonNode predicted = LocalModels.predict(folder.resolve("model"), test).get("predictions");
+
+        if (task.equals("tags")) {
+            assertThat(metrics.get("f1").asDouble()).isGreaterThan(0.9);
+            assertThat(metrics.get("baselineF1").asDouble()).isBetween(0.3, 0.6);
+            assertThat(predicted.findValues("tags")).extracting(JsonNode::size).contains(0, 1, 2, 3);
+        } else {
+            assertThat(metrics.get("deviance").asDouble()).isLessThan(metrics.get("baselineDeviance").asDouble() / 2);
+            assertThat(predicted.findValues("value")).hasSize(500).allMatch(value -> value.asDouble() > 0);
+        }
+        runs.assertReproduced("model", data, "--test", test);
+    }
+}
