@@ -52,7 +52,7 @@ export interface MarketRequest {
 }
 
 export interface MarketOutput {
-  predictions?: { class?: number; label?: string; probabilities?: number[]; value?: number; embedding?: number[] }[];
+  predictions?: { class?: number; label?: string; tags?: string[]; probabilities?: number[]; value?: number; embedding?: number[] }[];
   text?: string;
   finish?: "end" | "stop" | "length";
   prompt_tokens?: number;
