@@ -1,5 +1,9 @@
 package computer.autonet.testkit;
 
+import computer.autonet.ml.report.ModelEvaluation;
+import computer.autonet.ml.evaluation.PermutationImportance;
+import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.folder.RecordVersion;
 import computer.autonet.ml.evaluation.ClassificationMetrics;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
 import computer.autonet.ml.evaluation.RegressionMetrics;
@@ -28,6 +32,11 @@ public final class GivenPredictions {
                         new float[] {(float) predicted.applyAsDouble(i)});
     }
 
+    /** Their evaluation on a test set. */
+    public static ModelEvaluation evaluation(HeldOutMetrics metrics, Preprocessing.TargetEncoding target, boolean balanced, List<PermutationImportance.ColumnEffect> importance) {
+        return new ModelEvaluation(HeldOutMetrics.Measured.of(metrics), "test", target, balanced, importance, List.of(), RecordVersion.V2);
+    }
+
     private static HeldOutMetrics measure(
             ExampleSchema.Target target, int count, IntToDoubleFunction encoded, IntFunction<float[]> predictions) {
         var schema = new ExampleSchema(new ExampleSchema.Features(1, List.of()), target);
@@ -38,10 +47,11 @@ public final class GivenPredictions {
         return HeldOutMetrics.measure(
                         schema,
                         List.of(examples.build()),
+ List.of(),
                         part -> IntStream.range(0, part.count())
                                 .map(i -> (int) part.numeric(i, 0))
                                 .mapToObj(predictions)
                                 .toArray(float[][]::new))
-                .orElseThrow();
+                .orElseThrow().unweighted();
     }
 }

@@ -1,5 +1,6 @@
 package computer.autonet.cli.train;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import computer.autonet.api.Autonet;
 import computer.autonet.api.Progress;
@@ -115,16 +116,21 @@ public final class ModelVerifyFlags implements VerifyCommand.ModelCheck {
         return result.holds() ? 0 : CliException.OURS;
     }
 
+    /** Names of files share a line. */
+    private static Stream<String> lines(String key, JsonNode values) {
+        Stream<String> texts = (values.isArray() ? values.valueStream() : Stream.of(values)).map(JsonNode::asText);
+        return key.equals("notRecomputed") ? texts.reduce((left, right) -> left + ", " + right).stream() : texts;
+    }
+
     /** A line for each value of the JSON result. "reproduced false" is left out, because it reads as a failure. */
     private static String text(VerifyResult result) {
         var text = new StringBuilder();
         try {
             JsonMappers.JSON.readTree(result.json()).forEachEntry((key, values) -> {
                 String name = key.replaceAll("(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
-                (values.isArray() ? values.valueStream() : Stream.of(values))
-                        .filter(value -> result.reproduced() || !key.equals("reproduced"))
-                        .forEach(value -> text.append(
-                                String.format(Locale.ROOT, "%-10s %s%n", name, TerminalText.escape(value.asText()))));
+                if (result.reproduced() || !key.equals("reproduced")) {
+                    lines(key, values).forEach(line -> text.append(String.format(Locale.ROOT, "%-10s %s%n", name, TerminalText.escape(line))));
+                }
             });
         } catch (JsonProcessingException e) {
             throw new UncheckedIOException(e);

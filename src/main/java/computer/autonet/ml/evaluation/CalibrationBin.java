@@ -13,6 +13,14 @@ public record CalibrationBin(long count, double predicted, ConfidenceInterval ob
     private static final int MAX_BINS = 10;
     private static final int MIN_BIN_SIZE = 15;
 
+    static List<CalibrationBin> ofProbabilities(List<PredictedValue> sample) {
+        return of(sample, bin -> {
+            double hits = bin.mean() * bin.effectiveCount();
+            boolean equalWeights = bin.effectiveCount() == bin.count();
+            return ConfidenceInterval.ofProportion(equalWeights ? Math.rint(hits) : hits, bin.effectiveCount());
+        });
+    }
+
     /** Bins of about equal size, so that the small probabilities of a rare class are resolved. Equal predictions share a bin. */
     static List<CalibrationBin> of(List<PredictedValue> sample, Function<RunningMoments, ConfidenceInterval> interval) {
         List<PredictedValue> sorted = sample.stream()
@@ -23,8 +31,8 @@ public record CalibrationBin(long count, double predicted, ConfidenceInterval ob
         var predicted = new RunningMoments();
         var actual = new RunningMoments();
         for (int i = 0; i < sorted.size(); i++) {
-            predicted.add(sorted.get(i).predicted());
-            actual.add(sorted.get(i).actual());
+            predicted.add(sorted.get(i).predicted(), sorted.get(i).weight());
+            actual.add(sorted.get(i).actual(), sorted.get(i).weight());
             int left = sorted.size() - 1 - i;
             boolean full = actual.count() >= size && left >= MIN_BIN_SIZE;
             if (left == 0

@@ -10,7 +10,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** A classifier's confusion matrix and the metrics of its probabilities. Every example counts once, whatever its class weight. */
+/** A classifier's confusion matrix and the metrics of its probabilities. Class weights play no part. */
 public final class ClassificationMetrics extends HeldOutMetrics {
     /** The epsilon of a float, to which scikit-learn also raises smaller probabilities. */
     private static final double MIN_PROBABILITY = 0x1p-23;
@@ -18,55 +18,44 @@ public final class ClassificationMetrics extends HeldOutMetrics {
     /** Per class. The AUC is exact up to this size, and beyond it has a standard error of about 0.001 at most. */
     private static final int MAX_RANKED = 250_000;
 
-    /** How many examples a class has, how many were predicted to be of it, and how many are both. */
-    public record ClassCounts(int label, long examples, long predicted, long correct) {
-        /** Defined only for a class with examples. */
-        public ConfidenceInterval recall() {
-            return ConfidenceInterval.ofProportion(correct, examples);
-        }
-
-        /** Empty if the class is never predicted. */
-        public Optional<Double> precision() {
-            return predicted == 0 ? Optional.empty() : Optional.of((double) correct / predicted);
-        }
-    }
-
     /** An entry of the confusion matrix. */
     public record Confusion(int actual, int predicted, long count) {}
 
     private final int classCount;
-    private final long[] actualCounts;
-    private final long[] predictedCounts;
-
+    private final List<ClassCounts> classes;
+    private final SampleMean hits = new SampleMean();
+    private final List<List<ThresholdCost>> thresholds = List.of(ThresholdCost.forClass(0), ThresholdCost.forClass(1));
     /** Sparse, by position in the matrix, because a manifest may declare 65,536 classes. */
     private final SortedMap<Long, Long> matrix = new TreeMap<>();
 
     private final RunningMoments losses = new RunningMoments();
 
     /** For two classes: the probabilities of class 1, by true class. */
-    private final List<ReservoirSample<Float>> ranked =
+    private final List<ReservoirSample<PredictedValue>> ranked =
             List.of(new ReservoirSample<>(MAX_RANKED), new ReservoirSample<>(MAX_RANKED));
 
     private final ReservoirSample<PredictedValue> sample = new ReservoirSample<>(CalibrationBin.MAX_SAMPLE);
 
     ClassificationMetrics(int classCount) {
         this.classCount = classCount;
-        this.actualCounts = new long[classCount];
-        this.predictedCounts = new long[classCount];
+        this.classes = IntStream.range(0, classCount).mapToObj(ClassCounts::new).toList();
     }
 
     @Override
-    void add(EncodedExamples examples, int index, float[] probabilities) {
+    void add(EncodedExamples examples, int index, float[] probabilities, RowWeight weight) {
         int actual = examples.label(index);
         int predicted = TrainableModel.mostProbable(probabilities);
-        actualCounts[actual]++;
-        predictedCounts[predicted]++;
+        hits.add(actual == predicted ? 1 : 0, weight);
+        classes.get(actual).add(true, actual == predicted, weight);
+        classes.get(predicted).add(false, actual != predicted, weight);
         matrix.merge((long) actual * classCount + predicted, 1L, Long::sum);
-        losses.add(-Math.log(Math.max(MIN_PROBABILITY, probabilities[actual])));
+        losses.add(-Math.log(Math.max(MIN_PROBABILITY, probabilities[actual])), weight.value());
         int calibrated = isBinary() ? 1 : predicted;
-        sample.add(new PredictedValue(probabilities[calibrated], actual == calibrated ? 1 : 0));
+        var outcome = new PredictedValue(probabilities[calibrated], actual == calibrated ? 1 : 0, weight.value());
+        sample.add(outcome);
         if (isBinary()) {
-            ranked.get(actual).add(probabilities[1]);
+            ranked.get(actual).add(outcome);
+            thresholds.forEach(costs -> costs.forEach(cost -> cost.add(actual, probabilities, weight.value())));
         }
     }
 
@@ -93,36 +82,29 @@ public final class ClassificationMetrics extends HeldOutMetrics {
                 .toList();
     }
 
-    /** All classes, in the order of the model's outputs. */
+    @Override
     public List<ClassCounts> classes() {
-        return IntStream.range(0, classCount)
-                .mapToObj(label ->
-                        new ClassCounts(label, actualCounts[label], predictedCounts[label], confusion(label, label)))
-                .toList();
+        return classes;
     }
 
-    /** The classes that have examples, lowest recall first. */
-    public List<ClassCounts> presentClasses() {
-        return classes().stream()
-                .filter(each -> each.examples() > 0)
-                .sorted(Comparator.comparingDouble(each -> each.recall().value()))
-                .toList();
-    }
-
-    /** The class with the most examples; the first in a tie. */
+    /** The class with the most weight; the first in a tie. */
     public ClassCounts majority() {
-        return Collections.max(classes(), Comparator.comparingLong(ClassCounts::examples));
+        return Collections.max(classes, Comparator.comparingDouble(ClassCounts::weight));
+    }
+
+    /** For the rarer class. Empty unless there are two classes, both with examples. */
+    public List<ThresholdCost> thresholds() {
+        return isBinary() && presentClasses().size() == 2 ? thresholds.get(1 - majority().label()) : List.of();
     }
 
     @Override
     public ConfidenceInterval score() {
-        return ConfidenceInterval.ofProportion(
-                classes().stream().mapToLong(ClassCounts::correct).sum(), count());
+        return hits.asProportion();
     }
 
     @Override
     public double baseline() {
-        return (double) majority().examples() / count();
+        return majority().weight() / losses.weight();
     }
 
     /** The mean recall of the classes that have examples. */
@@ -143,64 +125,65 @@ public final class ClassificationMetrics extends HeldOutMetrics {
     /** The log loss of always predicting the classes' frequencies. */
     public double baselineLogLoss() {
         return presentClasses().stream()
-                        .mapToDouble(each -> each.examples() * Math.log((double) count() / each.examples()))
+                        .mapToDouble(each -> each.weight() * Math.log(losses.weight() / each.weight()))
                         .sum()
-                / count();
+                / losses.weight();
     }
 
     /** The mean F1 score of the classes that occur or are predicted. */
     public double macroF1() {
         return classes().stream()
                 .filter(each -> each.examples() + each.predicted() > 0)
-                .mapToDouble(each -> 2.0 * each.correct() / (each.examples() + each.predicted()))
+                .mapToDouble(each -> ClassCounts.f1(List.of(each)))
                 .average()
                 .orElseThrow();
     }
 
     /** The area under the ROC curve, in which ties count half. Empty unless there are two classes, both with examples. */
     public Optional<Double> auc() {
-        double[] negatives = sortedProbabilities(0);
-        double[] positives = sortedProbabilities(1);
-        if (negatives.length == 0 || positives.length == 0) {
+        List<PredictedValue> negatives = sortedByProbability(0);
+        List<PredictedValue> positives = sortedByProbability(1);
+        if (negatives.isEmpty() || positives.isEmpty()) {
             return Optional.empty();
+        }
+        double[] weightBefore = new double[negatives.size() + 1];
+        for (int i = 0; i < negatives.size(); i++) {
+            weightBefore[i + 1] = weightBefore[i] + negatives.get(i).weight();
         }
         double wins = 0;
         int below = 0;
         int notAbove = 0;
-        for (double positive : positives) {
-            while (below < negatives.length && negatives[below] < positive) {
+        for (PredictedValue positive : positives) {
+            while (below < negatives.size() && negatives.get(below).predicted() < positive.predicted()) {
                 below++;
             }
-            while (notAbove < negatives.length && negatives[notAbove] <= positive) {
+            while (notAbove < negatives.size() && negatives.get(notAbove).predicted() <= positive.predicted()) {
                 notAbove++;
             }
-            wins += (below + notAbove) / 2.0;
+            wins += positive.weight() * (weightBefore[below] + weightBefore[notAbove]) / 2;
         }
-        return Optional.of(wins / negatives.length / positives.length);
+        return Optional.of(wins / weightBefore[negatives.size()] / positives.stream().mapToDouble(PredictedValue::weight).sum());
     }
 
     /** Whether the AUC is above chance, by a Mann-Whitney test at the level of the confidence intervals. */
     public boolean ranksAboveChance() {
-        double variance = (count() + 1.0) / 12 / actualCounts[0] / actualCounts[1];
+        double negatives = classes.get(0).effectiveCount();
+        double positives = classes.get(1).effectiveCount();
+        double variance = (negatives + positives + 1) / 12 / negatives / positives;
         return auc().filter(area -> area > 0.5 + ConfidenceInterval.Z * Math.sqrt(variance))
                 .isPresent();
     }
 
-    private double[] sortedProbabilities(int label) {
-        return ranked.get(label).items().stream()
-                .mapToDouble(Float::doubleValue)
-                .sorted()
-                .toArray();
+    private List<PredictedValue> sortedByProbability(int label) {
+        return ranked.get(label).items().stream().sorted(Comparator.comparingDouble(PredictedValue::predicted)).toList();
     }
 
     /** For two classes, of the rarer one's probability; otherwise of the predicted class's. */
     @Override
     public List<CalibrationBin> calibration() {
         boolean mirrored = isBinary() && majority().label() == 1;
-        return CalibrationBin.of(
-                sample.items().stream()
-                        .map(each -> mirrored ? new PredictedValue(1 - each.predicted(), 1 - each.actual()) : each)
-                        .toList(),
-                bin -> ConfidenceInterval.ofProportion(Math.round(bin.mean() * bin.count()), bin.count()));
+        return CalibrationBin.ofProbabilities(sample.items().stream()
+                .map(each -> mirrored ? new PredictedValue(1 - each.predicted(), 1 - each.actual(), each.weight()) : each)
+                .toList());
     }
 }

@@ -1,5 +1,7 @@
 package computer.autonet.ml.evaluation;
 
+import java.util.Comparator;
+import java.util.Iterator;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelPredictor;
@@ -9,21 +11,35 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** A supervised model's metrics, gathered in one pass and in memory that does not grow with the data. */
-public abstract sealed class HeldOutMetrics permits ClassificationMetrics, RegressionMetrics {
+/** A supervised model's metrics, gathered in one pass and in memory that grows only with the number of groups. */
+public abstract sealed class HeldOutMetrics permits ClassificationMetrics, RegressionMetrics, TagMetrics {
     /**
-     * Predicts each example once. Empty without examples, or unless the target is a class or a number.
+     * The metrics of one set of predictions.
      *
-     * @param predict gives class probabilities, or values in their original unit
+     * @param unweighted with each row counted once
+     * @param weighted empty if the rows have no weights
+     * @param groups 0 for independent rows
      */
-    public static Optional<HeldOutMetrics> measure(
-            ExampleSchema schema, List<EncodedExamples> sets, Function<EncodedExamples, float[][]> predict) {
+    public record Measured(HeldOutMetrics unweighted, Optional<HeldOutMetrics> weighted, long groups) {
+        public static Measured of(HeldOutMetrics unweighted) {
+            return new Measured(unweighted, Optional.empty(), 0);
+        }
+    }
+
+    /**
+     * Predicts each example once. Empty without examples or labels.
+     *
+     * @param groups the group of each row of all sets; empty for independent rows
+     * @param predict gives probabilities, or values in their original unit
+     */
+    public static Optional<Measured> measure(
+            ExampleSchema schema, List<EncodedExamples> sets, List<Long> groups, Function<EncodedExamples, float[][]> predict) {
         if (sets.isEmpty() || !supports(schema)) {
             return Optional.empty();
         }
-        HeldOutMetrics metrics = schema.target() instanceof ExampleSchema.Classes classes
-                ? new ClassificationMetrics(classes.count())
-                : new RegressionMetrics((ExampleSchema.Regression) schema.target());
+        HeldOutMetrics metrics = empty(schema);
+        Optional<HeldOutMetrics> weighted = sets.stream().filter(EncodedExamples::hasWeights).findFirst().map(any -> empty(schema));
+        Iterator<Long> keys = groups.iterator();
         try (var meter = ProgressMeter.start(
                 "predicting", sets.stream().mapToLong(EncodedExamples::count).sum(), "examples")) {
             for (EncodedExamples set : sets) {
@@ -33,25 +49,51 @@ public abstract sealed class HeldOutMetrics permits ClassificationMetrics, Regre
                             set.select(IntStream.range(start, end).toArray());
                     float[][] predictions = meter.part(part.count(), () -> predict.apply(part));
                     for (int index = start; index < end; index++) {
-                        metrics.add(set, index, predictions[index - start]);
+                        Optional<Long> group = groups.isEmpty() ? Optional.empty() : Optional.of(keys.next());
+                        metrics.add(set, index, predictions[index - start], new RowWeight(1, group));
+                        if (weighted.isPresent()) {
+                            weighted.get().add(set, index, predictions[index - start], new RowWeight(set.weight(index), group));
+                        }
                     }
                 }
             }
         }
-        return Optional.of(metrics);
+        return Optional.of(new Measured(metrics, weighted, groups.stream().distinct().count()));
     }
 
-    /** Whether the target is a class or a number. */
+    private static HeldOutMetrics empty(ExampleSchema schema) {
+        if (schema.target() instanceof ExampleSchema.Tags tags) {
+            return new TagMetrics(tags.count());
+        }
+        return schema.target() instanceof ExampleSchema.Classes classes
+                ? new ClassificationMetrics(classes.count())
+                : new RegressionMetrics((ExampleSchema.Regression) schema.target());
+    }
+
+    /** Whether the target is a class, a number or tags. */
     public static boolean supports(ExampleSchema schema) {
-        return schema.target() instanceof ExampleSchema.Classes || schema.target() instanceof ExampleSchema.Regression;
+        return schema.hasLabels();
     }
 
-    abstract void add(EncodedExamples examples, int index, float[] prediction);
+    abstract void add(EncodedExamples examples, int index, float[] prediction, RowWeight weight);
+
+    /** All classes or tags, in the order of the model's outputs; none for a number. */
+    public List<ClassCounts> classes() {
+        return List.of();
+    }
+
+    /** The classes or tags that have examples, lowest recall first. */
+    public List<ClassCounts> presentClasses() {
+        return classes().stream()
+                .filter(each -> each.examples() > 0)
+                .sorted(Comparator.comparingDouble(each -> each.recall().value()))
+                .toList();
+    }
 
     /** The number of examples. */
     public abstract long count();
 
-    /** The accuracy or the RMSE. */
+    /** The accuracy, RMSE or F1 score. */
     public abstract ConfidenceInterval score();
 
     /** The score of the best constant prediction for these examples: their most frequent class, or their mean. */

@@ -119,7 +119,6 @@ public final class PermutationImportance {
                 .toArray(int[][]::new);
         ExampleSchema.Features features =
                 examples.schema().input().featurePart().orElseThrow();
-        boolean classifies = examples.schema().target() instanceof ExampleSchema.Classes;
         float[] numbers = new float[features.numeric()];
         int[] codes = new int[features.categories().size()];
         EncodedExamples.Builder builder = EncodedExamples.builder(examples.schema());
@@ -130,16 +129,16 @@ public final class PermutationImportance {
             for (int input = 0; input < codes.length; input++) {
                 codes[input] = examples.category(origins[numbers.length + input][i], input);
             }
-            float target = classifies ? examples.label(rows[i]) : examples.target(rows[i]);
+            builder.withTargetOf(examples, rows[i]);
             if (examples.schema().input().textPart().isPresent()) {
                 int[] tokens = examples.tokens(origins[origins.length - 1][i]);
                 builder.addTextAndFeatures(
                         numbers,
                         IntStream.concat(IntStream.of(codes), IntStream.of(tokens))
                                 .toArray(),
-                        target);
+                        0);
             } else {
-                builder.addFeatures(numbers, codes, target);
+                builder.addFeatures(numbers, codes, 0);
             }
             builder.weigh(examples.weight(rows[i]));
         }

@@ -1,5 +1,6 @@
 package computer.autonet.ml.evaluation;
 
+import computer.autonet.port.training.Distribution;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import java.util.List;
@@ -10,9 +11,15 @@ public final class RegressionMetrics extends HeldOutMetrics {
     /** The error of a prediction that is not finite, in standard deviations of the target, as in the validation loss. */
     private static final double OVERFLOW_ERROR = 1_000;
 
+    /** The mean deviance of a model and of the best constant, and the model's lead with its paired interval. */
+    public record Deviance(Distribution distribution, double value, double baseline, ConfidenceInterval lead) {}
+
     private final ExampleSchema.Regression target;
     private final RunningMoments actuals = new RunningMoments();
-    private final RunningMoments squaredErrors = new RunningMoments();
+    private final SampleMean squaredErrors = new SampleMean();
+    private final RunningMoments deviances = new RunningMoments();
+    /** How much lower each deviance is than that of predicting the target's scale. */
+    private final SampleMean gains = new SampleMean();
     private final RunningMoments absoluteErrors = new RunningMoments();
     private final ReservoirSample<PredictedValue> sample = new ReservoirSample<>(CalibrationBin.MAX_SAMPLE);
 
@@ -21,14 +28,30 @@ public final class RegressionMetrics extends HeldOutMetrics {
     }
 
     @Override
-    void add(EncodedExamples examples, int index, float[] prediction) {
+    void add(EncodedExamples examples, int index, float[] prediction, RowWeight weight) {
         double actual = examples.target(index) * target.scale() + target.mean();
         double predicted = Float.isFinite(prediction[0]) ? prediction[0] : actual + OVERFLOW_ERROR * target.scale();
         double error = predicted - actual;
-        actuals.add(actual);
-        squaredErrors.add(error * error);
-        absoluteErrors.add(Math.abs(error));
-        sample.add(new PredictedValue(predicted, actual));
+        actuals.add(actual, weight.value());
+        squaredErrors.add(error * error, weight);
+        absoluteErrors.add(Math.abs(error), weight.value());
+        sample.add(new PredictedValue(predicted, actual, weight.value()));
+        if (target.distribution().hasLogLink()) {
+            double deviance = target.distribution().deviance(actual, Math.max(Float.MIN_NORMAL, predicted));
+            deviances.add(deviance, weight.value());
+            gains.add(target.distribution().deviance(actual, target.scale()) - deviance, weight);
+        }
+    }
+
+    /** Empty unless the target is a count or an amount. */
+    public Optional<Deviance> deviance() {
+        if (!target.distribution().hasLogLink()) {
+            return Optional.empty();
+        }
+        // A constant's mean deviance exceeds that of the labels' mean by the deviance between the two.
+        double lead = gains.moments().mean() - target.distribution().deviance(actuals.mean(), target.scale());
+        return Optional.of(new Deviance(target.distribution(), deviances.mean(), Math.max(0, deviances.mean() + lead),
+                ConfidenceInterval.normal(lead, gains.moments().variance(), gains.effectiveCount())));
     }
 
     @Override
@@ -38,7 +61,7 @@ public final class RegressionMetrics extends HeldOutMetrics {
 
     @Override
     public ConfidenceInterval score() {
-        return ConfidenceInterval.ofRootMean(squaredErrors);
+        return ConfidenceInterval.ofRootMean(squaredErrors.moments(), squaredErrors.effectiveCount());
     }
 
     @Override
@@ -52,7 +75,7 @@ public final class RegressionMetrics extends HeldOutMetrics {
 
     /** The coefficient of determination; empty if all targets are equal. */
     public Optional<Double> rSquared() {
-        return actuals.variance() > 0 ? Optional.of(1 - squaredErrors.mean() / actuals.variance()) : Optional.empty();
+        return actuals.variance() > 0 ? Optional.of(1 - squaredErrors.moments().mean() / actuals.variance()) : Optional.empty();
     }
 
     /** At most {@code limit} random examples. */
@@ -63,6 +86,6 @@ public final class RegressionMetrics extends HeldOutMetrics {
     @Override
     public List<CalibrationBin> calibration() {
         return CalibrationBin.of(
-                sample.items(), bin -> ConfidenceInterval.normal(bin.mean(), bin.variance(), bin.count()));
+                sample.items(), bin -> ConfidenceInterval.normal(bin.mean(), bin.variance(), bin.effectiveCount()));
     }
 }

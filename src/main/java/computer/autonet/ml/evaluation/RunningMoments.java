@@ -1,15 +1,23 @@
 package computer.autonet.ml.evaluation;
 
-/** The mean and population variance of a stream, by Welford's method. */
+/** The weighted mean and population variance of a stream, by Welford's method. */
 final class RunningMoments {
     private long count;
+    private double weight;
+    private double squaredWeights;
     private double mean;
     private double squares;
 
     void add(double value) {
+        add(value, 1);
+    }
+
+    void add(double value, double valueWeight) {
         count++;
-        double step = value - mean;
-        mean += step / count;
+        weight += valueWeight;
+        squaredWeights += valueWeight * valueWeight;
+        double step = (value - mean) * valueWeight;
+        mean = count == 1 ? value : mean + step / weight;
         squares += step * (value - mean);
     }
 
@@ -17,11 +25,20 @@ final class RunningMoments {
         return count;
     }
 
+    double weight() {
+        return weight;
+    }
+
+    /** Kish's effective sample size: so many values of equal weight give an equally precise mean. */
+    double effectiveCount() {
+        return weight / squaredWeights * weight;
+    }
+
     double mean() {
         return mean;
     }
 
     double variance() {
-        return squares / count;
+        return Math.max(0, squares / weight);
     }
 }

@@ -4,12 +4,12 @@ import static computer.autonet.ml.report.ReportText.count;
 import static computer.autonet.ml.report.ReportText.percent;
 
 import computer.autonet.ml.evaluation.ClassificationMetrics;
-import computer.autonet.ml.evaluation.ClassificationMetrics.ClassCounts;
+import computer.autonet.ml.evaluation.ClassCounts;
 import computer.autonet.ml.evaluation.ClassificationMetrics.Confusion;
 import computer.autonet.port.training.Metric;
 import java.util.List;
 
-/** The sections of a classifier's report: the confusion matrix, the most frequent mistakes and each class's recall. */
+/** The sections of a classifier's report: the confusion matrix and the most frequent mistakes. */
 record ClassSections(ModelEvaluation evaluation, ClassificationMetrics metrics) {
     /** More classes are drawn as a heat map, without counts. */
     private static final int MAX_TABULATED = 12;
@@ -23,8 +23,8 @@ record ClassSections(ModelEvaluation evaluation, ClassificationMetrics metrics) 
     List<Markup> render() {
         List<ClassCounts> classes = metrics.classes();
         return classes.size() <= MAX_TABULATED
-                ? List.of(matrix(classes), recalls())
-                : List.of(heatMap(classes), mistakes(), recalls());
+                ? List.of(matrix(classes))
+                : List.of(heatMap(classes), mistakes());
     }
 
     private Markup name(int label) {
@@ -44,7 +44,7 @@ record ClassSections(ModelEvaluation evaluation, ClassificationMetrics metrics) 
                         Markup.each(classes, column -> cell(row, column.label()))));
         return Markup.section(
                 "Confusion matrix",
-                "Rows are true classes and columns predicted ones. Stronger colours are larger shares of a row.",
+                "Rows are true classes and columns predicted ones. Stronger colours are larger shares of a row." + evaluation.countsNote(),
                 Markup.of(
                         "<div class='scroll' tabindex='0'><table class='matrix {}'><tr><td></td>{}</tr>\n{}</table></div>",
                         named ? "named" : "dense",
@@ -88,7 +88,7 @@ record ClassSections(ModelEvaluation evaluation, ClassificationMetrics metrics) 
         return Markup.section(
                 "Confusion matrix",
                 "Rows are the " + count(classes.size())
-                        + " true classes and columns the predicted ones; mistakes lie off the diagonal. Point at a cell for its names."
+                        + " true classes and columns the predicted ones; mistakes lie off the diagonal. Point at a cell for its names." + evaluation.countsNote()
                         + (cells.size() > MAX_CELLS
                                 ? " Only the " + count(MAX_CELLS) + " largest cells are drawn."
                                 : ""),
@@ -118,39 +118,5 @@ record ClassSections(ModelEvaluation evaluation, ClassificationMetrics metrics) 
                 "Most frequent mistakes",
                 "Classes that are often confused may overlap, or be labelled inconsistently.",
                 Markup.table(List.of("true class", "examples"), rows));
-    }
-
-    private Markup recalls() {
-        List<ClassCounts> present = metrics.presentClasses();
-        Markup tables = present.size() <= MAX_TABULATED
-                ? recallTable(present)
-                : Markup.of(
-                        "{}<details><summary>The other {} classes</summary>{}</details>",
-                        recallTable(present.subList(0, LISTED_ROWS)),
-                        present.size() - LISTED_ROWS,
-                        recallTable(present.subList(LISTED_ROWS, present.size())));
-        return Markup.section(
-                "Recall per class",
-                "Recall is the share of a class that the model finds; precision is the share of its predictions of that class that are right."
-                        + evaluation
-                                .unmeasured(metrics)
-                                .map(text -> " Not listed: " + text + ".")
-                                .orElse(""),
-                tables);
-    }
-
-    private Markup recallTable(List<ClassCounts> classes) {
-        return Markup.table(
-                List.of("class", "recall", "precision", "examples"),
-                Markup.each(
-                        classes,
-                        each -> Markup.of(
-                                "<tr><th scope='row'>{}{}</th><td title='95% interval {}'>{}</td><td>{}</td><td>{}</td></tr>",
-                                name(each.label()),
-                                Markup.bar(each.recall().value(), false),
-                                ReportText.range(Metric.ACCURACY, each.recall()),
-                                percent(each.recall().value()),
-                                each.precision().map(ReportText::percent).orElse("-"),
-                                count(each.examples()))));
     }
 }

@@ -1,5 +1,7 @@
 package computer.autonet.ml.report;
 
+import computer.autonet.ml.data.folder.RecordVersion;
+import computer.autonet.ml.evaluation.TagMetrics;
 import computer.autonet.ml.data.column.ValueAdjustment;
 import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.evaluation.CalibrationBin;
@@ -18,9 +20,17 @@ record EvaluationSections(ModelEvaluation evaluation) {
 
     Markup render() {
         List<Markup> sections = new ArrayList<>();
+        var recall = new RecallSections(evaluation);
         if (evaluation.metrics() instanceof ClassificationMetrics classes) {
             sections.addAll(new ClassSections(evaluation, classes).render());
+            sections.add(recall.recalls());
+            if (evaluation.version() != RecordVersion.V1 && !classes.thresholds().isEmpty()) {
+                sections.add(recall.thresholds(classes.thresholds()));
+            }
             sections.add(calibration(classes));
+        } else if (evaluation.metrics() instanceof TagMetrics) {
+            sections.add(recall.recalls());
+            sections.add(calibration("Pairs of an example and a tag are grouped by probability.", "predicted probability", "observed frequency"));
         } else if (evaluation.metrics() instanceof RegressionMetrics numbers) {
             sections.add(residuals(numbers));
             sections.add(calibration(

@@ -22,6 +22,9 @@ public record HtmlReport(
         List<RoundLoss> curve,
         int savedRound,
         Optional<ModelEvaluation> evaluation) {
+    /** The name of the fact that the saved model was trained again after it was scored. */
+    public static final String REFIT = "refit";
+
     private static final String PAGE = """
             <!DOCTYPE html>
             <html lang="en">
@@ -87,7 +90,7 @@ public record HtmlReport(
         return Markup.of(
                 "{}<dl class='figures'>{}</dl>",
                 Markup.each(
-                        ResultWarning.about(evaluation),
+                        evaluation.warnings(),
                         warning -> Markup.of("<p class='warning'><b>Warning:</b> {}</p>", warning.message())),
                 Markup.each(
                         evaluation.figures(),
@@ -122,7 +125,8 @@ public record HtmlReport(
         return Markup.section(
                 "Learning curve",
                 "The " + (weighted ? "class-weighted " : "")
-                        + "loss on the validation set after each round. The saved model is that of round " + savedRound
+                        + "loss on the validation set after each round. The "
+                        + (facts.containsKey(REFIT) ? "scored" : "saved") + " model is that of round " + savedRound
                         + ".",
                 chart.render());
     }

@@ -1,7 +1,9 @@
 package computer.autonet.ml.report;
 
+import computer.autonet.ml.data.folder.RecordVersion;
+import computer.autonet.ml.evaluation.RegressionMetrics;
 import computer.autonet.ml.evaluation.ClassificationMetrics;
-import computer.autonet.ml.evaluation.ClassificationMetrics.ClassCounts;
+import computer.autonet.ml.evaluation.ClassCounts;
 import computer.autonet.ml.evaluation.ConfidenceInterval;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,15 +51,26 @@ public record ResultWarning(Finding code, String message) {
                                     && (each.recall().value() == 0
                                             || each.recall().high() < LOW_RECALL))
                     .ifPresent(warnings::add);
-        } else if (evaluation.metrics().baseline() == 0) {
-            warnings.add(equalLabels(evaluation));
+        } else if (evaluation.metrics() instanceof RegressionMetrics numbers) {
+            aboutBaseline(evaluation, numbers).ifPresent(warnings::add);
         } else {
-            ConfidenceInterval rmse = evaluation.metrics().score();
+            ConfidenceInterval f1 = evaluation.metrics().score();
             double baseline = evaluation.metrics().baseline();
-            aboutLead("rmse", baseline - rmse.value(), baseline - rmse.high(), diagnosis(evaluation))
-                    .ifPresent(warnings::add);
+            aboutLead("F1 score", f1.value() - baseline, f1.low() - baseline, diagnosis(evaluation)).ifPresent(warnings::add);
         }
         return warnings;
+    }
+
+    /** Counts and amounts are judged by their deviance, because a few large labels decide their RMSE. */
+    private static Optional<ResultWarning> aboutBaseline(ModelEvaluation evaluation, RegressionMetrics numbers) {
+        double baseline = numbers.baseline();
+        if (baseline == 0) {
+            return Optional.of(equalLabels(evaluation));
+        }
+        ConfidenceInterval rmse = numbers.score();
+        return numbers.deviance()
+                .map(deviance -> aboutLead("deviance", deviance.lead().value(), deviance.lead().low(), diagnosis(evaluation)))
+                .orElseGet(() -> aboutLead("rmse", baseline - rmse.value(), baseline - rmse.high(), diagnosis(evaluation)));
     }
 
     /** Class weights give up accuracy on purpose, so a balanced model is judged by its mean recall. */
@@ -73,7 +86,7 @@ public record ResultWarning(Finding code, String message) {
                 score.value() - baseline,
                 score.low() - baseline,
                 classes.ranksAboveChance()
-                        ? "its AUC is above chance, so choose your own threshold with predict --probabilities"
+                        ? "its AUC is above chance, so choose your own threshold with predict " + (evaluation.version() == RecordVersion.V1 ? "--probabilities" : "--threshold")
                         : diagnosis(evaluation));
     }
 
@@ -117,8 +130,8 @@ public record ResultWarning(Finding code, String message) {
         if (found.isEmpty()) {
             return Optional.empty();
         }
-        long largest = classes.majority().examples();
-        boolean weightsHelp = !evaluation.balanced() && found.stream().anyMatch(each -> 2 * each.examples() <= largest);
+        double largest = classes.majority().weight();
+        boolean weightsHelp = !evaluation.balanced() && found.stream().anyMatch(each -> 2 * each.weight() <= largest);
         return Optional.of(new ResultWarning(
                 code,
                 "the model " + verb + " " + evaluation.firstFew(found) + " on the " + evaluation.measuredOn() + " set; "

@@ -71,6 +71,10 @@ public final class OnnxWriter {
     }
 
     static byte[] model(ProtoBuilder graph, int version, ProtoBuilder... otherOpsets) {
+        return modelMessage(graph, version, otherOpsets).build().toByteArray();
+    }
+
+    static ProtoBuilder modelMessage(ProtoBuilder graph, int version, ProtoBuilder... otherOpsets) {
         ProtoBuilder opset = new ProtoBuilder().text(1, "").numbers(2, version);
         ProtoBuilder model = new ProtoBuilder()
                 .numbers(1, IR_VERSION)
@@ -80,7 +84,7 @@ public final class OnnxWriter {
         for (ProtoBuilder other : otherOpsets) {
             model.message(8, other);
         }
-        return model.build().toByteArray();
+        return model;
     }
 
     private String previousResult() {

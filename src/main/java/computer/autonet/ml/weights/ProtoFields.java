@@ -168,6 +168,14 @@ final class ProtoFields {
         return joined.flip().order(ByteOrder.LITTLE_ENDIAN);
     }
 
+    /** This message's bytes, without the fields of these numbers. */
+    ByteString without(List<Integer> numbers) {
+        return ByteString.copyFrom(fields.stream()
+                .filter(field -> !numbers.contains(field.number))
+                .map(field -> UnsafeByteOperations.unsafeWrap(file, field.start, field.end - field.start))
+                .toList());
+    }
+
     /** This message's bytes, with the whole fields of some nested messages replaced. */
     ByteString replacing(Map<ProtoFields, ByteString> replacements) {
         Map<Span, ByteString> bySpan = new HashMap<>();

@@ -1,7 +1,10 @@
 package computer.autonet.service.train;
 
+import computer.autonet.ml.evaluation.HeldOutMetrics;
+import computer.autonet.ml.evaluation.TagMetrics;
+import computer.autonet.ml.evaluation.ThresholdCost;
 import computer.autonet.ml.evaluation.ClassificationMetrics;
-import computer.autonet.ml.evaluation.ClassificationMetrics.ClassCounts;
+import computer.autonet.ml.evaluation.ClassCounts;
 import computer.autonet.ml.evaluation.ConfidenceInterval;
 import computer.autonet.ml.evaluation.RegressionMetrics;
 import computer.autonet.ml.report.ModelEvaluation;
@@ -12,28 +15,53 @@ import java.util.Optional;
 /** An evaluation in the output of {@code train --json}. Undefined values are left out. */
 record EvaluationJson(ModelEvaluation evaluation) {
     /** Adds to {@code metrics}, which holds only numbers. */
-    void addMetrics(Report metrics) {
-        if (evaluation.metrics() instanceof ClassificationMetrics classes) {
-            metrics.with("baseline accuracy", classes.baseline())
-                    .with("balanced accuracy", classes.balancedAccuracy().value())
-                    .with("log loss", classes.logLoss())
-                    .with("baseline log loss", classes.baselineLogLoss())
-                    .with("auc", classes.auc())
-                    .with("macro f1", classes.macroF1());
-        } else if (evaluation.metrics() instanceof RegressionMetrics numbers) {
-            metrics.with("baseline rmse", numbers.baseline())
-                    .with("mae", numbers.meanAbsoluteError())
-                    .with("r2", numbers.rSquared());
+    void addMetrics(Report metrics, String score) {
+        add(metrics, "", score, evaluation.measured().unweighted());
+        evaluation.measured().weighted().ifPresent(weighted -> add(metrics.with("weighted " + score, weighted.score().value()), "weighted ", score, weighted));
+    }
+
+    private static void add(Report metrics, String prefix, String score, HeldOutMetrics measured) {
+        metrics.with(prefix + "baseline " + score, measured.baseline());
+        if (measured instanceof ClassificationMetrics classes) {
+            metrics.with(prefix + "balanced accuracy", classes.balancedAccuracy().value())
+                    .with(prefix + "log loss", classes.logLoss())
+                    .with(prefix + "baseline log loss", classes.baselineLogLoss())
+                    .with(prefix + "auc", classes.auc())
+                    .with(prefix + "macro f1", classes.macroF1());
+        } else if (measured instanceof RegressionMetrics numbers) {
+            metrics.with(prefix + "mae", numbers.meanAbsoluteError())
+                    .with(prefix + "r2", numbers.rSquared())
+                    .with(prefix + "deviance", numbers.deviance().map(RegressionMetrics.Deviance::value))
+                    .with(prefix + "baseline deviance", numbers.deviance().map(RegressionMetrics.Deviance::baseline));
+        } else if (measured instanceof TagMetrics tags) {
+            metrics.with(prefix + "micro f1", tags.microF1());
         }
     }
 
+    /** The part of {@link #details} that a record binds. */
+    Report figures() {
+        HeldOutMetrics.Measured measured = evaluation.measured();
+        Report figures = new Report()
+                .with("examples", measured.unweighted().count())
+                .with("groups", Optional.of(measured.groups()).filter(count -> count > 0));
+        return addFigures(figures, measured.unweighted()).with("weighted", measured.weighted().map(weighted -> addFigures(new Report(), weighted)));
+    }
+
+    private Report addFigures(Report figures, HeldOutMetrics metrics) {
+        figures.with("interval", bounds(metrics.score()));
+        if (!metrics.classes().isEmpty()) {
+            figures.with(metrics instanceof TagMetrics ? "tags" : "classes", metrics.classes().stream().map(this::json).toList());
+        }
+        if (metrics instanceof ClassificationMetrics classes && !classes.thresholds().isEmpty()) {
+            figures.with("thresholds", classes.thresholds().stream().map(this::json).toList());
+        }
+        return figures;
+    }
+
     Report details() {
-        Report details = new Report()
-                .with("examples", evaluation.metrics().count())
-                .with("interval", bounds(evaluation.metrics().score()));
-        if (evaluation.metrics() instanceof ClassificationMetrics classes) {
-            details.with("class weight", evaluation.balanced() ? "balanced" : "none")
-                    .with("classes", classes.classes().stream().map(this::json).toList());
+        Report details = figures();
+        if (evaluation.metrics() instanceof ClassificationMetrics) {
+            details.with("class weight", evaluation.balanced() ? "balanced" : "none");
         }
         return details.with(
                         "importance",
@@ -47,11 +75,21 @@ record EvaluationJson(ModelEvaluation evaluation) {
                                 .toList())
                 .with(
                         "warnings",
-                        ResultWarning.about(evaluation).stream()
+                        evaluation.warnings().stream()
                                 .map(warning -> new Report()
                                         .with("code", warning.code())
                                         .with("message", warning.message()))
                                 .toList());
+    }
+
+    private Report json(ThresholdCost cost) {
+        return new Report()
+                .with("label", evaluation.label(cost.counts().label()))
+                .with("threshold", cost.threshold())
+                .with("recall", cost.counts().recall().value())
+                .with("precision", cost.counts().precision())
+                .with("missed", cost.missed())
+                .with("false alarms", cost.falseAlarms());
     }
 
     private Report json(ClassCounts counts) {

@@ -1,5 +1,7 @@
 package computer.autonet.service.train;
 
+import computer.autonet.ml.data.folder.RecordVersion;
+import computer.autonet.terminal.Report;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.report.ModelEvaluation;
@@ -31,14 +33,15 @@ record FinalScores(
             SavedModel model,
             ModelDelivery.LocalInputs inputs,
             Optional<RoundReport> report,
+            RecordVersion version,
             TrainingListener listener) {
         listener.status("measuring the model on the %s set", inputs.heldOutName());
         var evaluator = new LocalEvaluator(trainer, model);
-        Optional<ModelEvaluation> evaluation = evaluator.evaluate(inputs);
+        Optional<ModelEvaluation> evaluation = evaluator.evaluate(inputs, version);
         Optional<Double> reported =
                 report.filter(any -> inputs.test().isEmpty()).map(RoundReport::value);
         Optional<Double> value = evaluation
-                .map(known -> finalScore(known.metrics(), reported))
+                .map(known -> finalScore(known.measured().unweighted(), reported))
                 .or(() -> inputs.test().isEmpty() ? reported : Optional.of(evaluator.metric(inputs.test())));
         return new FinalScores(
                 value,
@@ -81,8 +84,20 @@ record FinalScores(
 
     /** The result on the model card. */
     String headline(Metric metric) {
-        return metric.label() + " " + describe(metric)
+        Optional<HeldOutMetrics> weighted = evaluation.flatMap(known -> known.measured().weighted());
+        return weighted.map(known -> "weighted " + metric.label() + " " + metric.format(known.score().value()) + "; unweighted ").orElse("")
+                + metric.label() + " " + describe(metric)
                 + encoder.map(figures -> "; " + figures).orElse("");
+    }
+
+    /** The {@code metrics} of the JSON result. */
+    Report metrics(SavedModel model, Optional<EncoderMonitor> monitor) {
+        String name = model.manifest().schema().metric().label();
+        Report metrics = new Report().with(name, value);
+        evaluation.map(EvaluationJson::new).ifPresent(json -> json.addMetrics(metrics, name));
+        baselineLoss.ifPresent(before -> metrics.with("baseline " + name, before));
+        monitor.ifPresent(known -> known.addResult(metrics, model.parameters()));
+        return metrics;
     }
 
     List<String> details() {

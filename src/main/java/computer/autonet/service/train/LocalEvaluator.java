@@ -1,5 +1,6 @@
 package computer.autonet.service.train;
 
+import computer.autonet.ml.data.folder.RecordVersion;
 import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
 import computer.autonet.ml.evaluation.PermutationImportance;
@@ -43,20 +44,23 @@ final class LocalEvaluator {
         }
     }
 
-    /** Empty unless the model is supervised and this machine has held-out data. */
-    Optional<ModelEvaluation> evaluate(ModelDelivery.LocalInputs inputs) {
+    /** Empty unless the model is supervised and this machine has held-out data. The first version knows no weights, groups or caveats. */
+    Optional<ModelEvaluation> evaluate(ModelDelivery.LocalInputs inputs, RecordVersion version) {
+        boolean first = version == RecordVersion.V1;
+        Optional<TrainingInputs> read = inputs.read().filter(any -> !first);
         // Users choose columns by their importance, which should not use up the test set.
         List<EncodedExamples> shuffled = inputs.validation().isEmpty() ? inputs.test() : inputs.validation();
         return HeldOutMetrics.measure(
                         manifest.schema(),
                         inputs.heldOut(),
+ read.map(known -> known.data().groups()).orElse(List.of()),
                         part -> Interruptibly.join(trainer.predict(manifest, parameters, part)))
                 .map(metrics -> new ModelEvaluation(
-                        metrics,
+                        first ? HeldOutMetrics.Measured.of(metrics.unweighted()) : metrics,
                         inputs.heldOutName(),
                         preprocessing.target(),
                         ClassWeights.of(manifest).isBalanced(),
-                        importance(shuffled.get(0))));
+                        importance(shuffled.get(0)), read.map(TrainingInputs::caveats).orElse(List.of()), version));
     }
 
     private List<ColumnEffect> importance(EncodedExamples examples) {

@@ -1,5 +1,7 @@
 package computer.autonet.service.train;
 
+import java.util.Map;
+import computer.autonet.ml.data.folder.RecordVersion;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.CodedException;
 import computer.autonet.base.ProcessId;
@@ -33,7 +35,11 @@ import java.util.TreeMap;
 /** Turns a finished project into local files: the model folder, and an export of the logs that {@code verify} checks. */
 record ModelDelivery(Session session, Trainer trainer, TrainingListener listener, Path out, Path runFolder) {
     /** What a model's record needs besides the project's log. */
-    record Source(Provenance.Origin origin, RecordedData data, TrainingRecord.Delivery delivery) {}
+    record Source(Provenance.Origin origin, RecordedData data, TrainingRecord.Delivery delivery, Optional<BoughtFeatures> bought) {
+        Source(Provenance.Origin origin, RecordedData data, TrainingRecord.Delivery delivery) {
+            this(origin, data, delivery, Optional.empty());
+        }
+    }
 
     /**
      * What the owner's machine knows of a project.
@@ -80,12 +86,21 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
                     .isPresent();
         }
 
+        Optional<Refit> refit() {
+            return read.flatMap(TrainingInputs::refit);
+        }
+
         LocalInputs startingFrom(SavedModel model) {
             return new LocalInputs(model, data, test, validation, encoder, cipher, source, read);
         }
 
         LocalInputs with(BlobCipher models) {
             return new LocalInputs(initial, data, test, validation, encoder, models, source, read);
+        }
+
+        LocalInputs with(BoughtFeatures bought) {
+            Source known = source.orElseThrow();
+            return with(new Source(known.origin(), known.data(), known.delivery(), Optional.of(bought)));
         }
 
         LocalInputs with(Source known) {
@@ -156,22 +171,34 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
         }
         Path export = runFolder.resolve("export-" + run.project().hash().brief());
 
-        var scores = FinalScores.measure(trainer, model, inputs, run.result().report(), listener);
+        var scores = FinalScores.measure(trainer, model, inputs, run.result().report(), RecordVersion.V2, listener);
+        SavedModel saved = refitted(model, run, inputs);
+        save(run, inputs, saved, scores, StatisticsExtras.of(trainer, model, saved, inputs).files());
         String verifyFlags =
                 inputs.source().map(source -> source.data().verifyFlags()).orElse("");
-        var result = new TrainingResult(run, model, scores, out, export, verifyFlags, inputs.isEmbedded());
-        listener.status("writing the model");
-        var text = CardText.of(
-                run, inputs.data(), scores, model.manifest().schema().metric());
-        SortedMap<Integer, RoundReport> curve = new TreeMap<>();
-        run.rounds().forEach(round -> round.report().ifPresent(report -> curve.put(round.round(), report)));
-        var card = new ProjectCard(
-                model, RecordedRecipe.of(run.terms()), curve, run.result().round(), verifyFlags);
-        ModelFolder.write(out, model, card.withReport(text, scores), provenance(run, inputs, text));
+        var result = new TrainingResult(run, saved, scores, out, export, verifyFlags, inputs.isEmbedded(), inputs.refit().isPresent());
         listener.status("the model is saved; exporting the project's logs");
         new ProjectExport(new GatewayLogSource(session), export, this::warnOfMissingCheckpoints).write(exported);
         listener.endStatus();
         return result;
+    }
+
+    private SavedModel refitted(SavedModel model, ProjectFollower.Finished run, LocalInputs inputs) {
+        if (inputs.read().isEmpty() && inputs.source().filter(source -> RecordedOptions.read(source.data().options()).has(TrainOption.REFIT)).isPresent()) {
+            listener.note("--resume does not read the training data, so the model is not refitted; repeat the original command for that");
+        }
+        return inputs.refit()
+                .map(refit -> refit.train(inputs.initial(), RecordedRecipe.of(run.terms()), run.recorded(), run.result().round(), trainer, listener))
+                .orElse(model);
+    }
+
+    private void save(ProjectFollower.Finished run, LocalInputs inputs, SavedModel saved, FinalScores scores, Map<String, byte[]> attachments) {
+        listener.status("writing the model");
+        SortedMap<Integer, RoundReport> curve = new TreeMap<>();
+        run.rounds().forEach(round -> round.report().ifPresent(report -> curve.put(round.round(), report)));
+        var card = new ProjectCard(saved, RecordedRecipe.of(run.terms()), curve, run.result().round(), ProjectClaims.of(run, inputs.source().flatMap(Source::bought)), inputs.source().map(Source::data), RecordVersion.V2);
+        ModelFolder.write(out, saved, card.build(inputs.data(), scores, inputs.refit().isPresent(), attachments),
+                provenance(run, inputs, RecordedFigures.of(scores, saved, inputs.encoder())));
     }
 
     private void warnOfMissingCheckpoints(RuntimeException failure) {
@@ -180,7 +207,7 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
                 String.valueOf(failure.getMessage()));
     }
 
-    private Provenance provenance(ProjectFollower.Finished run, LocalInputs inputs, CardText text) {
+    private Provenance provenance(ProjectFollower.Finished run, LocalInputs inputs, SortedMap<String, Double> figures) {
         if (run.recorded().isEmpty()) {
             return Provenance.of(Provenance.Origin.SOLVER_DATA);
         }
@@ -199,7 +226,7 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
                 run.withdrawn(),
                 run.result().round(),
                 source.delivery(),
-                text);
+                ProjectClaims.of(run, source.bought()), figures);
         return new Provenance(source.origin(), Optional.of(RecordJson.write(training)));
     }
 }

@@ -53,6 +53,7 @@ public record ModelVerification(Path path, Map<InputRole, Path> files, int threa
                 .with("origin", origin.label())
                 .with("files", folder.statement().subjects().size());
         List<String> notShown = new ArrayList<>();
+        List<String> notRecomputed = List.copyOf(folder.statement().subjects().keySet());
         if (files.isEmpty()) {
             report.with("shown", "the files are those that the record names");
             notShown.add(
@@ -63,8 +64,10 @@ public record ModelVerification(Path path, Map<InputRole, Path> files, int threa
                                     () -> "add" + training.orElseThrow().data().verifyFlags()));
         } else {
             TrainingRecord record = training.orElseThrow(() -> notRepeatable(origin));
-            RoundReport result =
+            Retraining.Result retrained =
                     new Retraining(folder, new SuppliedInputs(record, files), listener, notShown::add).run(threads);
+            RoundReport result = retrained.validation();
+            notRecomputed = retrained.notRecomputed();
             report.with(
                             "base",
                             record.data()
@@ -80,13 +83,16 @@ public record ModelVerification(Path path, Map<InputRole, Path> files, int threa
             notShown.add(
                     "that the data is true, that every row was used, or that the seeds and updates were chosen fairly");
         }
+        if (folder.hasEditedMetadata()) {
+            notShown.add("the metadata at the top of README.md, which was edited after training");
+        }
         List<String> others = folder.otherFiles();
         if (!others.isEmpty()) {
             notShown.add("files that the record does not name: "
                     + String.join(", ", others.stream().limit(LISTED_FILES).toList())
                     + (others.size() > LISTED_FILES ? " and " + (others.size() - LISTED_FILES) + " more" : ""));
         }
-        return report.with("not shown", (Object) notShown);
+        return report.with("not recomputed", (Object) notRecomputed).with("not shown", (Object) notShown);
     }
 
     private static UserError notRepeatable(Provenance.Origin origin) {

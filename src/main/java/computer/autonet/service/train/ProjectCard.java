@@ -1,5 +1,7 @@
 package computer.autonet.service.train;
 
+import java.util.stream.Stream;
+import computer.autonet.ml.data.folder.RecordVersion;
 import computer.autonet.ml.data.folder.ModelCard;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.report.HtmlReport;
@@ -12,49 +14,60 @@ import java.util.Optional;
 import java.util.SortedMap;
 
 /**
- * Builds a project's model card and report, with the same bytes for {@code train} and {@code verify} (PROV-04).
+ * Builds a project's model card and report, for both {@code train} and {@code verify} (PROV-04).
  *
  * @param curve the validation of each round's model
+ * @param source empty if this machine does not know how the data was read
  */
 record ProjectCard(
         SavedModel model,
         RecordedRecipe recipe,
         SortedMap<Integer, RoundReport> curve,
         int resultRound,
-        String verifyFlags) {
-    private ModelCard withoutReport(CardText text) {
+        ProjectClaims claims,
+        Optional<RecordedData> source,
+        RecordVersion version) {
+    /** @param data lines that describe the training data */
+    ModelCard build(List<String> data, FinalScores scores, boolean refitted, Map<String, byte[]> attachments) {
+        String result = scores.headline(model.manifest().schema().metric());
+        Map<String, String> settings = recipe.describe(model.manifest(), claims.oversight(), version);
+        if (refitted) {
+            settings.put(HtmlReport.REFIT, "the saved model was trained again on all examples; the scores are those from before");
+        }
         return new ModelCard(
-                text.project(),
-                text.data(),
-                settings(text),
-                curve.entrySet().stream()
-                        .map(point -> new ModelCard.RoundMetric(
-                                point.getKey(), point.getValue().value()))
-                        .toList(),
-                text.result() + "; model of round " + resultRound,
-                text.contributors(),
-                ModelCard.CHECK_FILES + verifyFlags,
-                text.evaluation(),
-                Optional.empty());
+                        claims.project(),
+                        Stream.concat(data.stream(), bought().stream()).toList(),
+                        settings,
+                        curve.entrySet().stream().map(point -> new ModelCard.RoundMetric(point.getKey(), point.getValue().value())).toList(),
+                        result + "; model of round " + resultRound + (refitted ? ", before the refit" : ""),
+                        claims.contributors(),
+                        ModelCard.CHECK_FILES + source.map(RecordedData::verifyFlags).orElse(""),
+                        scores.details(),
+                        Optional.of(report(result, settings, scores)))
+                .with(baseModel(), attachments);
     }
 
-    ModelCard withReport(CardText text, FinalScores scores) {
+    private Optional<String> bought() {
+        return Optional.ofNullable(claims.boughtFeatures()).map(BoughtFeatures::line);
+    }
+
+    /** The name in the base's package URL. */
+    private Optional<String> baseModel() {
+        return source.flatMap(data -> data.input(InputRole.BASE))
+                .map(base -> base.uri().substring(base.uri().indexOf('/') + 1))
+                .filter(name -> !name.isEmpty());
+    }
+
+    private String report(String result, Map<String, String> settings, FinalScores scores) {
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("shape", model.manifest().toString());
-        facts.putAll(settings(text));
+        facts.putAll(settings);
+        bought().ifPresent(line -> facts.put("market", line));
         facts.put("model", ModelFolder.savedId(model).toString());
-        facts.put("project", text.project());
+        facts.put("project", claims.project());
         List<HtmlReport.RoundLoss> losses = curve.entrySet().stream()
-                .map(point -> new HtmlReport.RoundLoss(
-                        point.getKey(), point.getValue().loss()))
+                .map(point -> new HtmlReport.RoundLoss(point.getKey(), point.getValue().loss()))
                 .toList();
-        return withoutReport(text)
-                .withReport(
-                        text.evaluation(),
-                        new HtmlReport(text.result(), facts, losses, resultRound, scores.evaluation()).render());
-    }
-
-    private Map<String, String> settings(CardText text) {
-        return recipe.describe(model.manifest(), text.oversight());
+        return new HtmlReport(result, facts, losses, resultRound, scores.evaluation()).render();
     }
 }

@@ -160,7 +160,7 @@ record RecordReplay(
             String name = "update " + (round.updates().indexOf(update) + 1) + " of round " + round.round();
             byte[] bytes = format.encodeUpdate(start, await(running.remove(), name));
             ModelMismatch.requireEqual(
-                    BlobId.of(bytes).toString(), update.sha256(), name + " is not what training on its shard gives");
+                    BlobId.of(bytes).toString(), update.sha256(), name + " is not what training on its shard gives" + (record.card().boughtFeatures() == null ? "" : "; a provider may have sold false features"));
             // The rules use a solver's identity only as a key.
             encoded.put(new Identity(Hash.digest("slot " + encoded.size())), bytes);
             meter.advance(1);
@@ -202,10 +202,11 @@ record RecordReplay(
         return report;
     }
 
+    /** Compares doubles, because in-toto's libraries keep no more digits. */
     private static void requireFigure(RecordedRound round, String name, long found, long recorded) {
         ModelMismatch.requireEqual(
-                found,
-                recorded,
+                (double) found,
+                (double) recorded,
                 "the validation " + name + " of round " + round.round() + " is "
                         + BigDecimal.valueOf(found, 6).toPlainString() + ", and the record says "
                         + BigDecimal.valueOf(recorded, 6).toPlainString());

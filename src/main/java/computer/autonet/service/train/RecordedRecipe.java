@@ -1,5 +1,6 @@
 package computer.autonet.service.train;
 
+import computer.autonet.ml.data.folder.RecordVersion;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import computer.autonet.ml.model.ClassWeights;
 import computer.autonet.port.training.ModelDefinition;
@@ -62,7 +63,7 @@ record RecordedRecipe(
     }
 
     /** The settings for people, by name. */
-    Map<String, String> describe(ModelDefinition model, Oversight oversight) {
+    Map<String, String> describe(ModelDefinition model, Oversight oversight, RecordVersion version) {
         Map<String, String> lines = new LinkedHashMap<>();
         lines.put(
                 "training",
@@ -81,7 +82,7 @@ record RecordedRecipe(
             lines.put("weights", "balanced: every class counts equally in the training and validation loss");
         }
         if (model instanceof ModelManifest manifest && manifest.hasRowWeights()) {
-            lines.put("rows", "weighted in the training and validation loss; the scores count each row once");
+            lines.put("rows", "weighted in the training and validation loss; the " + (version == RecordVersion.V1 ? "" : "rounds' ") + "scores count each row once");
         }
         if (aggregation.comparesUpdates()) {
             lines.put("aggregate", aggregation.label());

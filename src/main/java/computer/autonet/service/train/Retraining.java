@@ -1,5 +1,7 @@
 package computer.autonet.service.train;
 
+import computer.autonet.ml.data.folder.RecordVersion;
+import computer.autonet.port.training.Trainer;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.dataset.DataImporter;
@@ -45,8 +47,10 @@ final class Retraining {
         this.notShown = notShown;
     }
 
-    /** Returns the validation of the saved model. */
-    RoundReport run(int threads) {
+    /** The validation of the result round, and the recorded files of which only the digest is confirmed. */
+    record Result(RoundReport validation, List<String> notRecomputed) {}
+
+    Result run(int threads) {
         TrainSettings settings = supplied.settings(folder.path());
         DispatchingTrainer trainer = DispatchingTrainer.withProgress(threads);
         ReaderRevision reader = record.data().reader();
@@ -98,7 +102,7 @@ final class Retraining {
         };
     }
 
-    private RoundReport run(TrainWorkflow workflow, TrainSettings settings) {
+    private Result run(TrainWorkflow workflow, TrainSettings settings) {
         Path source = settings.source().orElseThrow();
         var planner = new JobPlanner(settings);
         var scaling = record.data().treesAllowed() ? JobPlanner.Scaling.ON : JobPlanner.Scaling.OFF;
@@ -124,22 +128,16 @@ final class Retraining {
             case RESUMED -> workflow.resumedInputs(initial, List.of(read.data().validation()), planner.seed());
             case RESUMED_WITHOUT_VALIDATION -> workflow.resumedInputs(initial, List.of(), planner.seed());
         };
-        compareDescription(inputs.data());
         RoundReport report = Objects.requireNonNull(outcome.curve().get(record.resultRound()));
-        var card = new ProjectCard(
-                outcome.model(),
-                record.recipe(),
-                outcome.curve(),
-                record.resultRound(),
-                record.data().verifyFlags());
-        ModelCard expected = measured(
-                card, FinalScores.measure(workflow.trainer(), outcome.model(), inputs, Optional.of(report), listener));
-        listener.status("comparing the files");
-        folder.requireFilesOf(outcome.model(), expected);
+        List<String> notRecomputed = new ArrayList<>(compareFiles(workflow.trainer(), outcome, report, inputs));
+        notRecomputed.forEach(name -> notShown.accept("what " + name + " says where its wording differs from this verification's; the record has the checked figures"));
+        if (supplied.lacks(InputRole.BASE)) {
+            notRecomputed.addAll(folder.baseFiles());
+        }
         folder.unconfirmedRevision()
                 .ifPresent(commit -> notShown.accept(
                         "that the Hub's commit " + commit + ", which the adapter names, has this base model"));
-        return report;
+        return new Result(report, notRecomputed);
     }
 
     private void compareBase(RecordedData found) {
@@ -172,35 +170,11 @@ final class Retraining {
                 found.shards(), recorded.shards(), "the training examples are not the recorded ones");
         ModelMismatch.requireEqual(
                 found.validation(), recorded.validation(), "the validation examples are not the recorded ones");
-        comparePreprocessing(read.initial());
-    }
-
-    private void comparePreprocessing(SavedModel derived) {
-        if (!derived.manifest().preprocessing().equals(folder.model().manifest().preprocessing())) {
-            throw new ModelMismatch("the folder's preprocessing, labels or tokenizer are not those that the inputs give"
-                    + firstDifference(
-                                    Preprocessing.from(derived.preprocessing()).toJson(),
-                                    Preprocessing.from(folder.model().preprocessing())
-                                            .toJson())
-                            .map(field -> "; see preprocessing" + field + " in config.json")
-                            .orElse(""));
-        }
-    }
-
-    /** The path to the first unequal value, such as {@code .target.labels[2]}. */
-    private static Optional<String> firstDifference(JsonNode found, JsonNode saved) {
-        if (found.equals(saved)) {
-            return Optional.empty();
-        }
-        Stream<Optional<String>> inner = found.isArray()
-                ? IntStream.range(0, found.size())
-                        .mapToObj(i ->
-                                firstDifference(found.path(i), saved.path(i)).map(rest -> "[" + i + "]" + rest))
-                : Stream.concat(found.propertyStream(), saved.propertyStream())
-                        .map(Map.Entry::getKey)
-                        .map(key -> firstDifference(found.path(key), saved.path(key))
-                                .map(rest -> "." + key + rest));
-        return Optional.of(inner.flatMap(Optional::stream).findFirst().orElse(""));
+        SavedModel derived = read.refit()
+                .filter(any -> record.delivery() == TrainingRecord.Delivery.TRAINED)
+                .map(refit -> refit.start(read.initial()))
+                .orElse(read.initial());
+        new PreprocessingCheck(folder.model()).require(derived, changedFiles.contains(InputRole.DATA.flag()), notShown);
     }
 
     private SavedModel initial(SavedModel derived) {
@@ -211,39 +185,30 @@ final class Retraining {
         return record.start().continuing(derived);
     }
 
-    /**
-     * The record's digests play no part here, because a forger chooses them. Without {@code --base} the folder's preprocessing reads the
-     * data, which gives the counts but does not describe the columns or the images' size.
-     */
-    private void compareDescription(List<String> lines) {
-        List<String> recorded = record.card().data();
-        boolean partial = supplied.lacks(InputRole.BASE)
+    /** Measures and saves the result again. Returns the files that are worded otherwise. */
+    private List<String> compareFiles(Trainer trainer, RecordReplay.Outcome outcome, RoundReport report, ModelDelivery.LocalInputs inputs) {
+        RecordVersion version = folder.statement().version();
+        var scores = FinalScores.measure(trainer, outcome.model(), inputs, Optional.of(report), version, listener);
+        SavedModel saved = new PreprocessingCheck(folder.model()).adopt(inputs.refit()
+                .map(refit -> refit.train(inputs.initial(), record.recipe(), record.rounds(), record.resultRound(), trainer, listener))
+                .orElse(outcome.model()));
+        RecordedFigures.compare(RecordedFigures.of(scores, saved, inputs.encoder()), record.figures(), notShown);
+        var card = new ProjectCard(saved, record.recipe(), outcome.curve(), record.resultRound(), record.card(), Optional.of(record.data()), version);
+        boolean refitted = inputs.refit().isPresent();
+        listener.status("comparing the files");
+        if (version == RecordVersion.V1) {
+            var wording = RecordedWording.of(folder.statement());
+            wording.requireDescription(inputs.data(), hasPartialDescription(), notShown);
+            wording.requireScores(scores, saved.manifest().schema().metric());
+            return folder.requireFilesOf(saved, card.build(wording.data(), scores, refitted, Map.of()));
+        }
+        return folder.requireFilesOf(saved, card.build(inputs.data(), scores, refitted, StatisticsExtras.of(trainer, outcome.model(), saved, inputs).files()));
+    }
+
+    /** Without {@code --base} the folder's preprocessing reads the data, which gives only the counts. */
+    private boolean hasPartialDescription() {
+        return supplied.lacks(InputRole.BASE)
                 && record.delivery() == TrainingRecord.Delivery.TRAINED
                 && !LanguageModels.generatesText(folder.model().manifest());
-        if (partial && !recorded.isEmpty() && recorded.get(0).startsWith(lines.get(0))) {
-            requireLines("split", lines.subList(1, lines.size()), List.of(recorded.get(recorded.size() - 1)));
-            notShown.accept("the card's description of the data beyond its counts, unless you give --base");
-        } else {
-            requireLines("description of the data", lines, recorded);
-        }
-    }
-
-    private ModelCard measured(ProjectCard card, FinalScores scores) {
-        requireLines(
-                "result",
-                List.of(scores.headline(card.model().manifest().schema().metric())),
-                List.of(record.card().result()));
-        requireLines("evaluation", scores.details(), record.card().evaluation());
-        return card.withReport(record.card(), scores);
-    }
-
-    private static void requireLines(String name, List<String> found, List<String> recorded) {
-        int index = Arrays.mismatch(found.toArray(), recorded.toArray());
-        if (index >= 0) {
-            throw new ModelMismatch("the card's " + name
-                    + (index < found.size()
-                            ? " should say '" + found.get(index).strip() + "'"
-                            : " has additional lines"));
-        }
     }
 }

@@ -1,5 +1,8 @@
 package computer.autonet.service.train;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import java.util.SortedMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.protocol.project.ProjectTerms;
 import java.util.HashSet;
@@ -11,6 +14,7 @@ import java.util.stream.IntStream;
  * All that is needed to repeat a training, except its input files (PROV-01).
  *
  * @param resultRound the round whose model was saved
+ * @param figures see {@link RecordedFigures}; empty in the first version
  */
 record TrainingRecord(
         RecordedData data,
@@ -20,7 +24,8 @@ record TrainingRecord(
         List<Integer> withdrawnRounds,
         int resultRound,
         Delivery delivery,
-        CardText card) {
+        ProjectClaims card,
+ @JsonSetter(nulls = Nulls.AS_EMPTY) SortedMap<String, Double> figures) {
     /** Which command saved the model. That decides the data on which its card was measured. */
     enum Delivery {
         TRAINED,

@@ -1,5 +1,7 @@
 package computer.autonet.service.train;
 
+import computer.autonet.ml.data.folder.ColumnsOnnx;
+import computer.autonet.ml.data.folder.RecordVersion;
 import computer.autonet.base.Amount;
 import computer.autonet.base.TerminalText;
 import computer.autonet.ml.data.dataset.Preprocessing;
@@ -25,14 +27,15 @@ record TrainingResult(
         Path out,
         Path export,
         String verifyFlags,
-        boolean local) {
+        boolean local,
+        boolean refitted) {
     /** The model card lists all classes. */
     private static final int PRINTED_CLASSES = 10;
 
     /** A project's settings for people, by name. */
     static Map<String, String> describe(ProjectTerms terms, boolean local) {
         Oversight oversight = Oversight.of(terms);
-        Map<String, String> lines = RecordedRecipe.of(terms).describe(ModelDefinition.of(terms.recipe()), oversight);
+        Map<String, String> lines = RecordedRecipe.of(terms).describe(ModelDefinition.of(terms.recipe()), oversight, RecordVersion.V2);
         if (local && oversight.replay() == Oversight.Replayer.CHECKER) {
             lines.put("replay", "local checkers reuse the solvers' results; on a network they repeat every step");
         }
@@ -62,6 +65,7 @@ record TrainingResult(
                 ModelFolder.report(out)
                         .map(Path::toString)
                         .orElse("not written, because the folder has a report.html of your own"));
+        ColumnsOnnx.of(model).flatMap(ColumnsOnnx::obstacle).ifPresent(reason -> listener.relay("onnx       " + reason));
         listener.line(
                 "predict    %s predict %s %s",
                 Program.called(), TerminalText.escape(Program.word(out.toString())), ModelCard.predictArguments(model));
@@ -108,13 +112,10 @@ record TrainingResult(
     }
 
     Report json() {
-        Report metrics = new Report().with(metric().label(), scores.value());
-        scores.evaluation().map(EvaluationJson::new).ifPresent(json -> json.addMetrics(metrics));
-        scores.baselineLoss().ifPresent(before -> metrics.with("baseline " + metric().label(), before));
+        Report metrics = scores.metrics(model, run.encoder());
         HiddenTaskSummary.of(run.result())
                 .ifPresent(
                         hidden -> metrics.with("hidden reward", hidden.report().reward()));
-        run.encoder().ifPresent(monitor -> monitor.addResult(metrics, model.parameters()));
         return new Report()
                 .with("task", Preprocessing.from(model.preprocessing()).task())
                 .with("model", ModelFolder.savedId(model))
@@ -139,6 +140,7 @@ record TrainingResult(
                                         .with("earned", paid.getValue()))
                                 .toList())
                 .with("result round", run.result().round())
+                .with("refitted", refitted)
                 .with("stopped early", run.stoppedEarly())
                 .with("withdrawn rounds", (Object) run.withdrawn())
                 .with("escape probability", run.terms().escapeProbability())

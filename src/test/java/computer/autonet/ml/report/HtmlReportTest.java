@@ -44,7 +44,7 @@ class HtmlReportTest {
                         Map.of("shape", NAMES.get(0)),
                         curve,
                         5,
-                        Optional.of(new ModelEvaluation(metrics, "test", target, false, columns)))
+                        Optional.of(GivenPredictions.evaluation(metrics, target, false, columns)))
                 .render();
         Files.writeString(Files.createDirectories(Path.of("target/reports")).resolve(file + ".html"), html);
         assertThat(html)

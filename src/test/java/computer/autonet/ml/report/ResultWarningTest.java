@@ -18,8 +18,7 @@ class ResultWarningTest {
             float fraud = (float) probability.applyAsDouble(i);
             return new float[] {fraud, 1 - fraud};
         });
-        return ResultWarning.about(new ModelEvaluation(
-                metrics, "test", new Preprocessing.ClassTarget("y", List.of("fraud", "paid")), balanced, List.of()));
+        return ResultWarning.about(GivenPredictions.evaluation(metrics, new Preprocessing.ClassTarget("y", List.of("fraud", "paid")), balanced, List.of()));
     }
 
     private static String codes(List<ResultWarning> warnings) {
@@ -57,7 +56,7 @@ class ResultWarningTest {
     void aRegressionIsComparedWithTheMean(double error, String expected) {
         var metrics = GivenPredictions.ofNumbers(100, i -> i % 2 * 2, i -> i % 2 * 2 + error);
         var target = new Preprocessing.NumberTarget("y", 100, 20, null);
-        assertThat(codes(ResultWarning.about(new ModelEvaluation(metrics, "test", target, false, List.of()))))
+        assertThat(codes(ResultWarning.about(GivenPredictions.evaluation(metrics, target, false, List.of()))))
                 .isEqualTo(expected);
     }
 }

@@ -34,7 +34,7 @@ final class AccidentalChange {
                 .replace("\r\n", "\n")
                 .replace('\r', '\n');
         if (Hash.digest(text).equals(recorded)) {
-            return Optional.of("its line ends were converted, as Git's core.autocrlf does");
+            return Optional.of("its line ends were converted");
         }
         String unmarked = text.startsWith("\uFEFF") ? text.substring(1) : text;
         if (Hash.digest(unmarked).equals(recorded)) {

@@ -21,6 +21,8 @@ import java.util.stream.Stream;
  * @param evaluation lines with further metrics and warnings; empty if there are none
  * @param html the content of report.html
  * @param privacy the guarantee of a federation's study, whose card has no curve, contributors or replay; empty for a project
+ * @param baseModel the name of a pretrained base on the Hub
+ * @param attachments further files of the folder that were measured on the data, by name
  */
 public record ModelCard(
         String project,
@@ -32,7 +34,9 @@ public record ModelCard(
         String verifyCommand,
         List<String> evaluation,
         Optional<String> html,
-        List<String> privacy) {
+        List<String> privacy,
+        Optional<String> baseModel,
+        Map<String, byte[]> attachments) {
     /** The command that compares the current folder with its record. */
     public static final String CHECK_FILES = "autonet verify .";
 
@@ -47,7 +51,7 @@ public record ModelCard(
             String verifyCommand,
             List<String> evaluation,
             Optional<String> html) {
-        this(project, data, recipe, curve, result, contributors, verifyCommand, evaluation, html, List.of());
+        this(project, data, recipe, curve, result, contributors, verifyCommand, evaluation, html, List.of(), Optional.empty(), Map.of());
     }
 
     /** A card without an evaluation or a report. */
@@ -66,13 +70,18 @@ public record ModelCard(
     public static ModelCard ofStudy(
             String name, List<String> data, Map<String, String> recipe, String result, List<String> privacy) {
         return new ModelCard(
-                name, data, recipe, List.of(), result, List.of(), "", List.of(), Optional.empty(), privacy);
+                name, data, recipe, List.of(), result, List.of(), "", List.of(), Optional.empty(), privacy, Optional.empty(), Map.of());
     }
 
     /** With further metrics and a report.html. */
     public ModelCard withReport(List<String> metrics, String page) {
         return new ModelCard(
-                project, data, recipe, curve, result, contributors, verifyCommand, metrics, Optional.of(page), privacy);
+                project, data, recipe, curve, result, contributors, verifyCommand, metrics, Optional.of(page), privacy, baseModel, attachments);
+    }
+
+    /** With the name of a base model, and with further files. */
+    public ModelCard with(Optional<String> base, Map<String, byte[]> files) {
+        return new ModelCard(project, data, recipe, curve, result, contributors, verifyCommand, evaluation, html, privacy, base, files);
     }
 
     /** The card that a node can write from a project's state, without its data or logs. */
@@ -105,8 +114,18 @@ public record ModelCard(
     }
 
     /** Markdown. Everything that users wrote is in indented code blocks, where it cannot become markup. */
-    String render(SavedModel model, Provenance.Origin origin) {
-        return privacy.isEmpty() ? renderProject(model, origin) : renderStudy(model);
+    String render(SavedModel model, Provenance.Origin origin, RecordVersion version) {
+        String text = privacy.isEmpty() ? renderProject(model, origin) : renderStudy(model);
+        return version == RecordVersion.V1 ? text : CardMetadata.of(model, baseModel) + text + ColumnsOnnx.of(model).map(ModelCard::onnx).orElse("");
+    }
+
+    private static String onnx(ColumnsOnnx export) {
+        return section(
+                "## ONNX",
+                export.obstacle().isPresent()
+                        ? "No ONNX file of this model takes raw columns."
+                        : "`model.onnx` takes encoded features. `" + ColumnsOnnx.FILE + "` takes these raw columns, each of shape `[N, 1]`:",
+                export.description().stream());
     }
 
     private String renderStudy(SavedModel model) {

@@ -51,7 +51,8 @@ public final class ModelFolder {
     private static final String CONFIG = ModelHub.CONFIG;
     private static final String WEIGHTS = ModelHub.WEIGHTS;
     static final String ONNX = "model.onnx";
-    private static final String CARD = "README.md";
+    static final String CARD = "README.md";
+    public static final String STATISTICS = "model-statistics.json";
     static final String REPORT = "report.html";
 
     /** Tells a report that may be replaced from a user's own file of that common name. */
@@ -63,8 +64,11 @@ public final class ModelFolder {
     /** The preprocessing files of text models. */
     private static final List<String> TEXT_FILES = List.of(ModelHub.TOKENIZER, SentenceModules.TEXT_CONFIG);
 
+    /** The files that a folder with the first record version never has. */
+    static final List<String> LATER_FILES = List.of(ColumnsOnnx.FILE, STATISTICS);
+
     static final List<String> ENTRIES = Stream.of(
-                    List.of(CONFIG, CARD, ONNX, BASE, WEIGHTS, ModelStatement.FILE), TEXT_FILES, PeftAdapter.FILES)
+                    List.of(CONFIG, CARD, ONNX, BASE, WEIGHTS, ModelStatement.FILE), TEXT_FILES, LATER_FILES, PeftAdapter.FILES)
             .flatMap(List::stream)
             .toList();
 
@@ -167,9 +171,10 @@ public final class ModelFolder {
             Optional<String> report,
             Optional<String> baseRevision) {
         SavedModel model = GrpoFamily.withoutEnvironment(trained);
-        Map<String, byte[]> files = contents(model, card.render(trained, provenance.origin()), baseRevision);
+        Map<String, byte[]> files = contents(trained, card, provenance.origin(), RecordVersion.V2, baseRevision);
+        Hash cardBody = Hash.digest(CardMetadata.body(new String(Objects.requireNonNull(files.get(CARD)), StandardCharsets.UTF_8)));
         report.ifPresent(html -> files.put(REPORT, marked(html)));
-        files.put(ModelStatement.FILE, new ModelStatement(digests(model, files), provenance).toBytes());
+        files.put(ModelStatement.FILE, new ModelStatement(RecordVersion.V2, digests(model, files), Optional.of(cardBody), provenance).toBytes());
         Map<String, Supplier<byte[]>> sources = new HashMap<>();
         files.forEach((name, content) -> sources.put(name, () -> content));
         Map<String, byte[]> frozen = model.frozen();
@@ -193,12 +198,19 @@ public final class ModelFolder {
     }
 
     /** All files but the frozen weights, the report and the record. */
-    static Map<String, byte[]> contents(SavedModel model, String card, Optional<String> baseRevision) {
+    static Map<String, byte[]> contents(SavedModel trained, ModelCard card, Provenance.Origin origin, RecordVersion version, Optional<String> baseRevision) {
+        SavedModel model = GrpoFamily.withoutEnvironment(trained);
         TrainableModel opened = model.outline();
         Map<String, byte[]> files = new LinkedHashMap<>();
         files.put(CONFIG, ModelConfig.of(model).toJson().getBytes(StandardCharsets.UTF_8));
-        files.put(CARD, card.getBytes(StandardCharsets.UTF_8));
-        opened.toOnnx(model.parameters().toArray()).ifPresent(onnx -> files.put(ONNX, onnx));
+        files.put(CARD, card.render(trained, origin, version).getBytes(StandardCharsets.UTF_8));
+        opened.toOnnx(model.parameters().toArray()).ifPresent(onnx -> {
+            files.put(ONNX, onnx);
+            if (version != RecordVersion.V1) {
+                ColumnsOnnx.of(model).flatMap(export -> export.around(onnx)).ifPresent(graph -> files.put(ColumnsOnnx.FILE, graph));
+            }
+        });
+        files.putAll(card.attachments());
         TEXT_FILES.forEach(
                 name -> Optional.ofNullable(model.preprocessing().get(name)).ifPresent(json -> files.put(name, json)));
         byte[] weights = ModelWeights.write(model, opened.tensors());
@@ -210,6 +222,7 @@ public final class ModelFolder {
     private static void replace(Path folder, Path draft, Set<String> names) throws IOException {
         Set<String> stale = new HashSet<>(TEXT_FILES);
         stale.add(ONNX);
+        stale.addAll(LATER_FILES);
         config(folder)
                 .ifPresent(
                         earlier -> earlier.manifest().frozen().keySet().forEach(name -> stale.add(BASE + "/" + name)));
@@ -248,7 +261,7 @@ public final class ModelFolder {
 
     private static boolean hasReportMark(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(REPORT_MARK.length()), StandardCharsets.UTF_8).equals(REPORT_MARK);
+            return new String(LineEnds.restore(in.readNBytes(REPORT_MARK.length() + 1)), StandardCharsets.UTF_8).startsWith(REPORT_MARK);
         } catch (IOException unreadable) {
             return false;
         }
@@ -262,7 +275,12 @@ public final class ModelFolder {
     /** A hash that changes with every file that affects predictions. It reads only the config, and checks nothing. */
     public static Hash configHash(Path source) {
         return ModelSource.with(
-                source, files -> Hash.digest(files.has(CONFIG) ? bytes(files, CONFIG, MAX_CONFIG_BYTES) : new byte[0]));
+                source, files -> Hash.digest(files.has(CONFIG) ? LineEnds.restore(bytes(files, CONFIG, MAX_CONFIG_BYTES)) : new byte[0]));
+    }
+
+    /** A file beside the model, such as {@link #STATISTICS}. Only {@code verify} checks its digest, because the record may be deleted. */
+    public static Optional<byte[]> extra(Path source, String name) {
+        return ModelSource.with(source, files -> Optional.of(name).filter(files::has).map(file -> bytes(files, file, MAX_CONFIG_BYTES)));
     }
 
     /** The stored size of the model's weights and tokenizer; 0 if there is no model. */
@@ -338,7 +356,10 @@ public final class ModelFolder {
 
     private static byte[] readBlob(ModelSource files, String name, BlobRef blob) {
         String file = files.describe(name);
-        byte[] content = bytes(files, name, blob.size());
+        byte[] content = bytes(files, name, LineEnds.isText(name) ? 2L * blob.size() : blob.size());
+        if (content.length > blob.size()) {
+            content = LineEnds.restore(content);
+        }
         if (content.length < blob.size() && name.endsWith(".safetensors")) {
             try {
                 Safetensors.read(ByteBuffer.wrap(content));

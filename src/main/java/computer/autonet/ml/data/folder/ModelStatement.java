@@ -28,8 +28,9 @@ import java.util.stream.Stream;
  * A model folder's record: an unsigned in-toto Statement, version 1 (PROV-01).
  *
  * @param subjects the SHA-256 of each other file, by its relative name
+ * @param cardBody the SHA-256 of the card without its metadata; empty in the first version, whose cards have none
  */
-public record ModelStatement(SortedMap<String, Hash> subjects, Provenance provenance) {
+public record ModelStatement(RecordVersion version, SortedMap<String, Hash> subjects, Optional<Hash> cardBody, Provenance provenance) {
     public static final String FILE = "training.intoto.json";
 
     /** About twice what a thousand rounds of 64 solvers need. */
@@ -37,7 +38,7 @@ public record ModelStatement(SortedMap<String, Hash> subjects, Provenance proven
 
     private static final int MAX_TOKENS = 2_000_000;
     private static final String TYPE = "https://in-toto.io/Statement/v1";
-    private static final String PREDICATE_TYPE = "urn:autonet:training:v1";
+    private static final String SHA256 = "[0-9a-f]{64}";
 
     boolean lists(String name, Hash digest) {
         return Objects.equals(subjects.get(name), digest);
@@ -48,9 +49,10 @@ public record ModelStatement(SortedMap<String, Hash> subjects, Provenance proven
         ArrayNode files = json.putArray("subject");
         subjects.forEach((name, digest) ->
                 files.addObject().put("name", name).putObject("digest").put("sha256", digest.toHex()));
-        ObjectNode predicate = json.put("predicateType", PREDICATE_TYPE)
+        ObjectNode predicate = json.put("predicateType", version.predicateType())
                 .putObject("predicate")
                 .put("origin", provenance.origin().label());
+        cardBody.ifPresent(digest -> predicate.put("cardBody", digest.toHex()));
         provenance.training().ifPresent(training -> predicate.set("training", training));
         return (JsonMappers.pretty(json) + "\n").getBytes(StandardCharsets.UTF_8);
     }
@@ -61,13 +63,14 @@ public record ModelStatement(SortedMap<String, Hash> subjects, Provenance proven
         if (!json.path("_type").asText().equals(TYPE) || !json.path("subject").isArray()) {
             throw malformed("is not an in-toto statement of version 1");
         }
-        if (!json.path("predicateType").asText().equals(PREDICATE_TYPE)) {
-            throw malformed("has another predicate type than " + PREDICATE_TYPE);
-        }
+        RecordVersion version = Stream.of(RecordVersion.values())
+                .filter(known -> known.predicateType().equals(json.path("predicateType").asText()))
+                .findFirst()
+                .orElseThrow(() -> malformed("has an unknown predicate type"));
         SortedMap<String, Hash> subjects = new TreeMap<>();
         for (JsonNode subject : json.path("subject")) {
             String digest = subject.at("/digest/sha256").asText();
-            if (!digest.matches("[0-9a-f]{64}")
+            if (!digest.matches(SHA256)
                     || subjects.put(subject.path("name").asText(), Hash.ofHex(digest)) != null) {
                 throw malformed("does not have exactly one SHA-256 for each file");
             }
@@ -82,7 +85,22 @@ public record ModelStatement(SortedMap<String, Hash> subjects, Provenance proven
         if (training.isPresent() == origin.obstacle().isPresent()) {
             throw malformed("does not fit its origin, " + origin.label());
         }
-        return new ModelStatement(subjects, new Provenance(origin, training));
+        Optional<Hash> cardBody = Optional.of(json.at("/predicate/cardBody").asText())
+                .filter(digest -> version != RecordVersion.V1 && digest.matches(SHA256))
+                .map(Hash::ofHex);
+        return new ModelStatement(version, subjects, cardBody, new Provenance(origin, training.map(ModelStatement::withIntegers)));
+    }
+
+    /** The libraries of in-toto hold every number as a double, and may write 8 as 8.0. */
+    private static JsonNode withIntegers(JsonNode json) {
+        if (json instanceof ObjectNode object) {
+            object.properties().forEach(field -> field.setValue(withIntegers(field.getValue())));
+        } else if (json instanceof ArrayNode array) {
+            for (int i = 0; i < array.size(); i++) {
+                array.set(i, withIntegers(array.get(i)));
+            }
+        }
+        return json.isDouble() && json.canConvertToExactIntegral() && json.canConvertToLong() ? JSON.getNodeFactory().numberNode(json.longValue()) : json;
     }
 
     /** A repeated key is refused, because another program might read its other value. */

@@ -1,5 +1,7 @@
 package computer.autonet.ml.data.folder;
 
+import java.util.ArrayList;
+import java.util.function.UnaryOperator;
 import computer.autonet.base.Hash;
 import computer.autonet.ml.data.DataDigest;
 import computer.autonet.ml.data.DataException;
@@ -29,7 +31,7 @@ import java.util.stream.Stream;
  * @param otherFiles entries that are no part of a model, and that nothing checks
  */
 public record RecordedFolder(Path path, ModelStatement statement, SavedModel model, List<String> otherFiles) {
-    private static final int MAX_TEXT_BYTES = 32 << 20;
+    private static final int MAX_TEXT_BYTES = 64 << 20;
     private static final int MAX_QUOTED_CHARS = 160;
 
     /** Whether a path looks like a saved model, even a damaged one. */
@@ -60,7 +62,7 @@ public record RecordedFolder(Path path, ModelStatement statement, SavedModel mod
         }
         try (var meter = ProgressMeter.start("checking", statement.subjects().size(), "files")) {
             for (var subject : statement.subjects().entrySet()) {
-                requireDigest(files, subject.getKey(), subject.getValue());
+                requireDigest(files, subject.getKey(), subject.getValue(), statement);
                 meter.advance(1);
             }
         }
@@ -76,6 +78,7 @@ public record RecordedFolder(Path path, ModelStatement statement, SavedModel mod
                         && !statement.subjects().containsKey(name))
                 .toList();
         others.stream()
+                .filter(name -> statement.version() != RecordVersion.V1 || !name.equals(ColumnsOnnx.FILE))
                 .filter(name -> ModelFolder.ENTRIES.stream().anyMatch(name::equalsIgnoreCase)
                         || (name.equals(ModelFolder.REPORT)
                                 && files.has(name)
@@ -112,7 +115,7 @@ public record RecordedFolder(Path path, ModelStatement statement, SavedModel mod
     }
 
     /** PROV-05: only the names of a model's own files are opened. */
-    private static void requireDigest(ModelSource files, String name, Hash recorded) throws IOException {
+    private static void requireDigest(ModelSource files, String name, Hash recorded, ModelStatement statement) throws IOException {
         if (!ModelFolder.ENTRIES.contains(name)
                 && !name.equals(ModelFolder.REPORT)
                 && !name.matches(ModelFolder.BASE + "/\\w[\\w.-]{0,63}")) {
@@ -122,7 +125,7 @@ public record RecordedFolder(Path path, ModelStatement statement, SavedModel mod
             throw new ModelMismatch(name + " is missing");
         }
         try (InputStream in = files.open(name)) {
-            if (!DataDigest.of(in).equals(recorded)) {
+            if (!DataDigest.of(in).equals(recorded) && !isEquivalent(files, name, recorded, statement)) {
                 throw new ModelMismatch(name + " differs from its digest in the record"
                         + AccidentalChange.explain(head(files, name), recorded)
                                 .map(cause -> ": " + cause)
@@ -131,8 +134,30 @@ public record RecordedFolder(Path path, ModelStatement statement, SavedModel mod
         }
     }
 
+    /** Whether only line ends, or the card's metadata, were changed. */
+    private static boolean isEquivalent(ModelSource files, String name, Hash recorded, ModelStatement statement) {
+        if (!LineEnds.isText(name)) {
+            return false;
+        }
+        byte[] content = head(files, name);
+        return content.length < MAX_TEXT_BYTES
+                && (Hash.digest(LineEnds.restore(content)).equals(recorded)
+                        || (name.equals(ModelFolder.CARD)
+                                && Hash.digest(CardMetadata.body(text(files, name))).equals(statement.cardBody().orElse(recorded))));
+    }
+
+    /** Whether the card's metadata was changed after the record was written. */
+    public boolean hasEditedMetadata() {
+        return statement.subjects().containsKey(ModelFolder.CARD) && !statement.lists(ModelFolder.CARD, Hash.digest(text(ModelFolder.CARD)));
+    }
+
+    /** The files that were copied from a base model: its weights and its tokenizer. */
+    public List<String> baseFiles() {
+        return statement.subjects().keySet().stream().filter(name -> name.startsWith(ModelFolder.BASE + "/") || model.preprocessing().containsKey(name)).toList();
+    }
+
     private static String text(ModelSource files, String name) {
-        return new String(head(files, name), StandardCharsets.UTF_8);
+        return new String(LineEnds.restore(head(files, name)), StandardCharsets.UTF_8);
     }
 
     private static byte[] head(ModelSource files, String name) {
@@ -158,19 +183,28 @@ public record RecordedFolder(Path path, ModelStatement statement, SavedModel mod
         return PeftAdapter.revisionIn(text(PeftAdapter.CONFIG));
     }
 
-    /** PROV-04: throws {@link ModelMismatch} unless saving this model and card gives these files. */
-    public void requireFilesOf(SavedModel trained, ModelCard card) {
+    /**
+     * PROV-04: throws {@link ModelMismatch} unless saving this model and card gives these files.
+     *
+     * @return the card or the report, if it is worded otherwise than this release would
+     */
+    public List<String> requireFilesOf(SavedModel trained, ModelCard card) {
         SavedModel saved = GrpoFamily.withoutEnvironment(trained);
         ModelMismatch.requireEqual(
                 saved.id(), model.id(), ModelHub.WEIGHTS + " has other weights than the training gives");
         Map<String, byte[]> files = ModelFolder.contents(
-                saved, card.render(trained, statement.provenance().origin()), revision());
+                trained, card, statement.provenance().origin(), statement.version(), revision());
         // Saving leaves a user's own report.html in place, and the record then has none.
         if (statement.subjects().containsKey(ModelFolder.REPORT)) {
             files.put(ModelFolder.REPORT, ModelFolder.marked(card.html().orElseThrow()));
         }
+        List<String> reworded = new ArrayList<>();
         files.forEach((name, content) -> {
-            if (!statement.lists(name, Hash.digest(content))) {
+            if (hasFreeWording(name)) {
+                if (isReworded(name, new String(content, StandardCharsets.UTF_8))) {
+                    reworded.add(name);
+                }
+            } else if (!statement.lists(name, Hash.digest(content))) {
                 throw new ModelMismatch(name + difference(name, content));
             }
         });
@@ -180,6 +214,27 @@ public record RecordedFolder(Path path, ModelStatement statement, SavedModel mod
                 throw new ModelMismatch(name + " is not a file that the training gives");
             }
         }
+        return reworded;
+    }
+
+    private boolean hasFreeWording(String name) {
+        return statement.version() != RecordVersion.V1
+                && statement.subjects().containsKey(name)
+                && (name.equals(ModelFolder.CARD) || name.equals(ModelFolder.REPORT));
+    }
+
+    /** Throws {@link ModelMismatch} if the file has the expected words with other numbers. */
+    private boolean isReworded(String name, String expected) {
+        String found = text(name);
+        boolean isCard = name.equals(ModelFolder.CARD);
+        if (found.equals(expected) || (isCard && hasEditedMetadata() && CardMetadata.body(found).equals(CardMetadata.body(expected)))) {
+            return false;
+        }
+        UnaryOperator<String> visible = isCard ? CardMetadata::body : StatedFigures::textOf;
+        StatedFigures.contradicted(visible.apply(expected), visible.apply(found)).ifPresent(line -> {
+            throw new ModelMismatch(name + " differs in a figure, and should say " + quoted(line));
+        });
+        return true;
     }
 
     /** Quotes only the recomputed text: a stranger's file may be a link to a private one. */
@@ -196,8 +251,10 @@ public record RecordedFolder(Path path, ModelStatement statement, SavedModel mod
         if (index < 0 || index >= expected.length - 1) {
             return differs + ", at its end";
         }
-        String line = expected[index].strip();
-        return differs + ", whose line " + (index + 1) + " is '"
-                + (line.length() > MAX_QUOTED_CHARS ? line.substring(0, MAX_QUOTED_CHARS) + "..." : line) + "'";
+        return differs + ", whose line " + (index + 1) + " is " + quoted(expected[index].strip());
+    }
+
+    private static String quoted(String line) {
+        return "'" + (line.length() > MAX_QUOTED_CHARS ? line.substring(0, MAX_QUOTED_CHARS) + "..." : line) + "'";
     }
 }

@@ -1,0 +1,68 @@
+package computer.autonet.service.train;
+
+import computer.autonet.port.training.BlobRef;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Map;
+import computer.autonet.ml.data.folder.ModelMismatch;
+import java.util.Objects;
+import java.util.Optional;
+import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.port.training.SavedModel;
+import java.util.Set;
+import java.util.stream.Stream;
+import java.util.TreeMap;
+/** Compares the preprocessing that a verifier derives with that of a {@code saved} model (PROV-03). */
+record PreprocessingCheck(SavedModel saved) {
+    /** How a text file is spelled. Typed rows, as of a frame or a Parquet file, do not show it. */
+    private static final Set<String> SPELLING = Set.of("decimal", "order");
+
+    /**
+     * Throws {@link ModelMismatch} if they differ.
+     *
+     * @param otherFile whether the data is not the recorded file, so that one of the two may lack a spelling
+     */
+    void require(SavedModel derived, boolean otherFile, Consumer<String> notShown) {
+        if (isSame(derived)) {
+            return;
+        }
+        Optional<String> field = firstDifference(
+                Preprocessing.from(derived.preprocessing()).toJson(), Preprocessing.from(saved.preprocessing()).toJson(), otherFile ? SPELLING : Set.of());
+        if (field.isPresent() || !otherFile || !isSame(adopt(derived))) {
+            throw new ModelMismatch("the folder's preprocessing, labels or tokenizer are not those that the inputs give"
+                    + field.map(path -> "; see preprocessing" + path + " in config.json").orElse(""));
+        }
+        notShown.accept("the decimal marks and date orders in config.json: only one of the two data files shows them");
+    }
+
+    private boolean isSame(SavedModel derived) {
+        return derived.manifest().preprocessing().equals(saved.manifest().preprocessing());
+    }
+
+    /** The model with the saved spellings. */
+    SavedModel adopt(SavedModel derived) {
+        byte[] content = Objects.requireNonNull(saved.preprocessing().get(Preprocessing.FILE));
+        Map<String, byte[]> files = new TreeMap<>(derived.preprocessing());
+        Map<String, BlobRef> blobs = new TreeMap<>(derived.manifest().preprocessing());
+        files.put(Preprocessing.FILE, content);
+        blobs.put(Preprocessing.FILE, BlobRef.of(content));
+        return new SavedModel(derived.manifest().withFiles(derived.manifest().frozen(), blobs), derived.frozen(), files, derived.parameters());
+    }
+
+    /** The path to the first unequal value, such as {@code .target.labels[2]}. Either side may lack an {@code optional} string. */
+    private static Optional<String> firstDifference(JsonNode found, JsonNode stored, Set<String> optional) {
+        if (!found.isContainerNode() || found.getNodeType() != stored.getNodeType()) {
+            return found.equals(stored) ? Optional.empty() : Optional.of("");
+        }
+        Stream<Optional<String>> inner = found.isArray()
+                ? IntStream.range(0, Math.max(found.size(), stored.size()))
+                        .mapToObj(i -> firstDifference(found.path(i), stored.path(i), optional).map(rest -> "[" + i + "]" + rest))
+                : Stream.concat(found.propertyStream(), stored.propertyStream())
+                        .map(Map.Entry::getKey)
+                        .distinct()
+                        .filter(key -> !optional.contains(key) || found.path(key).isTextual() == stored.path(key).isTextual())
+                        .map(key -> firstDifference(found.path(key), stored.path(key), optional).map(rest -> "." + key + rest));
+        return inner.flatMap(Optional::stream).findFirst();
+    }
+}
