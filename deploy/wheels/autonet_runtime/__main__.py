@@ -30,6 +30,8 @@ def main() -> int:
 def _run(words: list[str]) -> int:
     _allow_all_file_names()
     jvm = Jvm(words)
+    if "@low-priority" in jvm.options.facts:
+        _lower_priority()
     command = jvm.command(_more_jars())
     properties = {"autonet.home": str(HOME), "autonet.command": _called()}
     with suppress(RuntimeError):  # The user may have no home.
@@ -48,6 +50,15 @@ def _run(words: list[str]) -> int:
     for number in (signal.SIGPIPE, signal.SIGXFSZ):
         signal.signal(number, signal.SIG_DFL)
     os.execve(command[0], command, jvm.options.environment)
+
+
+def _lower_priority() -> None:
+    if sys.platform == "win32":
+        from . import windows
+
+        windows.lower_priority()
+    else:
+        os.nice(19)
 
 
 def _allow_all_file_names() -> None:

@@ -24,6 +24,11 @@ _kernel = ctypes.WinDLL("kernel32")
 _kernel.GetStdHandle.restype = wintypes.HANDLE
 
 
+def lower_priority() -> None:
+    """Gives this process BELOW_NORMAL_PRIORITY_CLASS, which its children inherit. The handle -1 is its own."""
+    _kernel.SetPriorityClass(wintypes.HANDLE(-1), subprocess.BELOW_NORMAL_PRIORITY_CLASS)
+
+
 def java_path(folder: Path) -> str:
     """A name of an existing folder that the code page can spell: its own, or its 8.3 name."""
     short = ctypes.create_unicode_buffer(LONGEST_PATH)

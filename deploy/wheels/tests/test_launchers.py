@@ -109,6 +109,12 @@ class Launchers(unittest.TestCase):
             for line in ("node", "worker", "train opencl --engine cpu"):
                 self.assertIn("preloads ", self.start(*launcher, *line.split()))
 
+    def test_both_lower_a_workers_priority_on_request(self):
+        self.write("jre/bin/java", '#!/bin/sh\necho "niceness $(nice)"\nexit 7\n')
+        for launcher in (self.shell, self.python):
+            self.assertIn("niceness 19", self.start(*launcher, "worker", "--low-priority", "--auto"))
+            self.assertIn(f"niceness {os.nice(0)}", self.start(*launcher, "worker", "--auto"))
+
     def test_mcp_runs_like_the_pipe(self):
         mcp, pipe = (self.start(*self.shell, "--jvm-options", word, status=0) for word in ("mcp", "--pipe=1"))
         self.assertEqual([line for line in mcp if "stderr" not in line.lower() and line != "-Xlog:disable"], pipe)

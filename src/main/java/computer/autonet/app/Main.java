@@ -1,5 +1,6 @@
 package computer.autonet.app;
 
+import computer.autonet.cli.market.ModelPublishCommand;
 import computer.autonet.adapter.blob.Zstandard;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.adapter.llm.ChatEndpoint;
@@ -215,7 +216,8 @@ public final class Main implements Runnable {
         commands.computeIfPresent(
                 "program",
                 (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new ResurrectCommand()));
-        commands.computeIfPresent(
+        commands.computeIfPresent("model", (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new ModelPublishCommand(context())));
+commands.computeIfPresent(
                 "provider",
                 (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new ProvideCommand()));
         commands.computeIfPresent(

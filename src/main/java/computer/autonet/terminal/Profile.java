@@ -32,11 +32,6 @@ public record Profile(
         gateways = List.copyOf(gateways);
     }
 
-    /** Without a court. */
-    public Profile(String name, List<HostPort> gateways, Optional<Path> authority, Optional<Path> clientCertificate, Optional<Path> keystore, Optional<Path> passwordFile, Optional<String> identity, Optional<Hash> checkpoint, Optional<Path> workDir) {
-        this(name, gateways, authority, clientCertificate, keystore, passwordFile, identity, checkpoint, workDir, Optional.empty());
-    }
-
     public Profile withCheckpoint(Hash id) {
         return new Profile(
                 name,

@@ -1,5 +1,7 @@
 package computer.autonet.cli.market;
 
+import computer.autonet.protocol.court.NetworkCourt;
+import computer.autonet.protocol.market.MarketStakes;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
@@ -32,6 +34,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Option;
 
 /** {@code autonet market create}. */
@@ -64,10 +67,9 @@ final class MarketCreateCommand implements Callable<Integer> {
 
     @Option(
             names = "--court",
-            required = true,
             paramLabel = "ID",
-            description = "A court whose jurors run judge serve --compute.")
-    String court = "";
+            description = "A court whose jurors run judge serve --compute. Default: the profile's, or the network's.")
+ @Nullable String court;
 
     @Option(
             names = "--royalty",
@@ -119,7 +121,7 @@ final class MarketCreateCommand implements Callable<Integer> {
             if (RoundPolicies.access(state).isConfidential()) {
                 throw ProjectCiphers.notServed();
             }
-            ProcessId courtId = session.process(Kind.COURT, court);
+            ProcessId courtId = chosenCourt(session);
             var terms = new MarketTerms(
                     projectId,
                     courtId,
@@ -130,7 +132,7 @@ final class MarketCreateCommand implements Callable<Integer> {
                     deterrentStake(session, courtId),
                     answerMillis,
                     windowMillis);
-            output.print(MarketReport.of(MarketClient.create(session.client(), key, terms)));
+            output.print(MarketReport.of(MarketClient.create(session.client(), key, terms.withBlobsIfEnacted(session.await(session.client().law())))));
         }
         return 0;
     }
@@ -149,7 +151,14 @@ final class MarketCreateCommand implements Callable<Integer> {
         if (state.jurors().size() < terms.seats()) {
             output.progress("warning: the court has fewer than " + terms.seats() + " jurors, so it cannot convict yet");
         }
-        long slash = session.await(session.client().law()).get(Parameter.FORGERY_SLASH);
-        return slash == 0 ? Amount.ZERO : terms.fee().share(2 * Law.WHOLE * terms.seats(), slash);
+        return MarketStakes.deterrent(terms, session.await(session.client().law()));
+    }
+
+    private ProcessId chosenCourt(Session session) {
+        return Optional.ofNullable(court)
+                .map(named -> session.process(Kind.COURT, named))
+                .or(gateway.gateway::court)
+                .or(() -> NetworkCourt.of(session.await(session.client().genesis())))
+                .orElseThrow(() -> new MissingParameterException(output.command.commandLine(), output.command.findOption("--court"), "Missing required option: '--court=ID'"));
     }
 }

@@ -1,5 +1,8 @@
 package computer.autonet.cli.market;
 
+import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.market.SoldFunction;
+import computer.autonet.support.Cores;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Kind;
 import computer.autonet.cli.progress.Stopping;
@@ -64,7 +67,7 @@ final class MarketServeCommand implements Callable<Integer> {
     @Option(
             names = "--accept-court",
             paramLabel = "ID",
-            description = "A court that you trust with your stake; it must be the market's.")
+            description = "A court that you trust with your stake; it must be the market's. Default: the profile's.")
     @Nullable
     String court;
 
@@ -94,8 +97,8 @@ final class MarketServeCommand implements Callable<Integer> {
             description = "The round whose model to serve. Default: follow the project's result.")
     int round;
 
-    @Option(names = "--threads", paramLabel = "N", description = "Threads for the model (default: ${DEFAULT-VALUE}).")
-    int threads = 1;
+    @Option(names = "--threads", paramLabel = "N", description = "Threads for the model (default: the cores, up to 8).")
+    int threads = Cores.DEFAULT_THREADS;
 
     MarketServeCommand(CliContext context) {
         this.context = context;
@@ -115,12 +118,16 @@ final class MarketServeCommand implements Callable<Integer> {
                 PublishedModels models = MarketCommands.models(context, threads)) {
             MarketClient market = MarketCommands.find(session, id);
             MarketTerms terms = market.terms();
-            if (court == null || !session.process(Kind.COURT, court).equals(terms.court())) {
+            Optional<ProcessId> accepted = Optional.ofNullable(court).map(named -> session.process(Kind.COURT, named)).or(gateway.gateway::court);
+if (!accepted.equals(Optional.of(terms.court()))) {
                 throw CliException.users(
                         "COURT_NOT_ACCEPTED",
                         "the jurors of " + terms.court().brief() + " can slash your stake",
                         "look at them with court show, and accept them with --accept-court " + terms.court());
             }
+if (terms.function().isPresent() && (round > SoldFunction.ROUND || chain.contract != null)) {
+throw CliException.users("FLAG_INVALID", "this market sells a function, which has no rounds and no contract", "leave out --round and --contract");
+}
             var listing = new InferenceProvider.Listing(
                     perUnit,
                     chosenStake.orElse(

@@ -1,5 +1,6 @@
 package computer.autonet.cli.node;
 
+import computer.autonet.support.Cores;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -98,7 +99,7 @@ public final class ChallengeCommand implements Callable<Integer> {
             output.progress("preparing a challenge of " + work.describe() + " with a bond of "
                     + filer.requireBond(court).briefUp() + " ATN");
             ProjectCommand.ChallengeWork challenge =
-                    prepare(new RoundAuditor(session.client(), DispatchingTrainer.withThreads(1), key), work);
+                    prepare(new RoundAuditor(session.client(), DispatchingTrainer.withThreads(Cores.DEFAULT_THREADS), key), work);
             ChallengeFiler.Filed filed = filer.file(court, history.project(), challenge);
             output.print(new Report()
                     .with("trial", filed.trial())

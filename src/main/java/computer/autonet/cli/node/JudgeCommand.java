@@ -1,5 +1,7 @@
 package computer.autonet.cli.node;
 
+import computer.autonet.engine.market.ModelPool;
+import computer.autonet.terminal.GivenFlags;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.adapter.llm.ChatEndpoint;
 import computer.autonet.adapter.llm.ChatJudge;
@@ -78,6 +80,9 @@ public final class JudgeCommand implements Callable<Integer> {
 
     @Mixin
     SignerOptions signer = new SignerOptions();
+
+    @Mixin
+    ThreadsOption cores = new ThreadsOption();
 
     @Option(names = "--court", required = true, paramLabel = "ID", description = "The court to serve at.")
     String court = "";
@@ -160,12 +165,14 @@ public final class JudgeCommand implements Callable<Integer> {
             throw new ParameterException(
                     output.command.commandLine(), "give either --endpoint and --model, or --compute");
         }
+new GivenFlags(output.command).onlyWith("--compute", "--threads");
         if (bonds < 1) {
             throw new ParameterException(output.command.commandLine(), "--bonds must be at least 1");
         }
     }
 
     private int serveByComputation(ProcessId id, SigningKey key) throws InterruptedException {
+var trainer = DispatchingTrainer.withThreads(cores.count());
         try (var outside = RemoteNode.connect(gateway, Witness.NONE)) {
             NetworkClient client = outside.client();
             CourtState.Founded founded = founded(client, id);
@@ -180,12 +187,8 @@ public final class JudgeCommand implements Callable<Integer> {
                 lockStake(client, key, id, founded);
             }
             Duration limit = Duration.ofMillis(Math.min(terms.sealMillis(), terms.openMillis()) / 2);
-            List<ChallengeExaminer> examiners = List.of(
-                    new RoundAuditor(client, DispatchingTrainer.withThreads(1), key).examiner(limit),
-                    new AnswerExaminer(
-                            client,
-                            new PublishedModels(new MarketModelLoader(DispatchingTrainer.withThreads(1), 1)),
-                            limit));
+var models = new ModelPool(new MarketModelLoader(trainer, cores.count()), Runtime.getRuntime().maxMemory());
+List<ChallengeExaminer> examiners = List.of(new RoundAuditor(client, trainer, key).examiner(limit), models.examiner(client, limit));
             return serve(id, "by computation", new ComputingJuror(client, key, id, examiners, this::print)::turn);
         }
     }

@@ -1,5 +1,6 @@
 package computer.autonet.cli.node;
 
+import computer.autonet.protocol.court.NetworkCourt;
 import static computer.autonet.cli.node.NetworkCommand.OWNER;
 import static computer.autonet.cli.node.NetworkCommand.TREASURY;
 import static java.util.Objects.requireNonNullElse;
@@ -159,7 +160,7 @@ final class NetworkCreateCommand implements Callable<Integer> {
 
         SortedMap<String, Identity> holders = createKeys(out, nodes);
         Genesis genesis = genesis(name, law, timeDivisor, holders, further);
-        var settings = new NetworkSettings(out, address);
+        var settings = new NetworkSettings(out, address, NetworkCourt.of(genesis));
         var authority = TlsAuthority.create(
                 out.resolve(TlsAuthority.FOLDER),
                 "autonet " + genesis.networkId().brief());
@@ -180,7 +181,8 @@ final class NetworkCreateCommand implements Callable<Integer> {
                 .with("keystore", out.resolve("owner.p12"))
                 .with("nodes", String.join(",", nodes))
                 .with("locks", describeLocks(timeDivisor))
-                .with("gateway", address)
+                .with("court", settings.court())
+.with("gateway", address)
                 .with("profile", owner.map(OwnerProfile::name))
                 .with("next", nodes.stream().findFirst().map(settings::startCommand)));
         return 0;

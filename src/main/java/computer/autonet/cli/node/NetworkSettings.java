@@ -1,5 +1,6 @@
 package computer.autonet.cli.node;
 
+import computer.autonet.base.ProcessId;
 import com.typesafe.config.ConfigUtil;
 import computer.autonet.adapter.keystore.TlsAuthority;
 import computer.autonet.base.HostPort;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
  *
  * @param address where others reach its gateway; empty for a trial on one machine
  */
-record NetworkSettings(Path folder, Optional<HostPort> address) {
+record NetworkSettings(Path folder, Optional<HostPort> address, Optional<ProcessId> court) {
     private static final int GATEWAY_PORT = 9090;
     private static final String LOOPBACK = "127.0.0.1";
     private static final String RETENTION = "autonet.blobs.retention = 30d";
@@ -66,6 +67,7 @@ record NetworkSettings(Path folder, Optional<HostPort> address) {
         if (address.isPresent()) {
             lines.add(RETENTION);
         }
+        lines.addAll(courtLines());
         Files.writeString(folder.resolve("network.conf"), String.join("\n", lines) + "\n");
     }
 
@@ -89,7 +91,12 @@ record NetworkSettings(Path folder, Optional<HostPort> address) {
                 "# The console listens on loopback, for a reverse proxy: see docs/operate/network.md.",
                 "autonet.http.port = 9093",
                 "autonet.http.origins = [" + ConfigUtil.quoteString("https://" + named.bracketed()) + "]")));
+        lines.addAll(courtLines());
         Files.writeString(nodeFile(node), String.join("\n", lines) + "\n");
+    }
+
+    private List<String> courtLines() {
+        return court.map(id -> List.of("# With auto, a node serves this court's markets and judges their disputes.", "autonet.court = \"" + id + "\"")).orElse(List.of());
     }
 
     String startCommand(String node) {

@@ -1,5 +1,8 @@
 package computer.autonet.cli.node;
 
+import computer.autonet.engine.market.SellerPolicy;
+import computer.autonet.service.work.AutoMarkets;
+import computer.autonet.terminal.CourtChoice;
 import com.typesafe.config.Config;
 import computer.autonet.adapter.journal.SnapshotDatabase;
 import computer.autonet.adapter.work.WorkFolder;
@@ -63,6 +66,7 @@ final class RunningNode {
     private final ProjectTargets targets;
     private final Console console;
     private final OutputOptions output;
+    private volatile Optional<AutoMarkets> markets = Optional.empty();
 
     RunningNode(
             Config config,
@@ -88,7 +92,8 @@ final class RunningNode {
     End run(Trainer trainer, boolean again) {
         Optional<JoinPolicy> policy = JoinPolicy.of(config);
         List<ProcessId> courts = JoinPolicy.courts(config.getStringList("autonet.accepted-courts"));
-        var bridgeSettings = BridgeService.BridgeSettings.of(config);
+        Optional<SellerPolicy> sales = AutoMarkets.policy(CourtChoice.trusted(config.getString("autonet.court")), config.getString("autonet.min-price"));
+var bridgeSettings = BridgeService.BridgeSettings.of(config);
         long workSize = WorkFolder.checkedLimit(config.getBytes("autonet.work-size"));
         Node node = start(trainer);
         ExecutorService threads = Executors.newFixedThreadPool(2, DaemonThreads.named("autonet-work"));
@@ -120,7 +125,11 @@ final class RunningNode {
             tell(node);
             joiner = policy.map(limits -> new AutoJoiner(
                     node.client(), work, node.keys(), JoinPolicy.candidates(jobs, node.keys()), limits, console));
-            joiner.ifPresent(auto -> node.joined().thenRun(auto::start));
+            if (joiner.isPresent() && sales.isPresent()) {
+markets = Optional.of(new AutoMarkets(joiner.get(), work, sales.get(), AutoMarkets.JuryService.STANDING, node.trainer(), ThreadsOption.of(config), console));
+}
+joiner.ifPresent(auto -> node.joined().thenRun(auto::start));
+markets.ifPresent(auto -> node.joined().thenRun(auto::start));
             Membership.tell(node.system(), new News(console));
             JoinNotice.tellLater(node, config);
             bridge.ifPresent(any -> node.joined()
@@ -151,6 +160,8 @@ final class RunningNode {
             chain.ifPresent(ChainHead::close);
             bridge.ifPresent(BridgeService::close);
             joiner.ifPresent(AutoJoiner::close);
+markets.ifPresent(AutoMarkets::close);
+markets = Optional.empty();
             certifier.close();
             work.close();
             if (unasked && !node.hasEnded()) {
@@ -221,6 +232,7 @@ final class RunningNode {
         }
         SecondSignal.ends();
         TerminalLog.silenceLibraries();
+markets.ifPresent(AutoMarkets::leave);
         leave(work, console);
         work.close();
         if (node.awareness().surroundings().up() > 1) {

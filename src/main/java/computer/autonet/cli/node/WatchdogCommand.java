@@ -1,5 +1,6 @@
 package computer.autonet.cli.node;
 
+import computer.autonet.support.Cores;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
@@ -85,7 +86,7 @@ public final class WatchdogCommand implements Callable<Integer> {
             Amount bond = new ChallengeFiler(node.client(), key).requireBond(terms.court());
             output.progress("watching " + id.brief() + "; a challenge at "
                     + terms.court().brief() + " costs " + bond.briefUp() + " ATN; Ctrl-C ends");
-            var watchdog = new Watchdog(node.client(), DispatchingTrainer.withThreads(1), key, id, share, this::print);
+            var watchdog = new Watchdog(node.client(), DispatchingTrainer.withThreads(Cores.DEFAULT_THREADS), key, id, share, this::print);
             while (turn(watchdog)) {
                 Thread.sleep(POLL_MILLIS);
             }

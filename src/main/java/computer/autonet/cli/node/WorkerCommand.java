@@ -1,5 +1,10 @@
 package computer.autonet.cli.node;
 
+import computer.autonet.engine.market.SellerPolicy;
+import computer.autonet.engine.work.training.CachingTrainer;
+import computer.autonet.engine.work.training.LocalBlobs;
+import computer.autonet.port.file.ModelCache;
+import computer.autonet.service.work.AutoMarkets;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.journal.SnapshotDatabase;
@@ -65,7 +70,7 @@ import picocli.CommandLine.Spec;
         name = "worker",
         mixinStandardHelpOptions = true,
         description =
-                "Work for a project through a node's gateway until it is complete, or with --auto for any project that pays.",
+                "Work for a project through a node's gateway until it is complete, or with --auto for any project or market that pays.",
         footer = {
             "Example: autonet worker --gateway 127.0.0.1:9090 --role solver --project project:HEX \\",
             "           --keystore me.p12 --password-file me.password --as me --data digits --share 6/7",
@@ -73,7 +78,6 @@ import picocli.CommandLine.Spec;
             "After network join: autonet worker --auto"
         })
 public final class WorkerCommand implements Callable<Integer> {
-    private static final int MAX_THREADS = 64;
     private static final long REPORT_SECONDS = 3;
 
     @Mixin
@@ -137,11 +141,14 @@ public final class WorkerCommand implements Callable<Integer> {
                     "A court that may slash your stake, by its full id; repeatable. Projects that name another court are not joined.")
     List<String> acceptedCourts = List.of();
 
-    @Option(
-            names = "--threads",
-            paramLabel = "N",
-            description = "Threads for training; results do not depend on them (default: ${DEFAULT-VALUE}).")
-    int trainingThreads = 1;
+    @Mixin
+    SellerOptions selling = new SellerOptions();
+
+    @Mixin
+    ThreadsOption cores = new ThreadsOption();
+
+    @Option(names = "--low-priority", description = "Let other programs have the processor first. Deadlines still apply.")
+    boolean lowPriority;
 
     @Spec
     CommandSpec spec = CommandSpec.create();
@@ -176,7 +183,8 @@ public final class WorkerCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         ParticipantConfig job = job();
-        job.requireReadable();
+        int trainingThreads = cores.count();
+job.requireReadable();
         JoinPolicy policy = JoinPolicy.parse(minPay, maxStake)
                 .withApproval(
                         approvedBy.isEmpty()
@@ -184,11 +192,16 @@ public final class WorkerCommand implements Callable<Integer> {
                                 : gateway.process(Kind.COURT, approvedBy).toString());
         List<ProcessId> courts = JoinPolicy.courts(acceptedCourts);
         long workBytes = workBytes();
+Optional<SellerPolicy> sales = selling.policy(gateway, !approvedBy.isEmpty());
+ModelCache bases = ModelCache.ofUser();
         Optional<ProcessId> target = auto ? Optional.empty() : Optional.of(gateway.process(Kind.PROJECT, project));
         KeyFiles.Store keys = signer.open(new Pkcs12KeyFiles());
         SigningKey key = keys.signer(signer.name());
         Identity me = key.identity();
         var console = new Console(output, true);
+if (lowPriority && !Boolean.getBoolean("autonet.low-priority")) {
+output.progress("warning: --low-priority needs the autonet launcher; in a container, lower its CPU shares");
+}
         var trainer = compute.trainer(trainingThreads, console);
         ExecutorService threads = Executors.newFixedThreadPool(2, DaemonThreads.named("autonet-work"));
         var doings = new WorkReporter(console, true);
@@ -210,8 +223,9 @@ public final class WorkerCommand implements Callable<Integer> {
                     .join()
                     .state());
             NativeBulk.useForSealing();
-            var engine = new WorkEngine(
-                    client, trainer, WorkFolder.bounded(workDir, workBytes), threads, outside::serving, doings);
+            var store = WorkFolder.bounded(workDir, workBytes);
+var caching = new CachingTrainer(trainer.withBlobs(new LocalBlobs(store).orElse(bases, client, threads)));
+var engine = new WorkEngine(client, caching, store, threads, outside::serving, doings);
             engine.acceptCourts(courts);
             past.follow(client, engine.committee());
             ending.throwIfFailed();
@@ -223,12 +237,13 @@ public final class WorkerCommand implements Callable<Integer> {
                             .trusting(past, Optional.ofNullable(certificate).map(Hash::ofHex))
                             .start();
                     var work = new ProjectWork(client, engine, keys, List.of(job), threads, auto ? console : ending);
-                    var joiner = auto ? new AutoJoiner(client, work, keys, List.of(job), policy, console) : null) {
+                    var joiner = auto ? new AutoJoiner(client, work, keys, List.of(job), policy, console) : null;
+var markets = joiner != null && sales.isPresent() ? new AutoMarkets(joiner, work, sales.get(), AutoMarkets.JuryService.ON_DEMAND, trainer, trainingThreads, console) : null) {
                 var stopped = new AtomicBoolean();
                 var stakes = new StakeReturn(client, key, signer.name(), job.role(), console);
                 Runtime.getRuntime()
                         .addShutdownHook(
-                                new Thread(() -> stop(work, stakes, stopped, ending.over(), console), "autonet-stop"));
+                                new Thread(() -> stop(work, markets, stakes, stopped, ending.over(), console), "autonet-stop"));
                 console.say(
                         "worker",
                         me + " at " + gateway.address(),
@@ -237,7 +252,7 @@ public final class WorkerCommand implements Callable<Integer> {
                 console.say("console", "earnings on a node's web console: " + page, event -> event.with("path", page));
                 outside.watchKey(
                         key,
-                        joiner != null ? joiner::start : () -> work.project(target.orElseThrow()),
+                        joiner != null ? () -> start(joiner, markets) : () -> work.project(target.orElseThrow()),
                         node -> ending.over().completeExceptionally(inUse(node)));
                 String why = ending.why();
                 if (stopped.get()) {
@@ -267,6 +282,11 @@ public final class WorkerCommand implements Callable<Integer> {
         } finally {
             threads.shutdownNow();
         }
+    }
+
+    private static void start(AutoJoiner joiner, @Nullable AutoMarkets markets) {
+        joiner.start();
+        Optional.ofNullable(markets).ifPresent(AutoMarkets::start);
     }
 
     /** LEASE-10: two programs with one key would use up each other's nonces. */
@@ -314,8 +334,8 @@ public final class WorkerCommand implements Callable<Integer> {
     }
 
     private static void stop(
-            ProjectWork work,
-            StakeReturn stakes,
+            ProjectWork work, @Nullable AutoMarkets markets,
+ StakeReturn stakes,
             AtomicBoolean stopped,
             CompletableFuture<String> over,
             Console console) {
@@ -326,6 +346,7 @@ public final class WorkerCommand implements Callable<Integer> {
         boolean interrupted = !over.isDone();
         // Also if its project has just ended: the program ends with this hook, whatever else is under way.
         if (!over.isCompletedExceptionally()) {
+Optional.ofNullable(markets).ifPresent(AutoMarkets::leave);
             RunningNode.leave(work, console);
         }
         if (interrupted) {
@@ -361,10 +382,7 @@ public final class WorkerCommand implements Callable<Integer> {
         if (!auto && !(minPay.equals("0") && maxStake.isEmpty())) {
             throw new UserError("FLAG_INVALID", "--min-pay and --max-stake apply only to --auto", "leave them out");
         }
-        if (trainingThreads < 1 || trainingThreads > MAX_THREADS) {
-            throw new UserError(
-                    "FLAG_INVALID", "--threads " + trainingThreads + " is out of range", "give 1 to " + MAX_THREADS);
-        }
+        new GivenFlags(spec).onlyWith("--auto", "--court", "--min-price");
         // Only the project's terms say whether a solver or proposer needs data.
         return parsed == Role.SOLVER || parsed == Role.PROPOSER
                 ? new ParticipantConfig(parsed, signer.name(), locked, data.data(keepDataPrivate))

@@ -58,7 +58,7 @@ public final class ModelCommands implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "give a command: list, get, check or export");
+        throw new ParameterException(spec.commandLine(), "give a command: list, get, check, export or publish");
     }
 
     @Command(

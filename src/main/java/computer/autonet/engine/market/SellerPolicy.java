@@ -1,5 +1,9 @@
 package computer.autonet.engine.market;
 
+import computer.autonet.protocol.market.MarketState;
+import java.util.Comparator;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.law.Law;
@@ -51,10 +55,20 @@ public record SellerPolicy(ProcessId court, Amount minPrice) {
         return minPrice.share(Law.WHOLE, Law.WHOLE - terms.royalty());
     }
 
-    /** Whether a tab can still pay for work, or is paying for some. */
-    public boolean isFunded(MarketTab tab, MarketTerms terms, long nowMillis) {
-        return !tab.closing()
-                && tab.untilMillis() >= nowMillis + terms.lockMillis()
-                && (tab.open() > 0 || tab.available().covers(price(terms).share(MIN_UNITS, 1)));
+    /** The market's largest budget, if that is worth starting for. */
+    public Optional<Amount> budget(MarketState market, long nowMillis) {
+        Amount least = price(market.terms().orElseThrow()).share(MIN_UNITS, 1);
+        return openTabs(market, nowMillis).values().stream()
+                .map(MarketTab::available)
+                .filter(available -> available.covers(least))
+                .max(Comparator.naturalOrder());
+    }
+
+    /** The tabs that can still make requests, by number. */
+    public static SortedMap<Long, MarketTab> openTabs(MarketState market, long nowMillis) {
+        long until = nowMillis + market.terms().orElseThrow().lockMillis();
+        SortedMap<Long, MarketTab> tabs = new TreeMap<>(market.tabs());
+        tabs.values().removeIf(tab -> tab.closing() || tab.untilMillis() < until);
+        return tabs;
     }
 }

@@ -18,7 +18,7 @@ public final class NetworkCourt {
 
     /** Empty for a network that began under earlier rules. */
     public static Optional<ProcessId> of(Genesis genesis) {
-        return RulesFeature.COMPLETE_CHECKPOINTS.isEnacted(genesis.law())
+        return RulesFeature.NETWORK_COURT.isEnacted(genesis.law())
                 ? Optional.of(id(genesis.networkId()))
                 : Optional.empty();
     }

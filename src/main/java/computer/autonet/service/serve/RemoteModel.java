@@ -1,5 +1,6 @@
 package computer.autonet.service.serve;
 
+import computer.autonet.port.training.BlobSource;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -168,7 +169,7 @@ public final class RemoteModel {
 
     /** Downloads the trained parameters, of which the model has {@code count}. */
     public Parameters parameters(int count) {
-        return decode(session.await(
+        return decode(session.awaitTransfer(
                 cipher.download(session.client(), new BlobId(Ids.hash(model.getId())), Parameters.size(count))));
     }
 
@@ -204,8 +205,9 @@ public final class RemoteModel {
                     "use a smaller model; for frozen weights, raise AUTONET_HEAP");
         }
         Map<String, Supplier<byte[]>> sources = new HashMap<>();
-        blobs.forEach((name, blob) ->
-                sources.put(name, () -> session.await(cipher.download(session.client(), blob.id(), blob.size()))));
+        BlobSource network = blob -> cipher.download(session.client(), blob.id(), blob.size());
+BlobSource source = cipher.encrypts() ? network : network.cached();
+blobs.forEach((name, blob) -> sources.put(name, () -> session.awaitTransfer(source.read(blob))));
         return LazyBlobs.keptIfSmall(sources, blobs);
     }
 

@@ -118,9 +118,9 @@ public record RoundWork(
         return Math.max(0, Math.min(trainingMillis, waiting - exchangeMillis()));
     }
 
-    /** PROJ-33: the time in which a worker can find the project, fetch its data, time a training and stake. */
-    long joiningMillis(Law law) {
-        long preparation = downloadMillis(Parameters.size(parameters) + solvers * shardBytes)
+    /** PROJ-33: the time in which a worker can find the project, fetch its data and frozen base, time a training and stake. */
+    long joiningMillis(long baseBytes, Law law) {
+        long preparation = downloadMillis(baseBytes + Parameters.size(parameters) + solvers * shardBytes)
                 + Math.min(trainingMillis, MIN_PHASE_MILLIS);
         return Math.min(law.get(Parameter.LONGEST_PHASE), MIN_JOINING_MILLIS + preparation);
     }

@@ -1,5 +1,6 @@
 package computer.autonet.service.train;
 
+import computer.autonet.port.training.BlobRef;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Commitment;
@@ -143,7 +144,7 @@ record TrainingOffer(
         PhaseTimes deadlines = phases.orElseGet(() -> job.deadlines(times.orElseThrow(), sharing, law));
         OwnerData scheduled = data.withSchedule(isLocal(), job.decays()).withProposers(job.proposers());
         long joiningMillis = times.filter(time -> members.isEmpty() && RulesFeature.JOINING_TIME.isEnacted(law))
-                .map(time -> job.work(time).joiningMillis(law))
+                .map(time -> job.work(time).joiningMillis(BlobRef.totalSize(job.initial().manifest().frozen()), law))
                 .orElse(0L);
         boolean headStart = RulesFeature.HEAD_START.isEnacted(law)
                 && sharing == 1

@@ -138,7 +138,9 @@ public final class AutoJoiner implements AutoCloseable {
     private final ProjectFeed feed;
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-auto"));
-    private @Nullable StakeBudget budget;
+    private final StakeBudget budget;
+
+    private boolean prepared;
     private long nextScanMillis;
     private long nextWithdrawalMillis;
     private String lastTrouble = "";
@@ -162,7 +164,16 @@ public final class AutoJoiner implements AutoCloseable {
         feed = new ProjectFeed(
                 client,
                 candidates.keySet().stream().map(MemberKey::identity).distinct().toList());
-        work.delegateOwnerData(candidates.keySet());
+        budget = new StakeBudget(policy, () -> ProcessId.committee(await(client.network()).id()));
+work.delegateOwnerData(candidates.keySet());
+    }
+
+    /** The same keys and budget, for sales at a court. */
+    MachineStakes stakesAt(ProcessId court) {
+        budget.includeSales(court);
+        Map<MemberKey, SigningKey> members = new LinkedHashMap<>();
+        candidates.forEach((member, job) -> members.put(member, keys.signer(job.identity())));
+        return new MachineStakes(client, members, policy, budget);
     }
 
     public void start() {
@@ -289,11 +300,10 @@ public final class AutoJoiner implements AutoCloseable {
     }
 
     private StakeBudget prepared() {
-        if (budget == null) {
-            NetworkInfo network = await(client.network());
+        if (!prepared) {
             introduceFunded();
             work.resumeValidators(candidates.values());
-            budget = new StakeBudget(policy, ProcessId.committee(network.id()));
+            prepared = true;
         }
         return budget;
     }

@@ -197,7 +197,7 @@ public final class ProjectWork implements AutoCloseable {
                         client.committee(),
                         (network, seen) -> coordinators.stream()
                                 .filter(key -> seen.state().members().containsKey(key.identity()))
-                                .forEach(key -> resumeValidator(key, ProcessId.committee(network.id()))))
+                                .forEach(key -> seatValidator(key, ProcessId.committee(network.id()))))
                 .exceptionally(unanswered -> {
                     later(() -> resumeValidators(candidates));
                     return null;
@@ -209,7 +209,8 @@ public final class ProjectWork implements AutoCloseable {
         resumeValidators(jobs);
     }
 
-    private synchronized void resumeValidator(SigningKey key, ProcessId committee) {
+    /** Takes a seat in the validator set, or resumes it. */
+ synchronized void seatValidator(SigningKey key, ProcessId committee) {
         if (!closed) {
             engine.validator(key, committee);
         }

@@ -1,5 +1,12 @@
 package computer.autonet.service.work;
 
+import computer.autonet.engine.work.Stake;
+import computer.autonet.protocol.court.CourtCommand;
+import computer.autonet.protocol.market.MarketRules;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
@@ -20,26 +27,76 @@ final class StakeBudget {
     private record Place(ProcessId holder, MemberKey member) {}
 
     private final JoinPolicy policy;
-    private final ProcessId committee;
+    private final Supplier<ProcessId> committee;
     /** Stakes granted to participants that may not have locked them yet. */
     private final Map<Place, Amount> granted = new HashMap<>();
 
-    StakeBudget(JoinPolicy policy, ProcessId committee) {
+    /** Present if the machine sells computation. Otherwise such stakes are the operator's own affair. */
+    private volatile Optional<ProcessId> court = Optional.empty();
+
+    StakeBudget(JoinPolicy policy, Supplier<ProcessId> committee) {
         this.policy = policy;
         this.committee = committee;
     }
 
+    /** From now on the stakes at this court and in markets count too. */
+    void includeSales(ProcessId sellingAt) {
+        court = Optional.of(sellingAt);
+    }
+
+    /** SELL-03: like {@link #grant}, but sales leave each of the {@code members} the stake for one project. */
+    synchronized boolean grantBesideTraining(ProcessId holder, MemberKey member, Amount stake, Set<MemberKey> members, Map<Identity, AccountState> accounts, Law law) {
+        Amount all = stake;
+        Amount own = stake;
+        for (MemberKey each : members) {
+            Amount needed = inSales(each, Tables.at(accounts, each.identity())).plus(forTraining(each.role(), law));
+            all = all.plus(needed);
+            own = each.identity().equals(member.identity()) ? own.plus(needed) : own;
+        }
+        return policy.allows(all) && Tables.at(accounts, member.identity()).total().covers(own) && grant(holder, member, stake, accounts, law);
+    }
+
+    private static Amount forTraining(Role role, Law law) {
+        Amount minimum = law.minimumStake(role);
+        return switch (role) {
+            case SOLVER, PROPOSER -> Stake.USUAL.of(minimum);
+            case COORDINATOR -> minimum.plus(law.amount(Parameter.COMMITTEE_STAKE));
+            case AGGREGATOR -> minimum;
+        };
+    }
+
+    private Amount inSales(MemberKey member, AccountState account) {
+        Stream<Amount> unlocked = granted.entrySet().stream()
+                .filter(row -> row.getKey().member().equals(member) && !isTraining(row.getKey().holder()) && !isLocked(row.getKey(), account))
+                .map(Map.Entry::getValue);
+        return Stream.concat(unlocked, account.locks().values().stream().filter(this::isSale).map(Lock::amount))
+                .reduce(Amount.ZERO, Amount::plus);
+    }
+
+    private static boolean isTraining(ProcessId holder) {
+        return holder.kind() == Kind.PROJECT || holder.kind() == Kind.COMMITTEE;
+    }
+
+    /** A buyer's tab, which is no stake, has an expiry. */
+    static boolean isProviderStake(Lock lock) {
+        return lock.holder().kind() == MarketRules.KIND && lock.untilMillis() == Long.MAX_VALUE;
+    }
+
+    private boolean isSale(Lock lock) {
+        return court.filter(id -> isProviderStake(lock) || (lock.holder().equals(id) && lock.purpose().equals(CourtCommand.Enlist.PURPOSE))).isPresent();
+    }
+
     /** Grants a stake if limit and balance allow it. A coordinator also needs its stake as a validator. */
-    boolean grant(ProcessId project, MemberKey member, Amount stake, Map<Identity, AccountState> accounts, Law law) {
+    synchronized boolean grant(ProcessId project, MemberKey member, Amount stake, Map<Identity, AccountState> accounts, Law law) {
         Map<Place, Amount> wanted = new HashMap<>(granted);
         wanted.put(new Place(project, member), stake);
-        if (member.role() == Role.COORDINATOR) {
-            wanted.put(new Place(committee, member), law.amount(Parameter.COMMITTEE_STAKE));
+        if (member.role() == Role.COORDINATOR && isTraining(project)) {
+            wanted.put(new Place(committee.get(), member), law.amount(Parameter.COMMITTEE_STAKE));
         }
         Amount total = accounts.values().stream()
                 .flatMap(account -> account.locks().values().stream())
                 .filter(lock ->
-                        lock.holder().kind() == Kind.PROJECT || lock.holder().equals(committee))
+                        isTraining(lock.holder()) || isSale(lock))
                 .map(Lock::amount)
                 .reduce(Amount.ZERO, Amount::plus);
         for (Map.Entry<Identity, AccountState> account : accounts.entrySet()) {
@@ -60,7 +117,7 @@ final class StakeBudget {
         for (Map.Entry<Place, Amount> stake : wanted.entrySet()) {
             Place place = stake.getKey();
             if (place.member().identity().equals(identity) && !isLocked(place, account)) {
-                Amount reused = place.holder().equals(committee) ? Amount.ZERO : reusable.min(stake.getValue());
+                Amount reused = place.holder().kind() != Kind.PROJECT ? Amount.ZERO : reusable.min(stake.getValue());
                 reusable = reusable.minus(reused);
                 sum = sum.plus(stake.getValue().minus(reused));
             }
@@ -72,17 +129,17 @@ final class StakeBudget {
         return account.locks().values().stream()
                 .anyMatch(lock -> lock.holder().equals(place.holder())
                         && !lock.released()
-                        && (place.holder().equals(committee)
+                        && (place.holder().kind() == Kind.COMMITTEE || isSale(lock)
                                 || lock.purpose().equals(place.member().role().label())));
     }
 
     /** Withdraws the grants for a project. Stakes that are still locked continue to count. */
-    void forget(ProcessId project) {
+    synchronized void forget(ProcessId project) {
         granted.keySet().removeIf(place -> place.holder().equals(project));
     }
 
     /** The same for one participant. */
-    void forget(ProcessId project, MemberKey member) {
+    synchronized void forget(ProcessId project, MemberKey member) {
         granted.remove(new Place(project, member));
     }
 }

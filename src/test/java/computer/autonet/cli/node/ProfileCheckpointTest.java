@@ -1,5 +1,6 @@
 package computer.autonet.cli.node;
 
+import computer.autonet.protocol.court.NetworkCourt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Hash;
@@ -33,7 +34,8 @@ class ProfileCheckpointTest {
                 Optional.empty(),
                 Optional.of("me"),
                 Optional.empty(),
-                Optional.empty());
+                Optional.empty(),
+ Optional.of(NetworkCourt.id(FIRST)));
     }
 
     @Test

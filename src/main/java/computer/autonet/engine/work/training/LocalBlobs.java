@@ -1,5 +1,6 @@
 package computer.autonet.engine.work.training;
 
+import computer.autonet.port.file.ModelCache;
 import computer.autonet.base.BlobId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
@@ -57,12 +58,23 @@ public record LocalBlobs(WorkStore store) {
 
     /** A source that fetches a blob from the network once, and keeps a copy (DURABLE-02). */
     public BlobSource orElse(NetworkClient network, Executor executor) {
+        return orElse(ModelCache.NONE, network, executor);
+    }
+
+    /** The same behind a cache. It does not replace the copy, because other programs may evict its files. */
+    public BlobSource orElse(ModelCache cache, NetworkClient network, Executor executor) {
         return blob -> load(blob.id())
+                .or(() -> cache.find(blob.id(), blob.size()).map(content -> saved(blob.id(), content)))
                 .<CompletionStage<byte[]>>map(CompletableFuture::completedFuture)
                 .orElseGet(() -> network.readBlob(blob.id(), blob.size(), executor, content -> {
-                    save(blob.id(), content);
-                    return content;
+                    cache.put(blob.id(), content);
+                    return saved(blob.id(), content);
                 }));
+    }
+
+    private byte[] saved(BlobId id, byte[] content) {
+        save(id, content);
+        return content;
     }
 
     private static String key(BlobId id) {

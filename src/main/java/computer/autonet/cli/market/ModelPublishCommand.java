@@ -1,0 +1,78 @@
+package computer.autonet.cli.market;
+
+import computer.autonet.base.Hash;
+import computer.autonet.client.ModelDispersal;
+import computer.autonet.ml.inference.BaseFunctions;
+import computer.autonet.port.market.LocalFunction;
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.support.ProgressMeter;
+import computer.autonet.terminal.CliContext;
+import computer.autonet.terminal.GatewayOptions;
+import computer.autonet.terminal.OutputOptions;
+import computer.autonet.terminal.Report;
+import computer.autonet.terminal.Session;
+import computer.autonet.terminal.SignerOptions;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code autonet model publish}: stores a pretrained base on a network. */
+@Command(
+        name = "publish",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Store a pretrained language model or text encoder on the network, for anyone to read.",
+            "Run it beside the node; train and infer then upload none of its weights."
+        },
+        footer = "Example: autonet model publish HuggingFaceTB/SmolLM2-135M-Instruct --as owner")
+public final class ModelPublishCommand implements Callable<Integer> {
+    private final CliContext context;
+
+    @Mixin
+    OutputOptions output = new OutputOptions();
+
+    @Mixin
+    GatewayOptions gateway = new GatewayOptions();
+
+    @Mixin
+    SignerOptions signer = new SignerOptions();
+
+    @Parameters(paramLabel = "NAME[@REVISION]", description = "A model on Hugging Face, or its folder.")
+    String name = "";
+
+    public ModelPublishCommand(CliContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() {
+        SigningKey key = signer.key(context.keyFiles());
+        try (Session session = gateway.open(context.connector())) {
+            // Fails before a long download if the gateway does not answer.
+            var unused = session.await(session.client().network());
+            LocalFunction base = BaseFunctions.of(name, output::progress);
+            List<BlobRef> blobs = base.function().blobs().stream().distinct().toList();
+            long size = blobs.stream().mapToLong(BlobRef::size).sum();
+            try (var meter = ProgressMeter.start("stored", size, ProgressMeter.BYTES)) {
+                for (BlobRef blob : blobs) {
+                    store(session, key, session.awaitTransfer(base.blobs().read(blob)));
+                    meter.advance(blob.size());
+                }
+            }
+            // Last, so that a stored description means a complete base.
+            store(session, key, base.function().toBytes());
+            output.print(new Report().with("model", name).with("function", base.function().id().hash().toHex()).with("blobs", blobs.size()).with("bytes", size));
+        }
+        return 0;
+    }
+
+    private void store(Session session, SigningKey key, byte[] content) {
+        ModelDispersal dispersal = session.client().dispersal();
+        Hash account = key.identity().address();
+        session.awaitTransfer(dispersal.keep(key, account, content));
+        session.awaitTransfer(dispersal.spread(key, account, content, warning -> output.progress("warning: " + warning)));
+    }
+}

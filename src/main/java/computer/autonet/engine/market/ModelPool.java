@@ -1,0 +1,114 @@
+package computer.autonet.engine.market;
+
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.market.MarketClient;
+import computer.autonet.engine.challenge.ChallengeExaminer;
+import computer.autonet.port.market.MarketFunction;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.protocol.market.MarketCommand;
+import computer.autonet.protocol.market.SoldFunction;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.Stage;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+/**
+ * The models that one program has open for strangers' markets. Its provider and its jurors share each, and a model's declared size
+ * is checked before its weights are fetched (SELL-04).
+ */
+public final class ModelPool {
+    /** A built-in network declares no size. This holds its largest parameters, encoded and decoded. */
+    private static final long BUILT_IN_BYTES = 512L << 20;
+
+    private final MarketModel.Loader loader;
+    private final long heapBytes;
+    private final Map<ProcessId, Lease> open = new HashMap<>();
+
+    /** One market's models. Close it once for each time that it was opened. */
+    public final class Lease implements AutoCloseable {
+        private final ProcessId market;
+        private final long bytes;
+        private final PublishedModels models = new PublishedModels(loader);
+        private int users;
+
+        private Lease(ProcessId market, long bytes) {
+            this.market = market;
+            this.bytes = bytes;
+        }
+
+        public PublishedModels models() {
+            return models;
+        }
+
+        @Override
+        public void close() {
+            synchronized (ModelPool.this) {
+                if (--users == 0) {
+                    open.remove(market);
+                    models.close();
+                }
+            }
+        }
+    }
+
+    public ModelPool(MarketModel.Loader loader, long heapBytes) {
+        this.loader = loader;
+        this.heapBytes = heapBytes;
+    }
+
+    /**
+     * For a provider, which leaves half of the heap to training.
+     *
+     * @throws RefusedException FULL if the model fits only after another is closed, TOO_LARGE if it never does
+     */
+    public Lease open(MarketClient market) {
+        return open(market.id(), size(market), heapBytes / 2);
+    }
+
+    /** Judges answers, and closes each model afterwards. It may use more of the heap, so that sales cannot keep it from voting. */
+    public ChallengeExaminer examiner(NetworkClient client, Duration limit) {
+        return (subject, challenge) -> {
+            if (!(challenge instanceof MarketCommand.ChallengeAnswer)) {
+                return Optional.empty();
+            }
+            try (Lease lease = open(subject, size(new MarketClient(client, subject)), heapBytes / 4 * 3)) {
+                return new AnswerExaminer(client, lease.models(), limit).examine(subject, challenge);
+            }
+        };
+    }
+
+    private synchronized Lease open(ProcessId market, long bytes, long limit) {
+        long free = limit - open.values().stream().mapToLong(other -> other.bytes).sum();
+        if (bytes > limit || (bytes > free && !open.containsKey(market))) {
+            throw new RefusedException(
+                    (bytes > limit ? Code.TOO_LARGE : Code.FULL).name(),
+                    "the model needs about " + (bytes >> 20) + " MiB of memory, and " + (Math.max(0, free) >> 20)
+                            + " are free for markets",
+                    "raise AUTONET_HEAP");
+        }
+        Lease lease = open.computeIfAbsent(market, id -> new Lease(id, bytes));
+        lease.users++;
+        return lease;
+    }
+
+    private static long size(MarketClient market) {
+        Optional<SoldFunction> function = market.terms().function();
+        if (function.isPresent()) {
+            return MarketFunction.parse(market.await(
+                            market.client().getBlob(function.get().description(), MarketFunction.MAX_BYTES)))
+                    .heapBytes();
+        }
+        ProjectState.Founded project = market.project();
+        long one = ModelDefinition.of(project.terms().recipe()) instanceof ModelManifest manifest
+                ? new MarketFunction.Model(manifest).heapBytes()
+                : BUILT_IN_BYTES;
+        // A provider that follows a running project has two rounds open.
+        return project.stage() instanceof Stage.Complete ? one : 2 * one;
+    }
+}

@@ -1,0 +1,44 @@
+package computer.autonet.service.train;
+
+import computer.autonet.ml.data.DataException;
+import computer.autonet.port.environment.EnvironmentException;
+import computer.autonet.port.training.TrainingException;
+import computer.autonet.support.UserError;
+import java.util.function.Predicate;
+/** On a network a search's trials run side by side, so averaging several solvers in each would only add work. */
+final class SearchDefaults {
+    private SearchDefaults() {}
+
+    /** One solver for each trial, unless an option decides or needs another number. */
+    static TrainSettings onNetwork(TrainSettings settings) {
+        return applies(settings) ? settings.with(TrainOption.SOLVERS, 1) : settings;
+    }
+
+    private static boolean applies(TrainSettings settings) {
+        return settings.isSearch() && !settings.has(TrainOption.SOLVERS) && !settings.has(TrainOption.AGGREGATION);
+    }
+
+    /** The same, except that a search which was launched with three solvers continues, and is not paid for again. */
+    static TrainSettings forLaunch(NetworkTraining given, ProjectLauncher launcher, TrainingOffer offer) {
+        TrainSettings settings = given.settings();
+        boolean continues = applies(settings)
+                && new OwnerPayments(launcher.session(), launcher.owner().identity()).hasProjects()
+                && isLaunched(given, order -> launcher.isLaunched(order, offer));
+        return continues ? settings : onNetwork(settings);
+    }
+
+    private static boolean isLaunched(NetworkTraining given, Predicate<TrainingOrder> launched) {
+        TrainWorkflow workflow = given.workflow();
+        workflow.listener().status("looking for an earlier run");
+        var silent = new TrainWorkflow(TrainingListener.NONE, workflow.importer(), workflow.trainer(), workflow.locations());
+        try {
+            return launched.test(silent.currentOrPrevious(
+                            reading -> reading.prepare(given.data(), new JobPlanner(given.settings()), JobPlanner.Scaling.ON),
+                            workflow.differingRevisions(given.data(), given.settings(), revision -> true),
+                            launched)
+                    .order());
+        } catch (DataException | TrainingException | EnvironmentException | UserError refused) {
+            return false;
+        }
+    }
+}
