@@ -569,7 +569,7 @@ public final class GatewayEndpoint implements GatewayService {
 
     @Override
     public Source<ListProcessesResponse, NotUsed> listProcesses(ListProcessesRequest request) {
-        return transfers.bounded(ProcessQuery.of(request).answer(log, console.projects()));
+        return transfers.bounded(ProcessQuery.of(request).answer(log, console));
     }
 
     @Override

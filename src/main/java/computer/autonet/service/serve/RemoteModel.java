@@ -218,7 +218,7 @@ blobs.forEach((name, blob) -> sources.put(name, () -> session.awaitTransfer(sour
                 .addAllInputs(samples);
         List<Prediction> predictions =
                 session.await(session.gateway().infer(request.build())).getPredictionsList();
-        int classes = definition(model).schema().target() instanceof ExampleSchema.Classes target ? target.count() : 0;
+        int classes = definition(model).schema().target().probabilities();
         if (predictions.size() != samples.size()
                 || predictions.stream().anyMatch(each -> each.getProbabilitiesCount() != classes)) {
             throw CliException.ours(
