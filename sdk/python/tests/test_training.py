@@ -404,6 +404,30 @@ os._exit(0)
 
 
 class Local(InFolder):
+    def test_predictions_have_explanations_intervals_thresholds_and_tags(self):
+        frame = table().rename(columns={"x": "Size X"})
+        model = autonet.train(frame, label="y", model="trees", **QUICK).in_memory()
+        chance = model.predict_proba(frame)[-2]
+        terms = model.explain(frame, label=-2)
+        self.assertEqual([terms.columns[0], terms.columns[-1]], ["Size X", "(base)"])
+        pd.testing.assert_series_equal(1 / (1 + np.exp(-terms.sum(axis=1))), chance, check_names=False)
+        self.assertEqual(list(model.predict(frame, threshold={-2: 0.8})), list(np.where(chance >= 0.8, -2, 10)))
+        self.assertEqual(set(model.predict(frame, threshold=0)), {10})
+        self.refusal("OPTIONS_INVALID", model.predict, frame, explain=True)
+        with self.assertWarnsRegex(AutonetWarning, "far outside the training data"):
+            model.predict(frame.assign(single=30))
+
+        model = autonet.train(frame, label="Size X", model="mlp", out="number", **QUICK)
+        ranges = model.predict_interval(frame, 80)
+        self.assertEqual(list(ranges["value"]), list(model.predict(frame)))
+        self.assertGreater(frame["Size X"].between(ranges["low"], ranges["high"]).mean(), 0.6)
+        self.assertEqual(list(model.predict_interval(frame[:0])), ["value", "low", "high"])
+
+        frame["y"] = [["a", "b"] if y > 0 else ["c"] for y in frame["y"]]
+        model = autonet.train(frame, label="y", task="tags", model="trees", out="tags", **QUICK)
+        self.assertGreater((model.predict(frame).map(sorted) == frame["y"]).mean(), 0.8)
+        self.assertEqual(sorted(model.predict_proba(frame)), ["a", "b", "c"])
+
     def test_users_text_stays_text_in_the_c_locale(self):
         source = r"""
 import autonet, numpy as np, pandas as pd

@@ -109,7 +109,7 @@ class TrainedModel:
                 return [self._labels.values[index] for index in best]
             return self._labels.series().take(best).set_axis(data.index).rename(self._label)
         if self.task == "tags":
-            outputs = [row["tags"] for row in outputs]
+            outputs = [[self._labels.values[self._names.index(tag)] for tag in row["tags"]] for row in outputs]
         values = [row[0] for row in outputs] if self.task == "regression" else outputs
         if not is_frame(data):
             return values
@@ -244,7 +244,7 @@ class TrainedModel:
     def _learn_labels(self, frame: pd.DataFrame) -> None:
         """Saves the types of the training labels beside the model."""
         for name, column in frame.items():
-            if self._names and self.folder and column_key(name) == self._label:
+            if self.task == "classification" and self.folder and column_key(name) == self._label:
                 self._labels = Labels.of(column, self._names)
                 self._labels.write(self.folder, self.hash, self._names)
 

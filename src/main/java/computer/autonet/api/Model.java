@@ -55,7 +55,7 @@ public final class Model implements AutoCloseable {
      * 128 MiB are read on first use, so their folder must stay.
      */
     public static Model load(Path folder) {
-        return guard(() -> new Model(ModelFolder.read(folder), Optional.empty()));
+        return guard(() -> new Model(ModelFolder.read(folder), ModelFolder.extra(folder, ModelStatistics.FILE)));
     }
 
     /** Like {@link #load}, but also takes a Hugging Face language model: its folder, or OWNER/NAME to download it. */

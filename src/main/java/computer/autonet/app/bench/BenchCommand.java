@@ -49,6 +49,7 @@ import picocli.CommandLine.Parameters;
             "federation   secure sums on Adult beside Flower's SecAgg+; needs the data, so only if named",
             "study        a federation's MLP and trees on six tables beside pooled LightGBM;",
             "             needs a checkout and the data, so only if named",
+            "explain      SHAP values of trees beside LightGBM's; needs a checkout, so only if named",
             "python       predict and cross_val_score from Python; needs a checkout, so only if named",
             "install      pip and a first model beside LightGBM's; needs a checkout, so only if named",
             "history      restart, joining, checkpoint, train and backup after 50 and 500 simulated projects;",
@@ -99,6 +100,7 @@ public final class BenchCommand implements Callable<Integer> {
                 new InstallBenchmark(),
                 CampaignBenchmark.HISTORY,
                 CampaignBenchmark.STUDY,
+                CampaignBenchmark.EXPLAIN,
                 new Overhead(phase()),
                 new FederationBenchmark(partsOf.apply("federation")),
                 new ScaleBenchmark(partsOf.apply("scale"), chart),
@@ -117,7 +119,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "NAME",
             arity = "0..*",
             description =
-                    "What to measure; default: all but cloud, federation, history, install, python, scale, serve, settle and study.")
+                    "What to measure; default: all but cloud, explain, federation, history, install, python, scale, serve, settle and study.")
     private List<String> names = new ArrayList<>();
 
     @Option(

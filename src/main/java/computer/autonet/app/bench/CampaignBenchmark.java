@@ -21,6 +21,9 @@ record CampaignBenchmark(String name, List<String> arguments) implements Benchma
     /** The test errors of a federation's models beside pooled LightGBM. */
     static final CampaignBenchmark STUDY = new CampaignBenchmark("study", List.of());
 
+    /** The time of tree explanations beside LightGBM's. */
+    static final CampaignBenchmark EXPLAIN = new CampaignBenchmark("explain", List.of());
+
     @Override
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException, InterruptedException {
         Path home = Path.of(System.getProperty("autonet.home", ""));

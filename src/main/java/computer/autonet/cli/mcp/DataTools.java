@@ -41,7 +41,7 @@ record DataTools(AgentRoot root) {
     static final List<ToolParameter> READING = Stream.concat(
                     Stream.of(
                             text("label", "The column to predict."),
-                            choice("task", "Default: from the label.", "classification", "regression", "generation"),
+                            choice("task", "Default: from the label.", "classification", "regression", "count", "amount", "tags", "generation"),
                             list("ignore", "string", "Columns to leave out."),
                             list("categorical", "string", "Columns to read as categories."),
                             list("numeric", "string", "Columns to read as numbers."),
