@@ -620,6 +620,11 @@ class Estimators(InFolder):
         scores = cross_val_score(pipeline, penguins, penguins["species"], cv=2, n_jobs=2, error_score="raise")
         self.assertGreater(scores.min(), 0.85)
 
+    def test_a_regressor_of_amounts_predicts_no_negative_value(self):
+        X = np.random.default_rng(1).normal(size=(200, 2))
+        regressor = AutonetRegressor("mlp", task="amount", rounds=1).fit(X, np.exp(2 * X[:, 0]))
+        self.assertGreater(regressor.predict(3 * X).min(), 0)
+
     def test_grid_search_of_a_regressor_whose_label_has_few_values(self):
         X = np.random.default_rng(1).normal(size=(200, 2))
         y = (X[:, 0] > 0) * 3
