@@ -1,5 +1,6 @@
 package computer.autonet.ml.prediction;
 
+import computer.autonet.ml.data.folder.ModelFolder;
 import java.util.Arrays;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
@@ -20,7 +21,7 @@ import computer.autonet.ml.model.trees.TreesFamily;
  * @param ranges by numeric column; empty if too few training rows were known
  */
 public record ModelStatistics(List<int[]> covers, IntervalCalibration intervals, SortedMap<String, ColumnRange> ranges) {
-    public static final String FILE = "model-statistics.json";
+    public static final String FILE = ModelFolder.STATISTICS;
 
     /** Exact counts of small leaves would describe single rows. */
     private static final int ROWS_PER_COVER = 5;

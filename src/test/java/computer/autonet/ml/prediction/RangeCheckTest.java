@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import computer.autonet.ml.data.dataset.Preprocessing;
 import java.util.Random;
+import java.util.function.DoubleSupplier;
 import org.junit.jupiter.api.Test;
 class RangeCheckTest {
     private static final Preprocessing.TableInput TABLE = new Preprocessing.TableInput(List.of(new Preprocessing.NumericColumn("x", 0, 1, false)), List.of());
