@@ -97,10 +97,6 @@ public record ProcessQuery(ListProcessesRequest request, Set<Kind> kinds, Set<Ha
         return rows.take(limit());
     }
 
-    Source<ListProcessesResponse, NotUsed> answer(ProcessAccess log, ProjectIndex projects) {
-        return unlimited(log, projects).take(limit());
-    }
-
     private Source<ListProcessesResponse, NotUsed> unlimited(ProcessAccess log, ProjectIndex projects) {
         if (request.getOpenProjects()) {
             return projects.unfinished(members).filter(this::matches).map(id -> row(id, 0));
