@@ -231,7 +231,18 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
                 .validation()
                 .map(path -> sources.openValidation(path, data.files()))
                 .map(other -> splitter.validateOn(other, sources.weights(other)))
-                .orElseGet(() -> splitter.splitBy(rule(splitter, data, splitting, seed)));
+                .orElseGet(() -> splitter.splitBy(rule(splitter, data, splitting, seed), splitProbe(data)));
+    }
+
+    /** Under a split by time, groups that return are usually intended, so nothing is probed. */
+    private Optional<SplitProbe> splitProbe(DataAnalysis data) {
+        RecordLayout layout = RecordLayout.of(data.preprocessing());
+        if (layout.inputs().isEmpty() || splitting().timeColumn().isPresent() || !options().revision().isAtLeast(ReaderRevision.FOURTH)) {
+            return Optional.empty();
+        }
+        List<String> reserved = new ArrayList<>(List.of(options().label().orElse(data.preprocessing().target().column())));
+        splitting().weightColumn().ifPresent(reserved::add);
+        return data.source.table().map(table -> new SplitProbe(table, layout, reserved, splitting().groupColumn()));
     }
 
     /**

@@ -2,7 +2,6 @@ package computer.autonet.ml.data.dataset;
 
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.dataset.OverlapCheck.Part;
-import computer.autonet.ml.data.table.Cells;
 import computer.autonet.port.training.EncodedExamples;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -59,7 +58,7 @@ final class DataSplitter {
         this.validationLimit = sizes.validationLimit();
         this.encoder = new RecordEncoder(data.preprocessing());
         this.overlap = new OverlapCheck(scratch);
-        this.leaks = new LabelLeakCheck(data.preprocessing());
+        this.leaks = new LabelLeakCheck(RecordLayout.of(data.preprocessing()));
         long capacity = sizes.capacity();
         this.validation = new SpooledSets(scratch, data.schema(), index -> capacity);
         this.test = new SpooledSets(scratch, data.schema(), index -> capacity);
@@ -101,7 +100,7 @@ final class DataSplitter {
         sizes.requireEnough(count);
         var shards = new SpooledSets(scratch, data.schema(), sizes.shards(count));
         shuffle.drainTagged((packed, group) -> addTraining(packed, group, !grid.isDiscrete(), shards));
-        return finish(shards, count);
+        return finish(shards, count, Optional.empty());
     }
 
     /** The examples that {@code times} alone would hold out. It reads the data once. */
@@ -142,13 +141,16 @@ final class DataSplitter {
     }
 
     /** Validates on the examples that {@code rule} holds out. */
-    ImportedData splitBy(SplitRule rule) {
+    ImportedData splitBy(SplitRule rule, Optional<SplitProbe> probe) {
         var shuffle = new SeededShuffle(scratch, seed);
         var index = new GroupIndex(scratch, Math.max(1, classes.size()));
         long count = encoder.encode(data.path, means.numbered(data.source), (example, record) -> {
             grid.add(example.input());
             long group = rule.group(example);
             index.add(group, classOf(record));
+            if (probe.isPresent()) {
+                probe.get().add(example.row.orElseThrow(), record);
+            }
             shuffle.add(weights.pack(example, record), group);
         });
         sizes.requireEnough(count);
@@ -170,7 +172,7 @@ final class DataSplitter {
                 addTraining(packed, group, grouped, shards);
             }
         });
-        return finish(shards, training);
+        return finish(shards, training, probe);
     }
 
     /** The split of release aea9c0ea, which knew neither groups nor classes. */
@@ -216,7 +218,7 @@ final class DataSplitter {
         }
     }
 
-    private ImportedData finish(SpooledSets shards, long training) {
+    private ImportedData finish(SpooledSets shards, long training, Optional<SplitProbe> probe) {
         validation.flush();
         if (validationCount > validationLimit) {
             notes.accept(String.format(
@@ -227,21 +229,9 @@ final class DataSplitter {
                     validationCount - validationLimit));
         }
         overlap.report(notes);
-        List<String> leaking = leaks.columns().stream().map(this::spelling).toList();
-        if (!leaking.isEmpty()) {
-            notes.accept(
-                    "warning: " + (leaking.size() == 1 ? "the column " : "each of the columns ") + Cells.list(leaking)
-                            + " alone gives the label away; if that is a leak, and unknown when you predict, leave it out with --ignore;"
-                            + " if it names a group of rows, such as a patient, use --split-by");
-        }
+        List<ScoreCaveat> caveats = data.source.table().map(table -> leaks.caveats(table, probe, LeakAdvice.FLAGS)).orElse(List.of());
+        caveats.forEach(caveat -> notes.accept(caveat.warning()));
         Optional<Preprocessing> fitted = means.finish(shards, List.of(validation, test));
-        return new ImportedData(shards, training, validation.get(0), test, testCount, fitted, scoredGroups, List.of());
-    }
-
-    private String spelling(String column) {
-        return data.source
-                .table()
-                .flatMap(table -> table.find(column).map(table.columns()::get))
-                .orElse(column);
+        return new ImportedData(shards, training, validation.get(0), test, testCount, fitted, scoredGroups, caveats);
     }
 }

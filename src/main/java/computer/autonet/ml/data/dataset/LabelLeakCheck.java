@@ -1,21 +1,23 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.table.TableFile;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 /**
  * Finds columns that predict the label almost perfectly on their own, in a sample of the rows. A category or a frequent number
  * predicts its own typical label. Any other number is judged by its two neighbours, so copies of a row prove nothing.
+ * A leak may have gaps: errors among its missing cells, or among those with a default value, are forgiven up to a bound.
  */
 final class LabelLeakCheck {
     private static final int MIN_ROWS = 20;
-    private static final int MAX_ROWS = 5_000;
+    static final int MAX_ROWS = 5_000;
     private static final int MAX_SAMPLE_BYTES = 4 << 20;
     private static final double FREQUENT_SHARE = 0.1;
 
@@ -27,13 +29,16 @@ final class LabelLeakCheck {
 
     private static final double MAX_NUMBER_ERROR = 0.01;
 
-    private final Preprocessing preprocessing;
+    /** The same for the error in a column's gaps. */
+    private static final double MAX_GAP_ERROR = 0.25;
+
+    private final RecordLayout layout;
     private final int classes;
     private final List<ByteBuffer> sample = new ArrayList<>();
 
-    LabelLeakCheck(Preprocessing preprocessing) {
-        this.preprocessing = preprocessing;
-        this.classes = preprocessing.labels().size();
+    LabelLeakCheck(RecordLayout layout) {
+        this.layout = layout;
+        this.classes = layout.classes();
     }
 
     /** Records must arrive in random order. */
@@ -43,36 +48,69 @@ final class LabelLeakCheck {
         }
     }
 
+    /** The leaking columns, and then what {@code probe} finds without their help. */
+    List<ScoreCaveat> caveats(TableFile table, Optional<SplitProbe> probe, LeakAdvice advice) {
+        List<String> leaking = columns();
+        List<ScoreCaveat> caveats = new ArrayList<>();
+        if (!leaking.isEmpty()) {
+            caveats.add(advice.label(leaking.stream()
+                    .map(key -> table.find(key).map(table.columns()::get).orElse(key))
+                    .toList()));
+        }
+        probe.ifPresent(sampled -> caveats.addAll(sampled.finish(leaking, advice)));
+        return caveats;
+    }
+
     /** The keys of the leaking columns. A table's only input column is expected to predict its label. */
-    List<String> columns() {
-        Preprocessing.InputEncoding input = preprocessing.input();
-        if (input.tablePart().isEmpty() || input.columns().size() < 2 || sample.size() < MIN_ROWS) {
+    private List<String> columns() {
+        if (layout.inputs().isEmpty() || layout.columns() < 2 || sample.size() < MIN_ROWS) {
             return List.of();
         }
-        List<Float> labels = sample.stream().map(record -> record.getFloat(0)).toList();
+        List<Float> labels = sample.stream().map(layout::label).toList();
         float constant = typical(labels);
         double baseline = error(labels, constant, constant);
         if (classes > 0 && baseline < MIN_MINORITY) {
             return List.of();
         }
-        double tolerated = baseline * (classes > 0 ? MAX_CLASS_ERROR : MAX_NUMBER_ERROR);
-        Preprocessing.TableInput table = input.tablePart().orElseThrow();
-        List<String> sources = table.sources();
-        int numeric = table.schema().numeric();
-        return IntStream.range(0, sources.size())
-                .filter(feature -> featureError(feature, feature < numeric, constant) < tolerated)
-                .mapToObj(sources::get)
+        return layout.inputs().stream()
+                .filter(input -> leaks(input, constant, baseline))
+                .map(RecordInput::column)
                 .distinct()
                 .toList();
     }
 
-    private double featureError(int feature, boolean numeric, float constant) {
-        int offset = Float.BYTES * (1 + feature);
+    private boolean leaks(RecordInput input, float constant, double baseline) {
         SortedMap<Float, List<Float>> byValue = new TreeMap<>();
         for (ByteBuffer record : sample) {
-            float value = numeric ? record.getFloat(offset) : record.getInt(offset);
-            byValue.computeIfAbsent(value, first -> new ArrayList<>()).add(record.getFloat(0));
+            byValue.computeIfAbsent(input.read(record), first -> new ArrayList<>()).add(layout.label(record));
         }
+        boolean numeric = input.kind() != RecordInput.Kind.CATEGORY;
+        double tolerated = baseline * (classes > 0 ? MAX_CLASS_ERROR : MAX_NUMBER_ERROR);
+        double error = featureError(byValue, numeric, constant);
+        if (error < tolerated) {
+            return true;
+        }
+        if (error > 2 * MAX_GAP_ERROR * baseline || (classes > 0 && baseline < MIN_ROWS)) {
+            return false;
+        }
+        List<Float> gaps = byValue.remove(byValue.containsKey(input.missing()) ? input.missing() : defaultValue(byValue));
+        if (gaps == null) {
+            return false;
+        }
+        float usual = typical(gaps);
+        return error(gaps, usual, usual) < MAX_GAP_ERROR * baseline && featureError(byValue, numeric, constant) < tolerated;
+    }
+
+    /** The value of most rows, such as a refund of 0; NaN if there is none. */
+    private float defaultValue(Map<Float, List<Float>> byValue) {
+        return byValue.entrySet().stream()
+                .filter(value -> 2 * value.getValue().size() > sample.size())
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(Float.NaN);
+    }
+
+    private double featureError(SortedMap<Float, List<Float>> byValue, boolean numeric, float constant) {
         List<List<Float>> groups = List.copyOf(byValue.values());
         List<Float> typical = groups.stream().map(this::typical).toList();
         boolean codes = !numeric || groups.size() <= classes;

@@ -30,6 +30,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -195,11 +196,13 @@ public record MemberTable(
         Optional<Persons.Reader> personReader = person.map(column -> new Persons.Reader(table, column, progress));
         var label = new ParsedColumn(target.column());
         var rows = new RowCounts();
+        var used = new BitSet();
         table.forEach(row -> {
             double value = labels.applyAsDouble(row);
             if (Double.isNaN(value)) {
                 rows.leaveOut(row, labelIndex);
             } else {
+                used.set((int) rows.total());
                 rows.use();
                 personReader.ifPresent(reader -> reader.add(row));
                 label.add(CellKind.NUMBER, value);
@@ -220,6 +223,12 @@ public record MemberTable(
                         parsers.get(i).looksLikeIdentifiers(count) || numbersRows(profile, inputs.get(i), conventions))
                 .mapToObj(i -> parsed.get(i).key())
                 .toList();
+        new MemberLeaks(
+                        parsed.stream().filter(column -> !identifiers.contains(column.key())).toList(),
+                        label,
+                        target instanceof ClassTarget classes ? classes.labels().size() : 0)
+                .check(table, used, person)
+                .forEach(caveat -> progress.accept(caveat.warning()));
         return new MemberTable(
                 parsed,
                 label,
