@@ -92,7 +92,7 @@ public final class TrainOptions {
         return with(TrainOption.TEXT, value);
     }
 
-    /** {@code classification}, {@code regression} or {@code generation}. */
+    /** {@code classification}, {@code regression}, {@code count}, {@code amount}, {@code tags} or {@code generation}. */
     public TrainOptions task(String name) {
         return with(TrainOption.TASK, choose(TrainOption.TASK, name, EnumSet.allOf(LearningTask.class)));
     }
@@ -338,6 +338,21 @@ public final class TrainOptions {
     /** Uploads the data unencrypted, so that anyone on the network can read it. */
     public TrainOptions publishData(boolean value) {
         return with(TrainOption.PUBLISH_DATA, value);
+    }
+
+    /** Buys only a frozen encoder's features from the network, and trains on this machine. Providers get no labels. */
+    public TrainOptions buyFeatures(boolean value) {
+        return with(TrainOption.BUY_FEATURES, value);
+    }
+
+    /** The share of the bought features to recompute, from 0 to 1. */
+    public TrainOptions check(double fraction) {
+        return with(TrainOption.CHECK, fraction);
+    }
+
+    /** The highest price for one row's features, in ATN. */
+    public TrainOptions maxPrice(String atn) {
+        return with(TrainOption.MAX_PRICE, atn);
     }
 
     /** Encrypts the data to these addresses, keystore names or files of addresses, and admits only them. */

@@ -113,6 +113,9 @@ final class FlagBinding {
         set("--phase-seconds", network.phaseSeconds, TrainOptions::phaseSeconds);
         set("--worker-speed", network.workerSpeed, TrainOptions::workerSpeed);
         set("--wait-for-workers", network.waitsForWorkers, TrainOptions::waitForWorkers);
+        set("--buy-features", network.buysFeatures, TrainOptions::buyFeatures);
+        set("--check", network.check, TrainOptions::check);
+        set("--max-price", network.maxPrice, TrainOptions::maxPrice);
         set("--resume", network.resume, TrainOptions::resume);
         set("--federation", command.federation.study, TrainOptions::federation);
         set("--max-epsilon", command.federation.maxEpsilon, TrainOptions::maxEpsilon);

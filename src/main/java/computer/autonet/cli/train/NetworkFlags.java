@@ -62,6 +62,22 @@ final class NetworkFlags {
             description = "Create the project even if the network has too few workers for it now.")
     boolean waitsForWorkers;
 
+    @Option(
+            names = "--buy-features",
+            description = "Buy only a frozen encoder's features, and train here. Providers get no labels.")
+    boolean buysFeatures;
+
+    @Option(
+            names = "--check",
+            paramLabel = "FRACTION",
+            description = "With --buy-features: the share to recompute here. Default: 0.05.")
+    @Nullable
+    Double check;
+
+    @Option(names = "--max-price", paramLabel = "ATN", description = "With --buy-features: the highest price of a row.")
+    @Nullable
+    String maxPrice;
+
     @Option(names = "--detach", description = "Exit once the project is funded; the network continues without you.")
     boolean detach;
 

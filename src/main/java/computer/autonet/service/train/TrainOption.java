@@ -91,6 +91,9 @@ public record TrainOption<T>(
     public static final TrainOption<Long> PHASE_SECONDS = term("--phase-seconds", null);
     public static final TrainOption<Double> WORKER_SPEED = term("--worker-speed", null);
     public static final TrainOption<Boolean> WAIT_FOR_WORKERS = other("--wait-for-workers", false);
+    public static final TrainOption<Boolean> BUY_FEATURES = other("--buy-features", false);
+    public static final TrainOption<Double> CHECK = other("--check", null);
+    public static final TrainOption<String> MAX_PRICE = other("--max-price", null);
     public static final TrainOption<String> RESUME = other("--resume", null);
     public static final TrainOption<Path> FEDERATION = other("--federation", null);
     public static final TrainOption<Boolean> DRY_RUN = other("--dry-run", false);

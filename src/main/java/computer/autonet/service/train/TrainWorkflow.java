@@ -248,6 +248,10 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
                         workflow -> workflow.prepare(path, planner, JobPlanner.Scaling.ON),
                         differingRevisions(path, planner.settings(), revision -> LegacyRuns.hasRun(locations.dataDir(), revision)),
                         this::hasJournal));
+        return embedded(prepared, planner);
+    }
+
+    Report embedded(Prepared prepared, JobPlanner planner) throws IOException, InterruptedException {
         Path folder = locations.runFolder(prepared.order().fingerprint());
         listener.info("network    embedded, paid in test tokens; journal in " + folder);
         listener.status("starting the embedded network");

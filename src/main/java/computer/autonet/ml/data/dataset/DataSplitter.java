@@ -68,7 +68,7 @@ final class DataSplitter {
     void addTest(Path path, ExampleSource source, WeightedRecords testWeights, Optional<GroupSplit> groups) {
         testCount = encoder.encode(path, means.numbered(source), (example, record) -> {
             test.append(record, testWeights.weightOf(example));
-            overlap.add(Part.TEST, record, example.name);
+            overlap.add(Part.TEST, encoder.withoutTags(record), example.name);
             if (groups.isPresent() && scoredGroups.size() < MAX_GROUPED_ROWS) {
                 scoredGroups.add(groups.get().group(example));
             }
@@ -89,7 +89,7 @@ final class DataSplitter {
         var sample = new SeededShuffle(scratch, seed);
         encoder.encode(other.path, means.numbered(other.source), (example, record) -> {
             sample.add(otherWeights.pack(example, record));
-            overlap.add(Part.VALIDATION, record, example.name);
+            overlap.add(Part.VALIDATION, encoder.withoutTags(record), example.name);
         });
         sample.drain(packed -> addValidation(otherWeights.record(packed), otherWeights.weight(packed)));
         var shuffle = new SeededShuffle(scratch, seed);
@@ -163,7 +163,7 @@ final class DataSplitter {
             if (holdout.take(group, classOf(packed))) {
                 byte[] record = weights.record(packed);
                 addValidation(record, weights.weight(packed));
-                overlap.add(Part.HELD_OUT, record, "");
+                overlap.add(Part.HELD_OUT, encoder.withoutTags(record), "");
                 leaks.add(record);
                 if (rule.holdsOutGroups() && !hasTest() && validationCount <= validationLimit) {
                     scoredGroups.add(group);
@@ -197,7 +197,7 @@ final class DataSplitter {
         float weight = weights.weight(packed);
         trainingCount++;
         shards.append(means.add(record, grouped ? group : trainingCount, weight), weight);
-        overlap.add(Part.TRAINING, record, "");
+        overlap.add(Part.TRAINING, encoder.withoutTags(record), "");
         leaks.add(record);
     }
 

@@ -210,6 +210,7 @@ public record MemberTable(
             }
         });
         labelNotes.report(progress);
+        new LabelAdvice(TrainingColumn.place(table, labelIndex), progress).aboutStudy(target, label);
         if (rows.used() == 0 && !table.isRowByRow()) {
             throw DataException.malformed(
                     table.name() + " has no value in the column " + Cells.quote(target.column()), "label its rows");

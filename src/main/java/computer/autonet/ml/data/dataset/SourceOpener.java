@@ -289,7 +289,7 @@ final class SourceOpener {
     private TableFile openTable(DataPath data) {
         refuseLanguageOptions();
         refuseIf(options.imageSize().isPresent(), data.name() + " is a table", "leave out --image-size");
-        return TableFile.open(options.file(data.file(), data.name(), progress), options.columns());
+        return TableFile.open(options.file(data.file(), data.name(), progress).withListColumn(TagColumn.namedIn(options)), options.columns());
     }
 
     DataAnalysis inferUnlabelled(Path path) {
@@ -357,7 +357,7 @@ final class SourceOpener {
                 !options.columns().isEmpty()
                         || options.decimal().isPresent()
                         || options.dateOrder().isPresent()
-                        || options.task().equals(Optional.of(LearningTask.REGRESSION)),
+                        || options.task().filter(task -> task.isRegression() || task == LearningTask.TAGS).isPresent(),
                 ScratchFolder.nameOf(path) + " holds images, which have classes and no columns",
                 "leave out --label, --text, --ignore, --categorical, --numeric, --date-order, --decimal and --task");
         Preprocessing.TargetEncoding target = labelled
