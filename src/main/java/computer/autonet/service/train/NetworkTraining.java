@@ -31,6 +31,13 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
                 challenges(session),
                 settings.has(TrainOption.CONFIDENTIAL));
         var launcher = new ProjectLauncher(session, owner, listener);
+        return new NetworkTraining(workflow, data, SearchDefaults.forLaunch(this, launcher, offer), members).run(launcher, offer);
+    }
+
+    private Report run(ProjectLauncher launcher, TrainingOffer offer) throws IOException, InterruptedException {
+        TrainingListener listener = workflow.listener();
+        Session session = launcher.session();
+        SigningKey owner = launcher.owner();
         TrainWorkflow.Prepared plain = workflow.earlierRun(
                         data,
                         new JobPlanner(settings),
@@ -128,7 +135,7 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
     Report estimate(Optional<Session> session) {
         Law law = session.map(open -> open.await(open.client().law())).orElseGet(EmbeddedNetwork::defaultLaw);
         TrainingOrder order =
-                workflow.prepare(data, new JobPlanner(settings), scaling(law)).order();
+                workflow.prepare(data, new JobPlanner(SearchDefaults.onNetwork(settings)), scaling(law)).order();
         workflow.listener().status("timing this machine");
         MachineSpeed speed = MachineSpeed.measure(order.first(), workflow.trainer());
         Amount budget = settings.has(TrainOption.BUDGET)

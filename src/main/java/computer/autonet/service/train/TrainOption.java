@@ -9,6 +9,7 @@ import computer.autonet.ml.selection.ClassWeighting;
 import computer.autonet.port.environment.Environment;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.learning.Aggregation;
+import computer.autonet.support.Cores;
 import computer.autonet.terminal.Session;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +32,7 @@ public record TrainOption<T>(
     public static final TrainOption<Path> PROBE = other("--probe", null);
     public static final TrainOption<Path> DATA_DIR = other("--data-dir", null);
     public static final TrainOption<Integer> THREADS =
-            other("--threads", Math.min(8, Runtime.getRuntime().availableProcessors()));
+            other("--threads", Cores.DEFAULT_THREADS);
     public static final TrainOption<TrainingEngine> ENGINE = other("--engine", TrainingEngine.CPU);
     public static final TrainOption<Integer> DEVICE = other("--device", null);
     public static final TrainOption<String> LABEL = other("--label", null);
