@@ -1,5 +1,6 @@
 package computer.autonet.compat;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -107,6 +108,13 @@ class ModelFoldersCompatTest {
         assertThat(Autonet.verify(Path.of("src/test/resources/provenance/training-v1.zip"), LocalModels.PENGUINS)
                         .problem())
                 .isEmpty();
+    }
+
+    /** Later versions score and word these differently: two classes with weights and groups, and a regression by trees. */
+    @ParameterizedTest
+    @ValueSource(strings = {"weighted", "regression"})
+    void prov04StoredFoldersKeepTheirUnweightedScoresAndWarnings(String name) {
+        assertThat(Autonet.verify(Path.of("src/test/resources/provenance/training-v1-" + name + ".zip"), LocalModels.PENGUINS).problem()).isEmpty();
     }
 
     /** The card has a linear probe's accuracy, so the probe's arithmetic must stay too. The conv-jepa has width 8, which keeps it small. */

@@ -252,7 +252,7 @@ class OwnerConsoleTest {
             try (var archive = new ZipFile(zip.toFile());
                     Stream<Path> written = Files.list(modelOf(project))) {
                 List<String> names = written.map(file -> file.getFileName().toString())
-                        .filter(name -> !name.equals("report.html"))
+                        .filter(name -> !name.equals("report.html") && !name.equals(ModelFolder.STATISTICS))
                         .toList();
                 assertThat(archive.stream().map(ZipEntry::getName)).containsExactlyInAnyOrderElementsOf(names);
                 for (String name : names) {

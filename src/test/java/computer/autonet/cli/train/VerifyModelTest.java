@@ -1,5 +1,7 @@
 package computer.autonet.cli.train;
 
+import java.util.Locale;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -41,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import java.util.zip.ZipInputStream;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code verify MODEL} on an honest folder, on forged ones, and on hostile records. */
@@ -69,6 +72,16 @@ class VerifyModelTest {
         model = ForgedFolder.copy(trained.resolve("model"), folder.resolve("model"));
     }
 
+    /** Replaces the model by one of release 0.4. */
+    private void useFirstVersion() throws IOException {
+        model = new ForgedFolder(Files.createDirectory(folder.resolve("first")));
+        try (var zip = new ZipInputStream(Files.newInputStream(Path.of("src/test/resources/provenance/training-v1.zip")))) {
+            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                Files.copy(zip, model.path().resolve(entry.getName()));
+            }
+        }
+    }
+
     private String refused(Object... flags) {
         return SingleNode.refused(TrainRuns.words("verify", model.path(), List.of(flags)));
     }
@@ -81,7 +94,7 @@ class VerifyModelTest {
         assertThat(URI.create(statement.get("predicateType").asText()).isAbsolute())
                 .isTrue();
         assertThat(statement.get("subject").findValuesAsText("name"))
-                .containsExactly("README.md", "config.json", "model.onnx", "model.safetensors", "report.html");
+                .containsExactly("README.md", "config.json", "model-columns.onnx", "model-statistics.json", "model.onnx", "model.safetensors", "report.html");
         for (JsonNode file : statement.get("subject")) {
             assertThat(model.path().resolve(file.get("name").asText()))
                     .hasDigest("SHA-256", file.at("/digest/sha256").asText());
@@ -114,11 +127,11 @@ class VerifyModelTest {
         model.set("/recipe/someExtension", true);
 
         assertThat(Printed.by("verify", model.path().toString()))
-                .contains("it is unsigned", "add --data", "does not name: notes")
+                .contains("it is unsigned", "add --data", "does not name: notes", "not recomputed README.md, config.json")
                 .doesNotContain("\u001b", "reproduced");
         assertThat(Printed.by("verify", model.path().toString(), "--data", DATA.toString()))
                 .startsWith("expected ")
-                .contains("round 2", "reproduced true", "not shown  who trained it");
+                .contains("round 2", "reproduced true", "not shown  who trained it").doesNotContain("not recomputed");
     }
 
     @Test
@@ -141,6 +154,7 @@ class VerifyModelTest {
 
     @Test
     void prov04AFalseDigestOfTheDataHidesNoFalseDescription() throws IOException {
+        useFirstVersion();
         model.set("/data/inputs/0/digest/sha256", "0".repeat(64));
         model.set("/card/data/0", "9,000 rows");
         model.replace("README.md", "344 rows", "9,000 rows");
@@ -162,6 +176,77 @@ class VerifyModelTest {
         model.set("/card" + field, value);
 
         assertThat(refused()).contains("RECORD_MALFORMED");
+    }
+
+    @Test
+    void prov04OtherWordingIsNamedAndFailsOnlyTheFirstVersion() throws IOException {
+        model.replace("README.md", "by always predicting", "for the constant");
+        model.replace("report.html", "Learning curve", "Loss by round");
+        model.set("/figures/later", 1);
+        assertThat(Printed.by("verify", model.path().toString(), "--data", DATA.toString()))
+                .contains("reproduced true", "not recomputed README.md, report.html", "does not compute: 'later'");
+
+        useFirstVersion();
+        model.replace("README.md", "by always predicting", "for the constant");
+        assertThat(model.exposedBy(DATA)).startsWith("README.md differs");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void prov02AModelSurvivesALicenceInTotosNumbersAndAWindowsCheckout(boolean first) throws IOException {
+        if (first) {
+            useFirstVersion();
+        }
+        change("README.md", card -> "---\nlicense: mit\n" + (first ? "---\n" + card : card.substring(4)));
+        change(ModelStatement.FILE, json -> json.replaceAll("(?m)(\" : \\d+)(,?)$", "$1.0$2"));
+        for (String name : List.of("README.md", "config.json", "report.html", ModelStatement.FILE)) {
+            change(name, text -> text.replace("\n", "\r\n"));
+        }
+        assertThat(model.get("/recipe/rounds").isDouble()).isTrue();
+        assertThat(ModelFolder.report(model.path())).isPresent();
+        assertThat(Printed.by("verify", model.path().toString(), "--data", DATA.toString()))
+                .contains("reproduced true", "metadata at the top").doesNotContain("not recomputed");
+
+        change("README.md", card -> card.replace("license: mit", "license: mit\n--- \nAccuracy 100%"));
+        assertThat(model.checkFiles().problem()).hasValue("README.md differs from its digest in the record");
+        model.set("/recipe/steps", 4.5);
+        change("README.md", card -> card.replace("\n--- \nAccuracy 100%", ""));
+        assertThat(refused()).contains("RECORD_MALFORMED", "steps");
+    }
+
+    @Test
+    void prov04AFalseDigestOfTheCardsBodyHidesNoFalseScore() throws IOException {
+        change("README.md", card -> card.substring(card.indexOf("# Model")).replaceFirst("accuracy [0-9.]+", "accuracy 99.9"));
+        String digest = Hash.digest(Files.readString(model.path().resolve("README.md"))).toHex();
+        model.edit(statement -> statement.withObjectProperty("predicate").put("cardBody", digest));
+
+        assertThat(model.exposedBy(DATA)).startsWith("README.md differs in a figure");
+    }
+
+    @Test
+    void prov03AWeightedModelOfTypedRowsIsReproducedFromTheirCsvFile() throws IOException {
+        var typed = new StringBuilder();
+        var text = new StringBuilder("age,renewed,customers\n");
+        for (int row = 0; row < 400; row++) {
+            Object[] cells = {row / 2, row % 2 == 0 ? "yes" : "no", (row % 2 == 0) == (row < 200) ? 19 : 1};
+            typed.append(String.format(Locale.ROOT, "{\"age\": %d.5, \"renewed\": \"%s\", \"customers\": %d}\n", cells));
+            text.append(String.format(Locale.ROOT, "%d.5,%s,%d\n", cells));
+        }
+        var runs = new TrainRuns(folder);
+        JsonNode result = runs.train("typed", Files.writeString(folder.resolve("rows.jsonl"), typed),
+                "--label=renewed", "--weight=customers", "--model=trees", "--rounds=1", "--solvers=1");
+
+        assertThat(result.at("/metrics/weightedAccuracy").asDouble()).isGreaterThan(0.85);
+        assertThat(result.at("/metrics/accuracy").asDouble()).isBetween(0.35, 0.65);
+        assertThat(result.at("/evaluation/warnings")).isEmpty();
+        assertThat(folder.resolve("typed/README.md")).content().contains("examples, weighted;", ", precision ");
+        assertThat(folder.resolve("typed/report.html")).content().contains("false alarms");
+        assertThat(runs.assertReproduced("typed", Files.writeString(folder.resolve("rows.csv"), text))).contains("decimal marks").doesNotContain("wording");
+    }
+
+    private void change(String name, UnaryOperator<String> editor) throws IOException {
+        Path file = model.path().resolve(name);
+        Files.writeString(file, editor.apply(Files.readString(file)));
     }
 
     private void resave(String name, Charset charset, UnaryOperator<String> editor) throws IOException {
@@ -210,7 +295,7 @@ class VerifyModelTest {
         Files.delete(model.path().resolve("config.json"));
         assertThat(model.checkFiles().problem()).hasValue("config.json is missing");
         Path card = model.path().resolve("README.md");
-        Files.writeString(card, Files.readString(card).replace("\n", "\r\n"));
+        Files.writeString(card, Files.readString(card).replace("\n", "\r"));
         assertThat(model.checkFiles().problem().orElseThrow()).contains("README.md differs", "line ends");
         ForgedFolder.copy(trained.resolve("model"), model.path().resolve(".autonet-pending"));
         assertThat(model.checkFiles().problem().orElseThrow()).contains("two versions");
@@ -278,6 +363,8 @@ class VerifyModelTest {
         model.write("adapter_model.safetensors", new byte[1]);
         assertThat(model.exposedBy(DATA)).startsWith("adapter_model.safetensors is not a file");
 
+        model.write("model-columns.onnx", new byte[1]);
+        assertThat(model.exposedBy(DATA)).startsWith("model-columns.onnx differs");
         byte[] graph = Files.readAllBytes(model.path().resolve("model.onnx"));
         graph[graph.length / 2] ^= 1;
         model.write("model.onnx", graph);
@@ -288,7 +375,8 @@ class VerifyModelTest {
     @CsvSource({
         "README.md, accuracy [0-9.]+, accuracy 99.9",
         "README.md, round 1: [0-9.]+, round 1: 99.9",
-        "README.md, \\z, Approved.",
+        "README.md, 344 rows, 9000 rows",
+        "model-statistics.json, [0-9], 7",
         "report.html, <b>[0-9.]+, <b>99.9",
         "config.json, Gentoo, King"
     })
@@ -304,11 +392,16 @@ class VerifyModelTest {
         "/rounds/1/lossMicros, 1, validation loss of round 2",
         "/rounds/1/learningRateMicros, 1, update 1 of round 2",
         "/rounds/0/updates/1/seed, 5, update 2 of round 1",
+        "/figures/~1metrics~1logLoss, 0.001, the figure /metrics/logLoss is",
+        "/figures/~1evaluation~1interval~1low, NaN, the figure /evaluation/interval/low is",
         "/card/result, accuracy 99.9%, result should say",
         "/card/evaluation/1, baseline 1.0%, evaluation should say",
         "/card/data/0, 9000 rows, data should say"
     })
     void prov03AFalseClaimOfTheRecordIsFound(String field, String value, String problem) throws IOException {
+ if (field.startsWith("/card")) {
+ useFirstVersion();
+ }
         model.set(field, value);
 
         assertThat(model.exposedBy(DATA)).contains(problem);
@@ -369,7 +462,7 @@ class VerifyModelTest {
     private static Stream<String> pointers(JsonNode json, String pointer) {
         Stream<String> inner = json.isArray()
                 ? json.valueStream().limit(1).flatMap(first -> pointers(first, pointer + "/0"))
-                : json.propertyStream().flatMap(field -> pointers(field.getValue(), pointer + "/" + field.getKey()));
+                : json.propertyStream().flatMap(field -> pointers(field.getValue(), pointer + "/" + field.getKey().replace("/", "~1")));
         return Stream.concat(Stream.of(pointer), inner);
     }
 
@@ -397,7 +490,7 @@ class VerifyModelTest {
                 .as("fields on which this model does not depend")
                 .allMatch(
                         pointer -> pointer.matches(
-                                "/data/inputs/0/digest.*|/withdrawnRounds|/data/treesAllowed|.*/(momentum|averaged|eightBit|samples|hiddenTasks|challengeMillis)"));
+                                "/data/inputs/0/digest.*|/figures|/withdrawnRounds|/data/treesAllowed|.*/(momentum|averaged|eightBit|samples|hiddenTasks|challengeMillis)"));
     }
 
     @Test

@@ -66,7 +66,7 @@ class VerifyRunsTest {
             })
     void aTable(String flags) throws IOException {
         runs.train("model", DATA, List.of(flags.split(" ", -1)));
-        runs.assertReproduced("model", DATA);
+        assertThat(runs.assertReproduced("model", DATA)).doesNotContain("wording");
     }
 
     @ParameterizedTest
@@ -117,7 +117,7 @@ class VerifyRunsTest {
     private void assertReproducedWithAndWithoutBase(Path data, Path base, Object... flags) throws IOException {
         runs.train("model", data, "--model", base, SHORT, List.of(flags));
         Path renamed = Files.move(base, base.resolveSibling("renamed-" + base.getFileName()));
-        assertThat(runs.assertReproduced("model", data, "--base", renamed)).doesNotContain("--base", "description");
+        assertThat(runs.assertReproduced("model", data, "--base", renamed)).doesNotContain("--base", "wording");
         assertFalseDescriptionsAreFound(data, renamed);
         Folders.delete(renamed);
         assertThat(runs.assertReproduced("model", data)).contains("--base");
@@ -125,12 +125,9 @@ class VerifyRunsTest {
 
     private void assertFalseDescriptionsAreFound(Path data, Path base) throws IOException {
         var forged = ForgedFolder.copy(folder.resolve("model"), folder.resolve("forged"));
-        String first = forged.get("/card/data/0").asText();
-        forged.set("/card/data/0", first + ", all licensed");
-        forged.replace("README.md", Pattern.quote(first), "$0, all licensed");
-        assertThat(problem(forged.path(), data, base)).contains("description of the data should say");
-        forged.set("/card/data/0", "9" + first);
-        assertThat(forged.exposedBy(data)).contains("description of the data should say");
+        forged.replace("README.md", "split +", "$09");
+        assertThat(problem(forged.path(), data, base)).startsWith("README.md differs in a figure");
+        assertThat(forged.exposedBy(data)).startsWith("README.md differs in a figure");
     }
 
     private static String problem(Path model, Path data, Path base) {
@@ -218,14 +215,14 @@ class VerifyRunsTest {
         assertThat(runs.assertReproduced("model", images, "--probe", images)).doesNotContain("--probe");
 
         var model = new ForgedFolder(folder.resolve("model"));
-        model.set("/card/result", model.get("/card/result").asText().replaceFirst("probe [0-9.]+", "probe 99.9"));
+        model.set("/figures/~1metrics~1accuracy", 0.999);
         assertThat(Autonet.verify(
                                 model.path(),
                                 VerifyOptions.defaults().data(images).probe(images),
                                 event -> {})
                         .problem()
                         .orElseThrow())
-                .contains("result should say");
+                .contains("the figure /metrics/accuracy");
     }
 
     private Path corpus() throws IOException {
@@ -263,6 +260,7 @@ class VerifyRunsTest {
         withHub(0, List.of(runs.command("model", corpus(), "--model=acme/tiny", SHORT)));
         List<Object> verify = List.of("verify", folder.resolve("model"), "--data", corpus());
 
+        assertThat(folder.resolve("model/README.md")).content().contains("library_name: peft", "base_model: \"acme/tiny\"");
         assertThat(withHub(0, verify)).contains("pkg:huggingface/acme/tiny").doesNotContain("commit", "--base");
         TinyLlama.write(snapshot("acme/tiny", "b2"));
         assertThat(withHub(0, verify)).contains("commit a1");

@@ -49,9 +49,10 @@ class FirstProtocolTest {
                 .get(0)
                 .save(out);
 
+        String card = Files.readString(out.resolve("README.md"));
         String all = sums.totals().stream().map(Arrays::toString).toList()
                 + Files.readString(out.resolve("config.json"))
-                + Files.readString(out.resolve("README.md"));
+                + card.substring(card.indexOf("# Model card"), card.indexOf("## ONNX"));
         assertThat(Hash.digest(all).toHex().substring(0, 16)).isEqualTo(expected);
     }
 

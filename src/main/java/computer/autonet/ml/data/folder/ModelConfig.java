@@ -29,7 +29,7 @@ record ModelConfig(ModelManifest manifest, BlobId model, Preprocessing preproces
                         .put("model", model.hash().toHex())
                         .put("family", manifest.family())
                         .put("task", preprocessing.task().toString())
-                        .putPOJO("labels", preprocessing.labels())
+                        .putPOJO("labels", preprocessing.outputNames())
                         .putPOJO("schema", manifest.schema())
                         .putPOJO("preprocessing", preprocessing.toJson())
                         .putPOJO("settings", manifest.settings())

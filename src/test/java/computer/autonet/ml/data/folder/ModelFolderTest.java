@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.folder;
 
+import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -64,6 +65,7 @@ class ModelFolderTest {
                         "README.md",
                         "config.json",
                         "model.onnx",
+ ColumnsOnnx.FILE,
                         "model.safetensors",
                         "notes.txt",
                         ModelStatement.FILE);
@@ -78,7 +80,7 @@ class ModelFolderTest {
         SavedModel old = train("body_mass_g");
         SavedModel model = train("species");
         ModelFolder.write(temp, old, LocalModels.CARD);
-        String[] names = {"README.md", "config.json", "model.onnx", "model.safetensors", ModelStatement.FILE};
+        String[] names = {"README.md", "config.json", ColumnsOnnx.FILE, "model.onnx", "model.safetensors", ModelStatement.FILE};
         for (String name : names) {
             // A folder in the file's place makes its rename fail.
             Files.delete(temp.resolve(name));
@@ -95,6 +97,29 @@ class ModelFolderTest {
             assertThat(ModelFolder.read(temp).id()).isEqualTo(old.id());
             assertThat(temp.toFile().list()).containsExactlyInAnyOrder(names);
         }
+    }
+
+    @Test
+    void aTableModelNamesItsTaskAndItsRawColumns() {
+        ModelFolder.write(temp, train("body_mass_g"), LocalModels.CARD);
+
+        assertThat(temp.resolve("README.md")).content()
+                .startsWith("---\nlibrary_name: autonet\npipeline_tag: tabular-regression\n").contains("bill_depth_mm: double", "island: string");
+        assertThat(temp.resolve(ColumnsOnnx.FILE)).content(StandardCharsets.ISO_8859_1).contains("bill_depth_mm", "Torgersen");
+    }
+
+    @Test
+    void prov02ATextModelNamesTheColumnThatOnnxCannotTakeAndSurvivesAWindowsCheckout() throws IOException {
+        Path data = Files.writeString(temp.resolve("rows.csv"), "text,stars,y\n" + "good,5,a\nbad,1,b\n".repeat(10));
+        Path folder = temp.resolve("model");
+        SavedModel model = LocalModels.textAndColumns(data, LocalModels.tinyEncoder(temp.resolve("encoder")));
+        ModelFolder.write(folder, model, LocalModels.CARD.with(Optional.of("acme/tiny"), Map.of()));
+        Path tokenizer = folder.resolve("tokenizer.json");
+        Files.writeString(tokenizer, Files.readString(tokenizer).replace("\n", "\r\n"));
+
+        assertThat(folder.resolve(ColumnsOnnx.FILE)).doesNotExist();
+        assertThat(folder.resolve("README.md")).content().contains("text-classification\nbase_model: \"acme/tiny\"\n", "cannot take the text in 'text'");
+        assertThat(RecordedFolder.open(folder).model().id()).isEqualTo(model.id());
     }
 
     @Test
