@@ -121,7 +121,8 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
                     "this project trains a built-in grey-image network",
                     "use project watch and model get");
         }
-        BlobSource blobs = blob -> cipher.download(session.client(), blob.id(), blob.size());
+        BlobSource stored = blob -> cipher.download(session.client(), blob.id(), blob.size());
+        BlobSource blobs = cipher.encrypts() ? stored : stored.cached();
         return new SavedModel(
                 manifest,
                 Interruptibly.join(blobs.stream(manifest.frozen())),
@@ -142,7 +143,7 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
         }
         try {
             var examples = EncodedExamples.parse(
-                    session.await(cipher.download(session.client(), blob.get(), EncodedExamples.MAX_BYTES)));
+                    session.awaitTransfer(cipher.download(session.client(), blob.get(), EncodedExamples.MAX_BYTES)));
             model.requireAccepts(examples);
             return List.of(examples);
         } catch (CodedException | RefusedException | UnreachableException e) {
@@ -153,7 +154,7 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
 
     private static Parameters parameters(Session session, ModelManifest manifest, BlobId id, BlobCipher cipher) {
         return Parameters.decode(
-                session.await(cipher.download(session.client(), id, Parameters.size(manifest.parameterCount()))));
+                session.awaitTransfer(cipher.download(session.client(), id, Parameters.size(manifest.parameterCount()))));
     }
 
     /** @param exported the run's project, and in a search those of the other trials */
@@ -173,7 +174,7 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
 
         var scores = FinalScores.measure(trainer, model, inputs, run.result().report(), RecordVersion.V2, listener);
         SavedModel saved = refitted(model, run, inputs);
-        save(run, inputs, saved, scores, StatisticsExtras.of(trainer, model, saved, inputs).files());
+        save(run, inputs, saved, scores, StatisticsFiles.of(trainer, model, saved, inputs));
         String verifyFlags =
                 inputs.source().map(source -> source.data().verifyFlags()).orElse("");
         var result = new TrainingResult(run, saved, scores, out, export, verifyFlags, inputs.isEmbedded(), inputs.refit().isPresent());

@@ -202,7 +202,7 @@ final class Retraining {
             wording.requireScores(scores, saved.manifest().schema().metric());
             return folder.requireFilesOf(saved, card.build(wording.data(), scores, refitted, Map.of()));
         }
-        return folder.requireFilesOf(saved, card.build(inputs.data(), scores, refitted, StatisticsExtras.of(trainer, outcome.model(), saved, inputs).files()));
+        return folder.requireFilesOf(saved, card.build(inputs.data(), scores, refitted, StatisticsFiles.of(trainer, outcome.model(), saved, inputs)));
     }
 
     /** Without {@code --base} the folder's preprocessing reads the data, which gives only the counts. */
