@@ -8,13 +8,13 @@ import java.util.Locale;
  */
 public enum Distribution {
     /** Any number, with the squared error. */
-    NORMAL(0),
+    NORMAL,
     /** Counts. */
-    POISSON(1),
-    /** Amounts that may be zero. */
-    TWEEDIE(1.5),
+    POISSON,
+    /** Amounts that may be zero, with the power 1.5. */
+    TWEEDIE,
     /** Amounts above zero, with errors in proportion to their size. */
-    GAMMA(2);
+    GAMMA;
 
     /** Under a log link, an output is clamped to this magnitude before its exponential is taken. */
     public static final float MAX_LOG = 30;
@@ -22,16 +22,7 @@ public enum Distribution {
     /** The gamma deviance of 0 is infinite, so a label counts as at least this share of its prediction. */
     private static final double MIN_RATIO = 1e-30;
 
-    private final double power;
-
-    Distribution(double power) {
-        this.power = power;
-    }
-
-    /** The variance is proportional to this power of the mean. */
-    public double power() {
-        return power;
-    }
+    
 
     /** Whether a model's output is the logarithm of its standardized prediction. */
     public boolean hasLogLink() {

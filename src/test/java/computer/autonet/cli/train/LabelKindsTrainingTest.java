@@ -5,12 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.ml.data.folder.ModelStatement;
+import computer.autonet.ml.data.hub.PretrainedModel;
 import computer.autonet.testkit.LocalModels;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +45,22 @@ class LabelKindsTrainingTest {
             text.append(a + "," + b + ",s" + random.nextInt(300) + "," + (1 + row % 2) + "," + label + "\n");
         }
         return Files.writeString(folder.resolve(rows + ".csv"), text);
+    }
+
+    /** DATA-42. No word of the test set occurs in training. */
+    @Test
+    void autoLearnsChineseWithAnEncoderThatCarriesOverToOtherLanguages() throws Exception {
+        List<String> good = List.of("质量很好", "非常满意", "送货很快", "味道不错", "值得推荐");
+        List<String> bad = List.of("质量太差", "非常失望", "送货太慢", "很难吃", "浪费钱");
+        Path data = Files.writeString(folder.resolve("zh.csv"), IntStream.range(0, 25)
+                .mapToObj(i -> good.get(i / 5) + good.get(i % 5) + ",good\n" + bad.get(i / 5) + bad.get(i % 5) + ",bad\n")
+                .collect(Collectors.joining("", "text,y\n", "")));
+        Path test = Files.writeString(folder.resolve("test.csv"), "text,y\n我喜欢,good\n糟糕透了,bad\nSehr gut,good\nУжасно,bad\n");
+        JsonNode result = new TrainRuns(folder).trainForked("model", data, "--label=y", "--text=text", "--model=auto", "--test", test, "--rounds=1", "--solvers=1");
+
+        assertThat(result.at("/metrics/accuracy").asDouble()).isEqualTo(1);
+        assertThat(result.toString()).doesNotContain("unknown to the encoder", "letter by letter");
+        assertThat(folder.resolve("model").resolve(ModelStatement.FILE)).content().contains(PretrainedModel.MULTILINGUAL);
     }
 
     @ParameterizedTest

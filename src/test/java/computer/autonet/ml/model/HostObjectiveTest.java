@@ -28,11 +28,11 @@ class HostObjectiveTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"POISSON", "TWEEDIE", "GAMMA"})
-    void theDevianceIsTwiceTheIntegralOfTheErrorOverTheVariance(Distribution distribution) {
+    @CsvSource({"NORMAL, 0", "POISSON, 1", "TWEEDIE, 1.5", "GAMMA, 2"})
+    void theDevianceIsTwiceTheIntegralOfTheErrorOverTheVariance(Distribution distribution, double power) {
         double integral = IntStream.range(0, 1_000)
                 .mapToDouble(i -> 2 + 3 * (i + 0.5) / 1_000)
-                .map(mean -> 3e-3 * (5 - mean) / Math.pow(mean, distribution.power()))
+                .map(mean -> 3e-3 * (5 - mean) / Math.pow(mean, power))
                 .sum();
 
         assertThat(distribution.deviance(5, 2)).isCloseTo(2 * integral, within(1e-5));

@@ -5,6 +5,7 @@ import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.hub.PretrainedModel;
 import computer.autonet.ml.data.text.TextTokenizer;
 import computer.autonet.ml.data.text.TokenCoverage;
+import computer.autonet.ml.data.text.TokenizerLease;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Locale;
@@ -23,7 +24,7 @@ final class TextEncoder implements AutoCloseable {
     static final int WORD_CODES = 1 << 20;
     private static final Pattern WORD = Pattern.compile("(?U)\\w+|\\S");
 
-    private final Optional<TextTokenizer> tokenizer;
+    private final Optional<TokenizerLease> tokenizer;
     private final Optional<TokenCoverage> coverage;
     private final int maxTokens;
     private final LineTally cut = new LineTally();
@@ -32,8 +33,8 @@ final class TextEncoder implements AutoCloseable {
     TextEncoder(Map<String, byte[]> files, TextInput input) {
         this.maxTokens = input.maxTokens();
         byte[] definition = files.getOrDefault(ModelHub.TOKENIZER, new byte[0]);
-        this.tokenizer = definition == WORDS ? Optional.empty() : Optional.of(new TextTokenizer(definition, maxTokens));
-        this.coverage = tokenizer.map(known -> new TokenCoverage(known, definition));
+        this.tokenizer = definition == WORDS ? Optional.empty() : Optional.of(TokenizerLease.of(definition, maxTokens));
+        this.coverage = tokenizer.map(known -> new TokenCoverage(known.tokenizer(), definition));
     }
 
     /** The token ids as big-endian ints. */
@@ -75,6 +76,6 @@ final class TextEncoder implements AutoCloseable {
 
     @Override
     public void close() {
-        tokenizer.ifPresent(TextTokenizer::close);
+        tokenizer.ifPresent(TokenizerLease::close);
     }
 }

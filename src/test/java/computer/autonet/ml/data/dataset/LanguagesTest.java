@@ -9,6 +9,7 @@ import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.hub.PretrainedModel;
 import computer.autonet.ml.data.text.TextLanguage;
+import computer.autonet.ml.data.text.TokenizerLease;
 import computer.autonet.testkit.LocalModels;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,6 +60,20 @@ class LanguagesTest {
     void unknownTokensAreReported(String model) {
         assertThat(warning(model, "good ดีมาก ชอบ อร่อย")).contains("75% of the tokens", PretrainedModel.MULTILINGUAL);
         assertThat(warning(model, "good good 😀")).isEmpty();
+    }
+
+    @Test
+    void aLargeTokenizerIsReusedButNeverShared() throws IOException {
+        byte[] large = SampleFiles.utf8(Files.readString(LocalModels.tinyEncoder(folder).resolve("tokenizer.json")) + " ".repeat(4 << 20));
+        var first = TokenizerLease.of(large, 8);
+        first.close();
+
+        try (var longer = TokenizerLease.of(large, 9);
+                var again = TokenizerLease.of(large, 8);
+                var concurrent = TokenizerLease.of(large, 8)) {
+            assertThat(again).isSameAs(first).isNotIn(longer, concurrent);
+            assertThat(again.tokenizer().encode("good")).containsExactly(1, 3, 2);
+        }
     }
 
     @Test
