@@ -44,6 +44,7 @@ enum WorkSample implements Supplier<Map<String, Double>> {
     VIT_BEYOND_CACHE("vision"),
     GRAPH("onnx"),
     GRAPH_HEAD("onnx"),
+    GRAPH_HEAD_BEYOND_CACHE("onnx"),
     JEPA("jepa"),
     CONV_JEPA("conv-jepa"),
     LLAMA("llama"),
@@ -78,7 +79,7 @@ enum WorkSample implements Supplier<Map<String, Double>> {
             case RESNET -> SampleModel.FROZEN_RESNET.design();
             case VIT, VIT_BEYOND_CACHE -> SampleModel.FROZEN_VIT.design();
             case GRAPH -> SampleModel.GRAPH.design();
-            case GRAPH_HEAD ->
+            case GRAPH_HEAD, GRAPH_HEAD_BEYOND_CACHE ->
                 new OnnxFamily().design(SampleModel.GRAPH.examples(8), SampleGraphs.allKernels(13, 4), "fc.*");
             case JEPA, CONV_JEPA, LLAMA, GRPO ->
                 ((ReproducibleFamily) ModelFamily.named(family)).knownAnswer().design();
@@ -117,7 +118,7 @@ enum WorkSample implements Supplier<Map<String, Double>> {
         // The estimate for trees has constants for a real core. Elsewhere a slow one shortens the timing, and dwarfs
         // fixed allowances.
         Machine.nanosPerBranch = this == TREES ? 2 : this == GRPO ? 1_000_000 : 1_000;
-        Machine.cacheBytes = this == FROZEN_TEXT_BEYOND_CACHE || this == VIT_BEYOND_CACHE ? 1_000 : 1 << 24;
+        Machine.cacheBytes = name().endsWith("BEYOND_CACHE") ? 1_000 : 1 << 24;
         Design design = design();
         ModelManifest model = design.manifest();
         if (!model.family().equals(family)) {
