@@ -57,6 +57,8 @@ import picocli.CommandLine.Parameters;
             "scale        simulated speedup of 4 to 16 solvers and of a search; 5 minutes, so only if named",
             "inference    CPU time of paid and free inference; heap over 10,000 requests per --seconds",
             "             if named, otherwise 500",
+            "batch        infer --input on 8 and 16 emulated machines beside predict;",
+            "             needs a checkout, root and hours, so only if named",
             "identity     checking and revoking an Auto ID in trees of 100 and 100,000",
             "cloud        lazy start from up to 1 GiB; heap over 10,000 requests per --seconds; only if named",
             "erasure      parity of 10 shards of 1 MiB",
@@ -72,7 +74,7 @@ import picocli.CommandLine.Parameters;
 public final class BenchCommand implements Callable<Integer> {
     /** Made when they are asked for: the program's help needs none of them. */
     private List<Benchmark> all() {
-        String divided = Stream.of("train", "scale", "federation")
+        String divided = Stream.of("train", "scale", "federation", "batch")
                 .filter(names::contains)
                 .findFirst()
                 .orElse("train");
@@ -98,6 +100,7 @@ public final class BenchCommand implements Callable<Integer> {
                 new ServingBenchmark(),
                 new PythonBenchmark(Optional.ofNullable(baseline)),
                 new InstallBenchmark(),
+                new BatchBenchmark(partsOf.apply("batch")),
                 CampaignBenchmark.HISTORY,
                 CampaignBenchmark.STUDY,
                 CampaignBenchmark.EXPLAIN,
@@ -119,7 +122,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "NAME",
             arity = "0..*",
             description =
-                    "What to measure; default: all but cloud, explain, federation, history, install, python, scale, serve, settle and study.")
+                    "What to measure; default: all but batch, cloud, explain, federation, history, install, python, scale, serve, settle and study.")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -143,7 +146,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "NAME",
             split = ",",
             description =
-                    "For train: measure only these of language, grpo, onnx, vision, trees, encoder, network, small and large. For scale: of search, rounds, steps and curve. For federation: of local, deployed and many.")
+                    "For train: measure only these of language, grpo, onnx, vision, trees, encoder, network, small and large. For scale: of search, rounds, steps and curve. For federation: of local, deployed and many. For batch: a job and its workers, such as embed-8 or generate-16.")
     private List<String> parts = new ArrayList<>();
 
     @Option(
@@ -175,6 +178,7 @@ public final class BenchCommand implements Callable<Integer> {
         }
         if (!parts.isEmpty()
                 && !names.contains("scale")
+                && !names.contains("batch")
                 && !names.contains("federation")
                 && chosen.stream().noneMatch(TrainingBenchmark.class::isInstance)) {
             throw new UserError("FLAG_INVALID", "--part without train", "add train or scale, or leave it out");
@@ -238,6 +242,7 @@ public final class BenchCommand implements Callable<Integer> {
             return all.stream()
                     .filter(benchmark -> !(benchmark instanceof CloudBenchmark
                             || benchmark instanceof ScaleBenchmark
+                            || benchmark instanceof BatchBenchmark
                             || benchmark instanceof FederationBenchmark
                             || benchmark instanceof CampaignBenchmark
                             || benchmark instanceof PythonBenchmark
