@@ -145,6 +145,7 @@ class LauncherTest {
         assertThat(heapFlags("train", "512m", "0::/", Map.of())).containsExactly("-Xmx512m");
         assertThat(heapFlags("train", "20g", "0::/", Map.of())).startsWith("-Xmx20g");
         assertThat(heapFlags("status", "", "0::/", Map.of())).containsExactly("-Xmx2g");
+        assertThat(heapFlags("node", "", "0::/", Map.of())).startsWith("-Xmx12288m");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package computer.autonet.client;
 
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -65,6 +66,13 @@ class ModelDispersalTest {
                         && Duration.ofMillis(claim.untilMillis()).toDays() == 3_650);
     }
 
+    @Test
+    void blob18ANodeThatRefusesTheClaimGetsTheBytes() {
+        List<Claim> uploads = new ArrayList<>();
+        Town.get(client(0, uploads).dispersal().keep(Town.key(0), Town.key(0).identity().address(), MODEL));
+        assertThat(uploads).map(Claim::blob).containsExactly(BlobId.of(MODEL));
+    }
+
     private static Flow.Publisher<GetBlobResponse> download() {
         return subscriber -> {
             try (var chunks = new SubmissionPublisher<GetBlobResponse>()) {
@@ -97,6 +105,7 @@ class ModelDispersalTest {
                                                 .addAllNodes(Collections.nCopies(2, OverlayNode.getDefaultInstance()))
                                                 .build();
                                     case "statBlob" -> StatBlobResponse.getDefaultInstance();
+case "prolongBlob" -> throw new RefusedException("INVALID_ARGUMENT", "the KeepBlob names no policy", "give one");
                                     default -> store((PutBlobRequest) ((List<?>) arguments[0]).get(0), claims);
                                 })));
     }

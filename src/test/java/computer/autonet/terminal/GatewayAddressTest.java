@@ -1,5 +1,10 @@
 package computer.autonet.terminal;
 
+import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.court.NetworkCourt;
+import java.util.Optional;
+import picocli.CommandLine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,6 +26,21 @@ class GatewayAddressTest {
     private Path folder;
 
     private final GatewayAddress place = GatewayAddress.of(new HostPort("127.0.0.1", 9090));
+
+    @Test
+    void sell01AProfilesCourtAndCheckpointApplyOnlyToItsOwnGateways() {
+        Optional<Hash> checkpoint = Optional.of(Hash.digest("checkpoint"));
+        Optional<ProcessId> court = checkpoint.map(NetworkCourt::id);
+        var profile = new Profile("lab", place.addresses(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), checkpoint, Optional.empty(), court);
+        for (int port : List.of(9090, 9091)) {
+            var line = new CommandLine(place);
+            line.parseArgs("--gateway=127.0.0.1:" + port);
+            place.fill(profile, new GivenFlags(line.getCommandSpec()));
+
+            assertThat(place.court()).isEqualTo(court.filter(own -> port == 9090));
+            assertThat(place.checkpoint()).isEqualTo(checkpoint.filter(own -> port == 9090));
+        }
+    }
 
     @Test
     void gate26WhatIsMissingForACertificateIsNamed() throws Exception {

@@ -187,7 +187,7 @@ public final class ProjectPublisher {
             var blob = spread.get(0);
             return chain.registerShards(Ids.hash(blob.getRoot()), blob.getData(), blob.getData() + blob.getParity());
         }
-        byte[] content = session.await(session.client().getBlob(model));
+        byte[] content = session.awaitTransfer(session.client().getBlob(model));
         var layout = new Layout(content.length, Policy.TWO_COPIES);
         var code = new StripeCode(layout.policy());
         Hash copy = ShardTree.of(IntStream.range(0, layout.stripes())

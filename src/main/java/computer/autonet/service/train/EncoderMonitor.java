@@ -75,7 +75,7 @@ final class EncoderMonitor {
         BlobId stored = round.model().orElseThrow();
         try {
             Parameters parameters = Parameters.decode(
-                    session.await(cipher.download(session.client(), stored, Parameters.size(Parameters.MAX_COUNT))));
+                    session.awaitTransfer(cipher.download(session.client(), stored, Parameters.size(Parameters.MAX_COUNT))));
             listener.line("       %s", describe(parameters));
             measured.put(stored, quality(parameters));
         } catch (UnreachableException | RefusedException | CliException e) {

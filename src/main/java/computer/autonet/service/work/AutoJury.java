@@ -1,5 +1,9 @@
 package computer.autonet.service.work;
 
+import computer.autonet.protocol.court.Docket;
+import computer.autonet.protocol.market.MarketRules;
+import computer.autonet.protocol.trial.TrialState;
+import java.util.stream.Collectors;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -52,23 +56,30 @@ final class AutoJury implements AutoCloseable {
     private final MachineStakes stakes;
     private final ProjectWork work;
     private final Examiners examiners;
+    private final Runnable convicted;
     private final Console console;
     private final Map<Identity, ComputingJuror> jurors = new HashMap<>();
 
     /** A node's keys may fill a panel, and compute its answer once. */
     private final Map<Contested, Examination> verdicts = new LruMap<>(MAX_VERDICTS);
 
+    /** The open trials against this machine's seller. */
+    private final Set<ProcessId> accusations = new HashSet<>();
+
     private final AtomicBoolean changed = new AtomicBoolean();
     private volatile @Nullable ResumingWatch watch;
     private volatile boolean stopped;
     private boolean needed;
+    private boolean warned;
     private long nextLookMillis;
     private long nextRenewalMillis;
     private long nextEnlistMillis;
     private long preparedTrial;
     private String said = "";
 
-    AutoJury(NetworkClient client, ProcessId court, MachineStakes stakes, ProjectWork work, Examiners examiners, Console console) {
+    /** @param convicted runs when the court has found an answer of this machine false */
+    AutoJury(NetworkClient client, ProcessId court, MachineStakes stakes, ProjectWork work, Examiners examiners, Runnable convicted, Console console) {
+this.convicted = convicted;
         this.client = client;
         this.court = court;
         this.stakes = stakes;
@@ -97,6 +108,7 @@ final class AutoJury implements AutoCloseable {
         CourtState.Founded state = read();
         boolean incomplete = enlists && enlistMissing(state, now);
         prepareDraw(state);
+        followAccusations(state);
         boolean sitting = attend(state, now);
         nextLookMillis = sitting ? now : incomplete ? nextEnlistMillis : nextRenewalMillis;
     }
@@ -114,7 +126,8 @@ final class AutoJury implements AutoCloseable {
             nextEnlistMillis = now + ENLIST_PAUSE_MILLIS;
             Amount locked = missing.stream().map(key -> enlist(key, state.terms().bond())).reduce(Amount.ZERO, Amount::plus);
             say(locked.isZero() ? "--max-stake or the balance leaves no juror's stake beside the stake for training" : "locked " + locked.brief() + " ATN to judge by computation; a trial risks " + state.terms().bond().brief() + " ATN");
-        } else if (missing.isEmpty() && state.jurors().size() <= state.terms().seats()) {
+        } else if (missing.isEmpty() && !warned && state.jurors().size() <= state.terms().seats()) {
+warned = true;
             say("it cannot rule on this machine's answers: a panel needs " + state.terms().seats() + " other jurors; run a node with --auto and --court, or more workers");
         }
         return !missing.isEmpty();
@@ -153,6 +166,25 @@ final class AutoJury implements AutoCloseable {
             say("a trial waits until the network has " + least + " validators; a node with --auto and --court supplies them");
         }
         preparedTrial = state.convened().lastKey();
+    }
+
+    /** SELL-05: a faulty machine or a dishonest court would take one stake after another. A ruling may come long after the job. */
+    private void followAccusations(CourtState.Founded state) {
+        Hash seller = stakes.seller().identity().address();
+        Set<ProcessId> open = state.trials().values().stream()
+                // The first party is the challenger.
+                .filter(docket -> docket.parties().indexOf(seller) > 0
+                        && docket.challenge().filter(referred -> referred.subject().kind() == MarketRules.KIND).isPresent())
+                .map(Docket::trial)
+                .collect(Collectors.toSet());
+        for (ProcessId trial : accusations) {
+            if (!open.contains(trial) && await(client.state(trial, TrialState.Opened.class)).orElseThrow().ruling() == ChallengeOutcome.FALSE.ruling()) {
+                say("it found an answer of this machine false; check the machine and the court, and restart to sell again");
+                convicted.run();
+            }
+        }
+        accusations.clear();
+        accusations.addAll(open);
     }
 
     /** Returns whether a key has a seat in an open trial. */

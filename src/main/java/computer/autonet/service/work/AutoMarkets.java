@@ -58,7 +58,7 @@ public final class AutoMarkets implements AutoCloseable {
         var models = new ModelPool(new MarketModelLoader(trainer, threads), Runtime.getRuntime().maxMemory());
         seller = new AutoSeller(client, stakes, policy, models, requests, console);
         jury = new AutoJury(client, policy.court(), stakes, work,
-                (key, limit) -> List.of(models.examiner(client, limit), new RoundAuditor(client, trainer, key).examiner(limit)), console);
+                (key, limit) -> List.of(models.examiner(client, limit), new RoundAuditor(client, trainer, key).examiner(limit)), seller::stop, console);
     }
 
     /** Empty without a court (SELL-01). */

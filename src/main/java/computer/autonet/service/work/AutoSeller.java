@@ -71,8 +71,8 @@ final class AutoSeller implements AutoCloseable {
     private volatile boolean stopped;
     private volatile boolean sawJob;
 
-    /** Whether a stake may be locked without a running provider. */
-    private boolean unattended = true;
+    /** When to look for a stake without a running provider, as a restart or a failed start may leave. */
+    private long nextResumeMillis;
 
     private boolean contended;
     private long nextReviewMillis;
@@ -96,11 +96,11 @@ final class AutoSeller implements AutoCloseable {
 
     /** Does what is due. */
     void turn() {
-        if (unattended) {
-            unattended = false;
-            resume();
-        }
         long now = nowMillis();
+if (now >= nextResumeMillis) {
+resume();
+nextResumeMillis = now + AutoJoiner.IDLE.toMillis();
+}
         if (now >= nextReviewMillis) {
             nextReviewMillis = now + REVIEW_MILLIS;
             served.forEach(this::review);
@@ -118,21 +118,21 @@ final class AutoSeller implements AutoCloseable {
                             listed -> policy.budget(listed.state(), now).orElse(Amount.ZERO), Comparator.reverseOrder()))
                     .forEach(this::consider);
         }
+        // A provider may have been starting when the stop came.
+        if (stopped) {
+            leaveAll();
+        }
     }
 
     /** A stake from before a restart gets requests, so it needs a provider or must leave. Other courts' markets are left alone. */
     private void resume() {
-        try {
             for (Lock lock : await(client.account(address)).state().locks().values()) {
                 if (StakeBudget.isProviderStake(lock) && !served.containsKey(lock.holder())) {
                     var market = new MarketClient(client, lock.holder());
                     resume(new Listed(market, market.state()));
                 }
             }
-        } catch (RuntimeException e) {
-            unattended = true;
-            throw e;
-        }
+        
     }
 
     private void resume(Listed listed) {
@@ -165,9 +165,12 @@ final class AutoSeller implements AutoCloseable {
         if (stopped || ServedMarket.newestTab(listed.state(), now) <= hold.idleTab) {
             return;
         }
-        sawJob = true;
+        boolean pays = policy.budget(listed.state(), now).isPresent();
+        if (pays) {
+sawJob = true;
+}
         Amount stake = listed.terms().requiredStake(law);
-        if (policy.budget(listed.state(), now).isEmpty()) {
+        if (!pays) {
             say("skips", id, "its budget is too small at this --min-price");
         } else if (served.size() >= MAX_MARKETS) {
             contended = true;
@@ -195,7 +198,7 @@ final class AutoSeller implements AutoCloseable {
         } catch (RuntimeException | LinkageError e) {
             if (provider != null) {
                 provider.close();
-                unattended = true;
+                nextResumeMillis = 0;
             }
             if (lease != null) {
                 lease.close();
@@ -226,7 +229,6 @@ final class AutoSeller implements AutoCloseable {
                 case OVER, IDLE -> hold(id).idleTab = market.newestTab();
                 case DISPLACED -> hold(id).untilMillis = nowMillis() + PAUSE_MILLIS;
                 case MISSED -> hold(id).untilMillis = nowMillis() + 60 * PAUSE_MILLIS;
-                case CONVICTED -> leaveAll();
             }
         }
     }
@@ -244,6 +246,11 @@ final class AutoSeller implements AutoCloseable {
         Hold hold = hold(id);
         hold.untilMillis = nowMillis() + hold.pauseMillis;
         hold.pauseMillis = Math.min(LONGEST_PAUSE_MILLIS, 4 * hold.pauseMillis);
+    }
+
+    /** Makes the next turn leave every market. Any thread may call it. */
+    void stop() {
+        stopped = true;
     }
 
     /** Declines what is pending, leaves every market, and joins no other. Any thread may call it. */

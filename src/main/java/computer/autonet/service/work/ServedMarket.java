@@ -31,8 +31,7 @@ final class ServedMarket implements AutoCloseable {
         OVER("its job is over"),
         IDLE("it has no work for this machine"),
         DISPLACED("another market is waiting"),
-        MISSED("this machine has missed " + MAX_MISSES + " deadlines"),
-        CONVICTED("the court found an answer false; check the machine and the court, and restart to sell again");
+        MISSED("this machine has missed " + MAX_MISSES + " deadlines");
 
         final String reason;
 
@@ -120,9 +119,7 @@ final class ServedMarket implements AutoCloseable {
     }
 
     private Optional<Ending> ending(boolean contended, long nowMillis) {
-        if (history.convicted() > earlier.convicted()) {
-            return Optional.of(Ending.CONVICTED);
-        } else if (history.missed() >= earlier.missed() + MAX_MISSES) {
+        if (history.missed() >= earlier.missed() + MAX_MISSES) {
             return Optional.of(Ending.MISSED);
         } else if (nowMillis - fundedMillis > (contended ? 0 : LINGER_MILLIS)) {
             return Optional.of(Ending.OVER);

@@ -474,6 +474,13 @@ class PeerBlobsTest {
                     .isFalse();
             assertThat(await(two.blobs.prune(upload(one, alice, 2), released))).isTrue();
 
+            // BLOB-18: a claim counts as an upload, and cannot revive a pruned blob.
+            var carol = new Identity(Hash.digest("carol"));
+            BlobId claimed = await(two.blobs.keep(carol, upload(one, alice, 5)));
+            assertThat(await(one.blobs.prune(claimed, released))).isFalse();
+            assertThat(await(one.blobs.prune(claimed, Map.of(alice, Long.MAX_VALUE, carol, Long.MAX_VALUE)))).isTrue();
+            assertThatThrownBy(() -> await(two.blobs.keep(carol, claimed))).hasMessageContaining("is not stored whole");
+
             // The second node misses two deletions, as if it had been offline.
             BlobId read = upload(one, alice, 3);
             await(one.ledger.prune(read, released));

@@ -1,5 +1,6 @@
 package computer.autonet.service.train;
 
+import computer.autonet.codec.KnownVersions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.protocol.law.Law;
@@ -10,6 +11,12 @@ import org.junit.jupiter.api.Test;
 class RoundWorkTest {
     private static RoundWork large(int solvers) {
         return new RoundWork(solvers, 300_000, 10_000, 8_000_000, 8_125_000, 16 << 20);
+    }
+
+    @Test
+    void proj33TheJoiningTimeIncludesTheDownloadOfTheBase() {
+        Law law = KnownVersions.latest();
+        assertThat(large(3).joiningMillis(250_000_000, law) - large(3).joiningMillis(0, law)).isEqualTo(20_000);
     }
 
     @Test
