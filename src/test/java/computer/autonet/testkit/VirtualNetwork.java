@@ -175,6 +175,11 @@ public final class VirtualNetwork {
         return Tables.at(blobs, id);
     }
 
+    /** A blob that a program's host has stored. The gateway does not serve it. */
+    public byte[] computedBlob(BlobId id) {
+        return Tables.at(ledger.blobs, id);
+    }
+
     public void forget(Hash blob) {
         blobs.remove(blob);
     }
