@@ -4,6 +4,7 @@ import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.TrainableModel;
+import computer.autonet.service.serve.PredictionTable;
 import computer.autonet.service.serve.RemoteModel;
 import computer.autonet.service.serve.Samples;
 import computer.autonet.terminal.CliContext;

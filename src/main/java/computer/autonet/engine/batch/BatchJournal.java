@@ -4,7 +4,9 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.CodedException;
 import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
 import computer.autonet.client.market.PaidAnswer;
+import computer.autonet.port.market.Pieces;
 import computer.autonet.support.UserError;
 import java.io.IOException;
 import java.math.BigInteger;
@@ -48,7 +50,7 @@ public final class BatchJournal implements AutoCloseable {
     public record Bought(Sent sent, long request, int units, Amount cost, Hash answer, boolean hasErrors, long position) {}
 
     /** The tab of the latest run, and whether that run ended for lack of money. */
-    public record Tab(long number, boolean spent) {}
+    public record Tab(ProcessId market, long number, boolean spent) {}
 
     private final Path path;
     private final Map<Hash, Sent> unresolved = new LinkedHashMap<>();
@@ -89,7 +91,7 @@ public final class BatchJournal implements AutoCloseable {
             case INVALID -> invalidRows.put(ByteBuffer.wrap(RecordBytes.bytes(in)).getLong(), position);
             case CHECKED -> checked.add(in.getLong());
             case BANNED -> banned.add(RecordBytes.hash(in));
-            case TAB -> tab = Optional.of(new Tab(in.getLong(), in.getLong() != 0));
+            case TAB -> tab = Optional.of(new Tab(ProcessId.parse(RecordBytes.text(in)), in.getLong(), in.getLong() != 0));
         }
     }
 
@@ -114,16 +116,16 @@ public final class BatchJournal implements AutoCloseable {
         append(entry(Entry.UNPAID).put(saltHash.bytes()));
     }
 
-    synchronized Bought addBought(Hash saltHash, PaidAnswer answer, List<Bytes> results, boolean hasErrors) {
+    synchronized Bought addBought(Hash saltHash, PaidAnswer answer, List<Pieces.Row> results) {
         var head = new RecordBytes()
                 .put(saltHash.bytes())
                 .put(answer.request())
                 .put(answer.units())
                 .put(answer.cost().units().toString())
                 .put(Hash.digest(answer.output().toArray()).bytes())
-                .put(hasErrors ? 1 : 0);
+                .put(results.stream().anyMatch(Pieces.Row::failed) ? 1 : 0);
         RecordBytes entry = entry(Entry.BOUGHT).put(Bytes.of(head.toArray()));
-        results.forEach(entry::put);
+        results.forEach(row -> entry.put(row.code()).put(row.bytes()));
         append(entry);
         return bought.get(bought.size() - 1);
     }
@@ -142,7 +144,7 @@ public final class BatchJournal implements AutoCloseable {
     }
 
     public void setTab(Tab latest) {
-        append(entry(Entry.TAB).put(latest.number).put(latest.spent ? 1 : 0));
+        append(entry(Entry.TAB).put(latest.market.toString()).put(latest.number).put(latest.spent ? 1 : 0));
     }
 
     public synchronized Optional<Tab> tab() {
@@ -198,7 +200,7 @@ public final class BatchJournal implements AutoCloseable {
     }
 
     /** The results up to the first row that has none. */
-    public Iterator<RowResult> results(PieceFormat format) {
+    public Iterator<RowResult> results() {
         RowRanges covered = covered();
         long count = covered.size() > 0 && covered.first().from() == 0 ? covered.first().to() : 0;
         Iterator<Bought> pieces = kept().stream().sorted(Comparator.comparingLong(piece -> piece.sent.rows.from())).iterator();
@@ -211,17 +213,16 @@ public final class BatchJournal implements AutoCloseable {
             while (piece.sent.rows.to() <= rest.from()) {
                 piece = pieces.next();
             }
-            List<RowResult> results = results(piece, format);
+            List<RowResult> results = results(piece);
             return results.subList((int) (rest.from() - piece.sent.rows.from()), results.size());
         });
     }
 
-    List<RowResult> results(Bought piece, PieceFormat format) {
+    List<RowResult> results(Bought piece) {
         ByteBuffer in = body(piece.position);
         List<RowResult> results = new ArrayList<>();
         while (in.hasRemaining()) {
-            Bytes output = Bytes.of(RecordBytes.bytes(in));
-            results.add(new RowResult(output, piece.hasErrors ? format.failure(output) : Optional.empty()));
+            results.add(RowResult.of(new Pieces.Row(RecordBytes.text(in), Bytes.of(RecordBytes.bytes(in)))));
         }
         return results;
     }

@@ -1,7 +1,7 @@
 package computer.autonet.engine.batch;
 
 import computer.autonet.base.Bytes;
-import computer.autonet.base.CodedException;
+import computer.autonet.port.market.Pieces;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,10 +21,5 @@ public interface PieceFormat {
     Bytes request(List<Bytes> inputs);
 
     /** One result for each row; empty if the answer is malformed. */
-    Optional<List<Bytes>> results(Bytes answer, int rows);
-
-    /** The error that one of the {@link #results} stands for, if any. */
-    default Optional<CodedException> failure(Bytes result) {
-        return Optional.empty();
-    }
+    Optional<List<Pieces.Row>> results(Bytes answer, int rows);
 }

@@ -19,7 +19,7 @@ final class PieceScheduler {
     /** Each open piece holds a thread and its payloads. */
     private static final int MAX_OPEN = 256;
 
-    private static final long MAX_OPEN_BYTES = 64 << 20;
+    private static final long MAX_OPEN_BYTES = 128 << 20;
 
     /** A request without an outcome. The price is zero if an earlier run pays for it. */
     record Piece(long id, Hash provider, RowRange rows, int units, Amount price, long askedMillis, long lateMillis) {
@@ -113,7 +113,7 @@ final class PieceScheduler {
                 continue;
             }
             double backlog = backlogMillis(provider, now);
-            Optional<RowRange> range = affordable(quote, wanted(pace(provider), left - backlog), usable);
+            Optional<RowRange> range = affordable(quote, deterred(quote, wanted(pace(provider), left - backlog)), usable);
             if (range.isPresent()) {
                 double expected = pace(provider).isMeasured() ? backlog + rows.units(range.get()) / pace(provider).rate() : pieceMillis;
                 return Optional.of(start(provider, range.get(), quote.price(), now, now + (long) (1.5 * expected) + pieceMillis / 2));
@@ -148,6 +148,12 @@ final class PieceScheduler {
         // A partial batch is slower per row, so a full one may take longer than a piece should.
         double allowed = Math.min(longestMillis, Math.max(millis, shareMillis));
         return rows.fit(free.first(sizes.batchRows()), (long) (allowed * pace.rate() + unitsPerRow / 2), sizes);
+    }
+
+    /** Shortens a piece, but not below one batch, until the stake deters from falsifying it. */
+    private RowRange deterred(ProviderQuote quote, RowRange range) {
+        RowRange safe = rows.fit(range, MarketOffer.unitsFor(quote.maxPiece(), quote.price()), sizes);
+        return safe.equals(range) ? range : range.first(Math.max(1, safe.size() / sizes.batchRows()) * sizes.batchRows());
     }
 
     /** The start of a range that the budget and the provider's stake cover. */

@@ -114,7 +114,7 @@ public final class RowSpool implements RowSizes, Iterable<BatchRow>, AutoCloseab
         return Math.max(end.inputBytes - start.inputBytes, end.answerBytes - start.answerBytes);
     }
 
-    public List<BatchRow> read(RowRange range) {
+    private List<BatchRow> read(RowRange range) {
         ByteBuffer stored = load(data, before(range.from()).stored, storedBytes(range));
         List<BatchRow> rows = new ArrayList<>();
         while (stored.hasRemaining()) {
@@ -125,7 +125,7 @@ public final class RowSpool implements RowSizes, Iterable<BatchRow>, AutoCloseab
     }
 
     /** The request for some rows. */
-    Bytes request(RowRange range, PieceFormat format) {
+    public Bytes request(RowRange range, PieceFormat format) {
         List<Bytes> found = new ArrayList<>();
         iterator(range).forEachRemaining(row -> found.add(row.input()));
         return format.request(found);

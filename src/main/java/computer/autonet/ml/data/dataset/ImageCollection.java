@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataSets;
@@ -16,10 +17,12 @@ import computer.autonet.port.training.GreyImages;
 import computer.autonet.support.ProgressMeter;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -122,14 +125,16 @@ sealed interface ImageCollection {
 
         @Override
         public ExampleSource scaledTo(Preprocessing.ImageInput input, Consumer<String> notes) {
-            return scaledTo(input, notes, damage -> {
-                throw damage;
-            });
+            return decoded(input, notes, (name, damage) -> BadRows.reject(notes, name, List.of(), damage));
         }
 
         /** Leaves out each image that cannot be decoded, unless {@code damaged} throws. */
         ExampleSource scaledTo(
                 Preprocessing.ImageInput input, Consumer<String> notes, Consumer<DataException> damaged) {
+            return decoded(input, notes, (name, damage) -> damaged.accept(damage));
+        }
+
+        private ExampleSource decoded(Preprocessing.ImageInput input, Consumer<String> notes, BiConsumer<String, DataException> damaged) {
             return new ExampleSource.Counted(folder.images().size(), sink -> {
                 var losses = new NoteTally();
                 folder.skipped()
@@ -147,8 +152,8 @@ sealed interface ImageCollection {
                                 Optional.ofNullable(input.resampling()),
                                 loss -> losses.add(loss, name));
                     } catch (DataException damage) {
-                        damaged.accept(damage);
-                        continue;
+                        damaged.accept(name, damage);
+ continue;
                     }
                     sink.accept(new RawExample(name, () -> name, folder.classOf(image), pixels));
                 }

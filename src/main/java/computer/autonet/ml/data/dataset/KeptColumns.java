@@ -24,8 +24,13 @@ record KeptColumns(List<String> header, List<Integer> indices) {
     }
 
     Map<String, String> cells(TableRow row) {
+        return cells(row.originals());
+    }
+
+    /** A malformed row may lack some. */
+    Map<String, String> cells(List<String> row) {
         Map<String, String> cells = new LinkedHashMap<>();
-        indices.forEach(index -> cells.put(header.get(index), row.originals().get(index)));
+        indices.forEach(index -> cells.put(header.get(index), index < row.size() ? row.get(index) : ""));
         return cells;
     }
 }

@@ -1,0 +1,139 @@
+package computer.autonet.engine.batch;
+
+import computer.autonet.base.CodedException;
+import computer.autonet.base.Hash;
+import computer.autonet.engine.market.AnswerExaminer;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.support.DaemonThreads;
+import computer.autonet.support.Interruptibly;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+
+/** Computes pieces on this machine. It loads the function on first use. Thread-safe. */
+public final class LocalPieces implements AutoCloseable {
+    /** What a correct provider answers: an output with this hash and these units, or a decline for {@code invalid}. */
+    record Expected(Hash output, int units, Optional<CodedException> invalid) {
+        Optional<String> fault(BatchJournal.Bought piece) {
+            if (invalid.isPresent()) {
+                return Optional.of("the request had to be declined (" + invalid.get().getMessage() + ")");
+            }
+            if (!output.equals(piece.answer())) {
+                return Optional.of("the model gives another answer");
+            }
+            return piece.units() > units ? Optional.of("it charges " + piece.units() + " units for " + units) : Optional.empty();
+        }
+    }
+
+    private final RowSpool rows;
+    private final PieceFormat format;
+    private final ExecutorService pool;
+    private final CompletableFuture<Boolean> wanted = new CompletableFuture<>();
+    private final CompletableFuture<MarketModel> model;
+    private final ReentrantLock turn = new ReentrantLock(true);
+    private volatile boolean closed;
+
+    public LocalPieces(RowSpool rows, PieceFormat format, Supplier<MarketModel> loader) {
+        this.rows = rows;
+        this.format = format;
+        // Small pieces fill a batch together.
+        int threads = Math.max(2, format.sizes().batchRows() / format.sizes().firstRows());
+        pool = new ThreadPoolExecutor(threads, threads, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), DaemonThreads.named("autonet-local-piece")) {
+            @Override
+            protected void terminated() {
+                closeModel();
+            }
+        };
+        model = wanted.thenApplyAsync(ignored -> loader.get(), pool);
+    }
+
+    private void closeModel() {
+        var unused = model.thenAccept(MarketModel::close);
+    }
+
+    /** Starts to load the function. */
+    public CompletionStage<?> load() {
+        wanted.complete(true);
+        return model;
+    }
+
+    /** Cancelling the result stops the computation. */
+    CompletableFuture<Expected> expect(RowRange range) {
+        return submit(cancelled -> {
+            try {
+                MarketModel.Output output = answer(range, cancelled);
+                return new Expected(Hash.digest(output.bytes().toArray()), output.units(), Optional.empty());
+            } catch (MarketModel.InvalidRequestException e) {
+                if (!AnswerExaminer.REQUEST_FAULTS.contains(e.code())) {
+                    throw e;
+                }
+                return new Expected(Hash.digest(""), 0, Optional.of(e));
+            }
+        });
+    }
+
+    public CompletableFuture<MarketModel.Output> compute(RowRange range) {
+        return submit(cancelled -> answer(range, cancelled));
+    }
+
+    /** The results of all rows. The next piece is always under way, so that a batch never drains. */
+    public Iterator<RowResult> results(int pieceRows) {
+        Deque<CompletableFuture<MarketModel.Output>> running = new ArrayDeque<>();
+        UnaryOperator<RowRange> cut = rest -> rows.fit(rest.first(pieceRows), Long.MAX_VALUE, format.sizes());
+        return new ChunkIterator<>(rows.all(), rest -> {
+            RowRange range = cut.apply(rest);
+            if (running.isEmpty()) {
+                running.add(compute(range));
+            }
+            if (range.to() < rest.to()) {
+                running.add(compute(cut.apply(new RowRange(range.to(), rest.to()))));
+            }
+            return format.results(Interruptibly.join(running.remove()).bytes(), (int) range.size()).orElseThrow().stream().map(RowResult::of).toList();
+        });
+    }
+
+    private <T> CompletableFuture<T> submit(Function<BooleanSupplier, T> work) {
+        wanted.complete(true);
+        var result = new CompletableFuture<T>();
+        return result.completeAsync(() -> work.apply(() -> closed || result.isDone()), pool);
+    }
+
+    private MarketModel.Output answer(RowRange range, BooleanSupplier cancelled) {
+        MarketModel loaded = model.join();
+        Supplier<MarketModel.Output> work = () -> {
+            if (cancelled.getAsBoolean()) {
+                throw new CancellationException();
+            }
+            return loaded.forBuyer("local").answer(rows.request(range, format), Math.toIntExact(rows.units(range)), cancelled);
+        };
+        if (loaded.batches()) {
+            return work.get();
+        }
+        turn.lock();
+        try {
+            return work.get();
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    /** Returns at once. The function is closed when its running calls have ended. */
+    @Override
+    public void close() {
+        closed = true;
+        pool.shutdown();
+    }
+}

@@ -1,0 +1,63 @@
+package computer.autonet.engine.batch;
+
+import computer.autonet.base.Hash;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The unfinished checks of a job, and the providers that must wait for them (BATCH-05). It reads no clock. */
+final class PieceChecks {
+    /** The most pieces that a provider gets between a sampled piece and its verdict. */
+    static final int MAX_LAG = 10;
+
+    /** {@code sequence} counts the provider's pieces up to this one. */
+    record Check(Hash provider, long units, long sequence) {}
+
+    private final long windowMillis;
+    private final List<Check> pending = new ArrayList<>();
+    private final Map<Hash, Long> sent = new HashMap<>();
+    private long computedUnits;
+    private long busyMillis;
+    private long lastMillis = Long.MIN_VALUE;
+
+    PieceChecks(long windowMillis) {
+        this.windowMillis = windowMillis;
+    }
+
+    void countPiece(Hash provider) {
+        sent.merge(provider, 1L, Long::sum);
+    }
+
+    Check begin(Hash provider, long units) {
+        var check = new Check(provider, units, sent.getOrDefault(provider, 0L));
+        pending.add(check);
+        return check;
+    }
+
+    /** Measures this machine. The first result is left out, because it waited for the function to load. */
+    void computed(long units, long begunMillis, long now) {
+        if (lastMillis != Long.MIN_VALUE) {
+            computedUnits += units;
+            busyMillis += now - Math.max(begunMillis, lastMillis);
+        }
+        lastMillis = now;
+    }
+
+    void end(Check check) {
+        pending.remove(check);
+    }
+
+    Set<Hash> held() {
+        return pending.stream().filter(check -> sent.getOrDefault(check.provider, 0L) - check.sequence >= MAX_LAG).map(Check::provider).collect(Collectors.toSet());
+    }
+
+    /** Whether one more check could end too late for a challenge. Until it is measured, this machine counts as a provider. */
+    boolean areBehind(OptionalDouble providerRate) {
+        double rate = busyMillis > 0 ? (double) computedUnits / busyMillis : providerRate.orElse(Double.MAX_VALUE);
+        return pending.stream().mapToLong(Check::units).sum() / rate > windowMillis / 2.0;
+    }
+}

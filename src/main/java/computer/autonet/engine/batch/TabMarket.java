@@ -1,0 +1,114 @@
+package computer.autonet.engine.batch;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.Observed;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.market.LoggedRequest;
+import computer.autonet.client.market.MarketBuyer;
+import computer.autonet.client.market.MarketClient;
+import computer.autonet.client.market.RequestOutcome;
+import computer.autonet.engine.challenge.ChallengeFiler;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.market.MarketOffer;
+import computer.autonet.protocol.market.MarketProvider;
+import computer.autonet.protocol.market.MarketRules;
+import computer.autonet.protocol.market.MarketStakes;
+import computer.autonet.protocol.market.MarketState;
+import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.protocol.process.Code;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** A market on a network, at which a job pays from one tab. */
+public final class TabMarket implements PieceMarket, AutoCloseable {
+    private final MarketClient market;
+    private final SigningKey key;
+    private final int round;
+    private final Set<Hash> allowed;
+    private final long share;
+    private final MarketTerms terms;
+    private final Law law;
+    private final MarketBuyer buyer;
+    private volatile Map<Hash, MarketOffer> offers = Map.of();
+
+    /** An empty {@code allowed} admits any provider. {@code share} is the checked share, in millionths. */
+    public TabMarket(MarketClient market, SigningKey key, long tab, int round, Set<Hash> allowed, long share) {
+        this.market = market;
+        this.key = key;
+        this.round = round;
+        this.allowed = allowed;
+        this.share = share;
+        terms = market.terms();
+        law = market.await(market.client().law());
+        buyer = new MarketBuyer(market, key, tab);
+    }
+
+    @Override
+    public MarketTerms terms() {
+        return terms;
+    }
+
+    @Override
+    public Quotes quotes() {
+        Observed<MarketState> seen = market.observe(MarketRules.MAX_PROVIDERS);
+        boolean sold = terms.function().isPresent() || MarketClient.isUsable(market.project(), round);
+        List<Map.Entry<Hash, MarketProvider>> active = seen.state().ranking().stream()
+                .filter(row -> sold && row.getValue().offer().round() == round && (allowed.isEmpty() || allowed.contains(row.getKey())))
+                .toList();
+        offers = active.stream().collect(Collectors.toMap(Map.Entry::getKey, row -> row.getValue().offer()));
+        return new Quotes(active.stream().map(row -> quote(row.getKey(), row.getValue())).toList(), seen.nextSlot());
+    }
+
+    private ProviderQuote quote(Hash address, MarketProvider provider) {
+        Amount half = provider.stake().share(1, 2);
+        // A sample below the default would ask for pieces too small to be worth sending.
+        Amount maxPiece = share < BatchPolicy.DEFAULT_CHECK ? half : MarketStakes.maxPieceCost(provider.stake(), law, share, PieceChecks.MAX_LAG);
+        return new ProviderQuote(address, provider.offer().price(), provider.offer().capacity(), provider.room(), half, maxPiece, provider.history().convicted() > 0);
+    }
+
+    @Override
+    public RequestOutcome buy(Hash provider, Amount price, Bytes request, int units, Consumer<Hash> journal) {
+        MarketOffer offer = offers.get(provider);
+        if (offer == null || !offer.price().equals(price)) {
+            return new RequestOutcome.Unpaid(new RefusedException(Code.NO_CAPACITY.name(), "the offer has changed", "read the offers again"));
+        }
+        return market.await(buyer.send(provider, offer, request, units, journal));
+    }
+
+    @Override
+    public Map<Hash, Supplier<RequestOutcome>> recover(long fromSlot, Set<Hash> saltHashes) {
+        Map<Hash, Supplier<RequestOutcome>> found = new HashMap<>();
+        market.requests(fromSlot, saltHashes).forEach((hash, request) -> found.put(hash, () -> request.outcome(market, key)));
+        return found;
+    }
+
+    @Override
+    public ProcessId challenge(long request) {
+        return new ChallengeFiler(market.client(), key).file(terms.court(), market.id(), LoggedRequest.read(market, request).challenge(market, key)).trial();
+    }
+
+    @Override
+    public boolean isSettled(long request) {
+        return market.observe(1).state().answered().headMap(request + 1).isEmpty();
+    }
+
+    @Override
+    public String challengeCommand(long request) {
+        return "market challenge " + market.id().brief() + " " + request;
+    }
+
+    /** Leaves the tab open. */
+    @Override
+    public void close() {
+        buyer.detach();
+    }
+}

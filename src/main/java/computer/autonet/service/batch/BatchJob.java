@@ -1,0 +1,167 @@
+package computer.autonet.service.batch;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.market.MarketClient;
+import computer.autonet.engine.batch.BatchJournal;
+import computer.autonet.engine.batch.LocalPieces;
+import computer.autonet.engine.batch.PieceBuyer;
+import computer.autonet.engine.batch.RowResult;
+import computer.autonet.engine.batch.RowSpool;
+import computer.autonet.engine.batch.TabMarket;
+import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.market.MarketProvider;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.Report;
+import computer.autonet.terminal.Session;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** One run of a job, from its market and tab to its results. Its journal remains unless they are {@link #delivered}. */
+final class BatchJob implements AutoCloseable {
+    private final Session session;
+    private final BatchOrder order;
+    private final Consumer<String> progress;
+    private @Nullable JournalFolder folder;
+    private boolean delivered;
+
+    BatchJob(BatchPurchase purchase) {
+        session = purchase.session();
+        order = purchase.order();
+        progress = purchase.progress();
+    }
+
+    /** Buys what the journal lacks, and describes the purchase in {@code report}; with {@code everyRequest} however many there are. */
+    Iterator<RowResult> run(SoldWork work, RowSpool rows, Report report, boolean everyRequest) {
+        if (rows.count() == 0) {
+            report.with("cost", Amount.ZERO).with("checked", 0);
+            return Collections.emptyIterator();
+        }
+        var markets = new JobMarkets(session, order, work);
+        Optional<MarketClient> named = markets.named();
+        ProcessId place = named.map(MarketClient::id).orElseGet(markets::court);
+        Hash id = Hash.digest(String.join(" ", "autonet/batch/1", place.toString(), order.payer().key().identity().address().toHex(),
+                work.sold().map(sold -> sold.description().toString()).orElse("round " + work.round()), rows.digest().toHex()));
+        folder = JournalFolder.open(order.journals(), id, progress);
+        Path path = folder.path();
+        BatchJournal journal = folder.journal();
+        MarketClient market = named.or(() -> journal.tab().map(tab -> new MarketClient(session.client(), tab.market()))).orElseGet(() -> {
+            BuyerTabs.budget(order);
+            markets.publish();
+            return markets.existing().orElseGet(markets::create);
+        });
+        var tabs = new BuyerTabs(session, market, order, progress);
+        boolean ownTab = work.function().isPresent() && order.budget().isPresent();
+        if (journal.hasPurchases()) {
+            progress.accept("continuing: " + journal.rows() + " of " + Report.count(rows.count(), "row") + " are bought already");
+        } else {
+            requireAffordable(markets, market, rows, ownTab ? Optional.empty() : tabs.open());
+        }
+        progress.accept("note: the providers read the rows that they compute");
+        warnOfFewJurors(market);
+        // Closing also stops an earlier run's requests that are still on their way.
+        journal.tab().filter(tab -> ownTab || (tab.spent() && order.budget().isPresent())).ifPresent(tab -> tabs.close(tab.number()));
+        BuyerTabs.Funds funds = ownTab ? tabs.lock() : tabs.reuseOrLock();
+        try {
+            journal.setTab(new BatchJournal.Tab(market.id(), funds.tab(), false));
+            progress.accept("until the result is complete, paid answers are kept in " + path);
+            buy(work, rows, journal, market, funds);
+        } finally {
+            if (ownTab) {
+                closeQuietly(tabs, funds.tab());
+            }
+        }
+        new PurchaseReport(journal, order.share()).addTo(report.with("market", market.id()), everyRequest);
+        return journal.results();
+    }
+
+    private void buy(SoldWork work, RowSpool rows, BatchJournal journal, MarketClient market, BuyerTabs.Funds funds) {
+        try (var local = new LocalPieces(rows, work.format(), work.local());
+                var sellers = new TabMarket(market, order.payer().key(), funds.tab(), work.round(), order.providers(), order.share())) {
+            if (order.share() > 0) {
+                var unused = local.load();
+            }
+            var job = new PieceBuyer.Job(rows, work.format(), local, journal, order.policy(funds.available()), session.client().timer()::millis, progress);
+            new PieceBuyer(job, sellers, new SecureRandom()).run();
+        } catch (RefusedException e) {
+            if (e.is(Code.INSUFFICIENT_FUNDS)) {
+                journal.setTab(new BatchJournal.Tab(market.id(), funds.tab(), true));
+            }
+            throw e.code().equals("ANSWER_FALSE") ? CliException.ours(e.code(), e.detail(), e.remedy()) : e;
+        }
+    }
+
+    /** A failure here must hide neither the results nor the job's own error. */
+    private void closeQuietly(BuyerTabs tabs, long tab) {
+        try {
+            tabs.close(tab);
+        } catch (RuntimeException e) {
+            progress.accept("warning: the tab is still open (" + e.getMessage() + "); run market close " + tabs.market().id().brief());
+        }
+    }
+
+    private void warnOfFewJurors(MarketClient market) {
+        ProcessId court = market.terms().court();
+        session.await(session.client().state(court, CourtState.Founded.class))
+                .filter(state -> order.share() > 0 && state.jurors().size() < state.terms().seats())
+                .ifPresent(state -> progress.accept("warning: " + court.brief() + " has too few jurors now, so a false answer may go unpunished"));
+    }
+
+    /** CLI-15: refuses rows that cannot all be bought, even at the lowest price. A function's providers may still come. */
+    private void requireAffordable(JobMarkets markets, MarketClient market, RowSpool rows, Optional<BuyerTabs.Funds> tab) {
+        List<MarketProvider> providers = markets.providers(market);
+        List<MarketProvider> usable = markets.withinLimit(providers);
+        if (usable.isEmpty() && markets.work().function().isPresent()) {
+            return;
+        }
+        if (providers.isEmpty()) {
+            throw CliException.users("NO_PROVIDER", "no active provider offers round " + markets.work().round(), "see the offers with market show " + market.id().brief());
+        }
+        Amount price = providers.get(0).offer().price();
+        requireCovered(order.maxPrice(), price, "the lowest price is " + price.briefUp() + " ATN, and --max-price is ", "raise it");
+        Amount cost = price.share(rows.count(), 1);
+        String need = "the cost of " + Report.count(rows.count(), "input") + " is at least " + cost.briefUp() + " ATN, and ";
+        requireCovered(tab.map(BuyerTabs.Funds::available), cost, need + "your open tab has ", "run market close and give a larger --budget, or send fewer inputs");
+        requireCovered(order.budget(), cost, need + "--budget is ", "raise it, or send fewer inputs");
+        long covered = JobMarkets.coveredUnits(usable);
+        if (covered < rows.units(rows.all())) {
+            progress.accept("note: the providers' stakes cover " + covered + " of up to " + rows.units(rows.all()) + " units at a time, so the job may wait for settlements");
+        }
+    }
+
+    private static void requireCovered(Optional<Amount> limit, Amount needed, String problem, String remedy) {
+        if (limit.isPresent() && !limit.get().covers(needed)) {
+            throw CliException.users("INSUFFICIENT_FUNDS", problem + limit.get(), remedy);
+        }
+    }
+
+    /** After a failure: the results up to the first missing one. */
+    Iterator<RowResult> firstResults() {
+        return folder == null ? Collections.emptyIterator() : folder.journal().results();
+    }
+
+    void delivered() {
+        delivered = true;
+    }
+
+    @Override
+    public void close() {
+        if (folder != null) {
+            BatchJournal journal = folder.journal();
+            boolean needed = !delivered && journal.hasPurchases();
+            folder.close(!needed);
+            if (needed) {
+                progress.accept("the journal has " + Report.count(journal.rows(), "row") + "; the same command continues, and does not pay for them again");
+            }
+        }
+    }
+}

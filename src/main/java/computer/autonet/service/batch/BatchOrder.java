@@ -1,0 +1,51 @@
+package computer.autonet.service.batch;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
+import computer.autonet.engine.batch.BatchPolicy;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.terminal.Session;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.BiFunction;
+
+/**
+ * Who buys a job, where, and within which limits.
+ *
+ * @param budget the most that one run spends; if empty, what the buyer's open tab has
+ * @param providers if empty, any
+ * @param check the share of pieces to recompute, in millionths
+ * @param market an id or its prefix; if empty, one is found or created at {@code court}, by default the network's own
+ * @param journals the folder of the journals, if it is not the user's cache
+ */
+public record BatchOrder(
+        Payer payer,
+        Optional<Amount> budget,
+        Optional<Amount> maxPrice,
+        Set<Hash> providers,
+        OptionalLong check,
+        Optional<String> market,
+        Optional<String> court,
+        boolean keepGoing,
+        long pieceMillis,
+        Optional<Path> journals) {
+    public static final long DEFAULT_PIECE_MILLIS = 10_000;
+
+    /** The key that signs, the account that pays, and the command that makes a lock in that account. */
+    public record Payer(SigningKey key, Hash owner, BiFunction<Session, AccountCommand.Lock, AccountCommand> locking) {
+        public static Payer of(SigningKey key) {
+            return new Payer(key, key.identity().address(), (session, lock) -> lock);
+        }
+    }
+
+    BatchPolicy policy(Amount available) {
+        return new BatchPolicy(budget.map(available::min).orElse(available), maxPrice, check, keepGoing, pieceMillis);
+    }
+
+    long share() {
+        return check.orElse(BatchPolicy.DEFAULT_CHECK);
+    }
+}

@@ -1,0 +1,96 @@
+package computer.autonet.service.batch;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.market.MarketClient;
+import computer.autonet.client.market.MarketDirectory;
+import computer.autonet.engine.batch.BatchPolicy;
+import computer.autonet.port.market.LocalFunction;
+import computer.autonet.protocol.court.NetworkCourt;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.market.MarketOffer;
+import computer.autonet.protocol.market.MarketProvider;
+import computer.autonet.protocol.market.MarketRules;
+import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.protocol.market.SoldFunction;
+import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.support.ProgressMeter;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.Session;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds or creates the market of a job (BATCH-08). */
+record JobMarkets(Session session, BatchOrder order, SoldWork work) {
+    /** The order's market, which must sell the work. */
+    Optional<MarketClient> named() {
+        return order.market().map(id -> {
+            MarketClient market = find(session, id);
+            if (!market.terms().function().map(SoldFunction::description).equals(work.sold().map(SoldFunction::description))) {
+                throw CliException.users("OPTIONS_INVALID", market.id().brief() + " sells something else", "leave out --market");
+            }
+            return market;
+        });
+    }
+
+    static MarketClient find(Session session, String id) {
+        session.require(RulesFeature.MARKETS);
+        return new MarketClient(session.client(), session.process(MarketRules.KIND, id));
+    }
+
+    ProcessId court() {
+        session.require(RulesFeature.FUNCTION_MARKETS);
+        return order.court()
+                .map(id -> session.process(Kind.COURT, id))
+                .or(() -> NetworkCourt.of(session.await(session.client().genesis())))
+                .orElseThrow(() -> CliException.users("COURT_MISSING", "the network has no court of its own", "name one that its workers accept with --court"));
+    }
+
+    /** Creates nothing. */
+    Optional<MarketClient> existing() {
+        return named().or(() -> {
+            var directory = new MarketDirectory(session.client(), court());
+            return directory.matching(terms(directory)).stream().findFirst().map(MarketDirectory.Listed::market);
+        });
+    }
+
+    MarketClient create() {
+        return MarketClient.create(session.client(), order.payer().key(), terms(new MarketDirectory(session.client(), court())));
+    }
+
+    private MarketTerms terms(MarketDirectory directory) {
+        return directory.defaultTerms(work.sold().orElseThrow(), order.payer().key().identity().address());
+    }
+
+    /** Uploads those of the function's files that the network lacks. */
+    void publish() {
+        LocalFunction local = work.function().orElseThrow();
+        if (!work.published()) {
+            ProgressMeter.forEach("publishing", local.function().blobs(), "files", blob -> keep(session.awaitTransfer(local.blobs().read(blob))));
+        }
+        keep(local.function().toBytes());
+    }
+
+    private void keep(byte[] blob) {
+        SigningKey key = order.payer().key();
+        session.awaitTransfer(session.client().dispersal().keep(key, key.identity().address(), blob));
+    }
+
+    /** The providers of the work that the order allows, cheapest first. */
+    List<MarketProvider> providers(MarketClient market) {
+        return market.offers(order.providers()).stream().map(Map.Entry::getValue).filter(provider -> provider.offer().round() == work.round()).toList();
+    }
+
+    /** Those of them that are within the price limit. */
+    List<MarketProvider> withinLimit(List<MarketProvider> providers) {
+        BatchPolicy policy = order.policy(Amount.ZERO);
+        return providers.stream().filter(each -> policy.accepts(each.offer().price(), providers.get(0).offer().price())).toList();
+    }
+
+    /** The units that these providers' stakes cover before any answer is settled (MARKET-04). */
+    static long coveredUnits(List<MarketProvider> providers) {
+        return providers.stream().mapToLong(each -> MarketOffer.unitsFor(each.stake().share(1, 2), each.offer().price())).sum();
+    }
+}

@@ -1,0 +1,64 @@
+package computer.autonet.service.batch;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
+import computer.autonet.engine.batch.BatchJournal;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Unit;
+import computer.autonet.terminal.Report;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Describes what a finished job cost, and what its checks show. {@code share} is in millionths. */
+record PurchaseReport(BatchJournal journal, long share) {
+    private static final int LISTED_REQUESTS = 20;
+
+    void addTo(Report report, boolean everyRequest) {
+        List<BatchJournal.Bought> bought = journal.bought();
+        List<BatchJournal.Bought> kept = journal.kept();
+        List<BatchJournal.Bought> checked = kept.stream().filter(journal::isChecked).toList();
+        Map<Hash, List<BatchJournal.Bought>> byProvider = bought.stream().collect(Collectors.groupingBy(piece -> piece.sent().provider(), TreeMap::new, Collectors.toList()));
+        report.with("cost", journal.cost())
+                .with("unanswered", Optional.of(journal.unresolved().size()).filter(count -> count > 0))
+                .with("pieces", kept.size())
+                .with("repeated", rows(bought) - Math.min(rows(kept), journal.rows()))
+                .with("checked", checked.size())
+                .with("checked rows", rows(checked))
+                .with("assurance", assurance(kept, checked.size()))
+                .with("providers", byProvider.entrySet().stream().map(row -> provider(row.getKey(), row.getValue())).toList());
+        if (everyRequest || bought.size() <= LISTED_REQUESTS) {
+            report.with("requests", bought.stream().sorted(Comparator.comparingLong(piece -> piece.sent().rows().from()))
+                    .map(piece -> new Report().with("request", piece.request()).with("provider", piece.sent().provider()).with("units", piece.units()).with("checked", journal.isChecked(piece)))
+                    .toList());
+        }
+    }
+
+    private Report provider(Hash address, List<BatchJournal.Bought> pieces) {
+        return new Report()
+                .with("provider", address)
+                .with("rows", rows(pieces))
+                .with("cost", pieces.stream().map(BatchJournal.Bought::cost).reduce(Amount.ZERO, Amount::plus))
+                .with("discarded", journal.banned().contains(address));
+    }
+
+    private static long rows(List<BatchJournal.Bought> pieces) {
+        return pieces.stream().mapToLong(piece -> piece.sent().rows().size()).sum();
+    }
+
+    private String assurance(List<BatchJournal.Bought> kept, int checked) {
+        if (checked == kept.size()) {
+            return "every piece was recomputed here";
+        }
+        if (checked == 0 || share == 0 || kept.stream().anyMatch(piece -> piece.sent().sampled() && !journal.isChecked(piece))) {
+            return "no complete sample was recomputed, so any unchecked piece may be false";
+        }
+        double escapes = 1 - (double) share / Law.WHOLE;
+        long noticed = Math.max(1, (long) Math.ceil(Math.log(0.05) / Math.log(escapes)));
+        return checked + " of " + kept.size() + " pieces were recomputed here and agree. That does not prove the others: one false piece escapes with probability "
+                + Unit.SHARE.write(Law.WHOLE - share) + ", and " + noticed + " from one provider with at most 5%";
+    }
+}
