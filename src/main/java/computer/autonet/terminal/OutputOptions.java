@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
@@ -37,6 +38,19 @@ public final class OutputOptions {
             report.text().lines().forEach(this::progress);
         } else {
             print(report);
+        }
+    }
+
+    /** The same if a file may have been written. */
+    public void print(Report report, Optional<Path> written) {
+        if (written.isEmpty()) {
+            print(report);
+            return;
+        }
+        try {
+            print(report, written.get());
+        } catch (IOException e) {
+            throw CliException.io("FILE_NOT_WRITTEN", written.get(), e);
         }
     }
 

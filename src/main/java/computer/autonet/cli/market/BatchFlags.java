@@ -25,9 +25,6 @@ import picocli.CommandLine.Option;
 /** The buyer's flags of the commands that buy at a market. */
 @Topic("Market")
 public final class BatchFlags {
-    private static final long MIN_PIECE_MILLIS = 100;
-    private static final long MAX_PIECE_MILLIS = 3_600_000;
-
     @Mixin
     KeystoreOptions keystore = new KeystoreOptions();
 
@@ -74,9 +71,6 @@ public final class BatchFlags {
     /** Checks the flags, and opens the keystore. */
     public BatchOrder order(CliContext context, GatewayOptions gateway) {
         long pieceMillis = Parse.time("--piece-time", pieceTime).toMillis();
-        if (pieceMillis < MIN_PIECE_MILLIS || pieceMillis > MAX_PIECE_MILLIS) {
-            throw CliException.users("FLAG_INVALID", "--piece-time is '" + pieceTime + "'", "give 100ms to 1h");
-        }
         if (market != null && court != null) {
             throw CliException.users("USAGE", "a market has its own court", "give either --market or --court");
         }

@@ -4,15 +4,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.client.market.PaidAnswer;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.service.batch.PromptSettings;
 import java.util.List;
 import java.util.Optional;
 
 /** A buyer's side of a market's JSON (docs/market.md). */
 public final class MarketRequests {
     public static final int DEFAULT_MAX_TOKENS = 128;
-
-    /** Tokens that a chat template may add to the request's bytes. */
-    private static final int TEMPLATE_TOKENS = 256;
 
     private MarketRequests() {}
 
@@ -28,7 +26,7 @@ public final class MarketRequests {
     public static int maxUnits(JsonNode request) {
         if (request.has("prompt") || request.has("messages")) {
             return MarketJson.write(request).size()
-                    + TEMPLATE_TOKENS
+                    + PromptSettings.TEMPLATE_TOKENS
                     + Math.max(
                             0,
                             Math.min(

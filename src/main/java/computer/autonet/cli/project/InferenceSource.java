@@ -1,40 +1,34 @@
 package computer.autonet.cli.project;
 
-import computer.autonet.service.serve.RemoteModel;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.OutputOptions;
-import computer.autonet.terminal.Report;
-import computer.autonet.v1.Sample;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 
 /** Further flags of {@code infer} that replace the gateway's free inference. The application supplies them. */
 public interface InferenceSource {
+    /** Runs the command and returns its exit status, or nothing if the flags do not select this source. */
+    OptionalInt run(Invocation invocation);
+
     /**
      * What {@code infer} was asked to do.
      *
-     * @param file empty without {@code --input}
+     * @param input empty without {@code --input}
      */
-    record Invocation(GatewayOptions gateway, OutputOptions output, int round, Optional<FilePurchase> file) {}
+    record Invocation(GatewayOptions gateway, OutputOptions output, int round, String input, PredictionOptions options, BuiltInPredictions builtIn) {}
 
-    /** Buys a model's predictions for {@code --input}, and prints them with a report. */
-    interface FilePurchase {
-        void run(RemoteModel model, Seller seller, Report report);
+    /** Whether {@code --input} may name a file that only this source can find. */
+    default boolean resolvesInput() {
+        return false;
     }
 
     /** Sells a model's outputs. */
     interface Seller {
-        /** Throws if the buyer's funds or limits cannot cover this many inputs. Locks and pays nothing. */
         void requireAffordable(long inputs);
 
-        /** Passes on each output, in order, as soon as it is paid for. */
-        void buy(List<Sample> samples, Consumer<float[]> outputs);
+        void buy(List<computer.autonet.v1.Sample> samples, Consumer<float[]> outputs);
     }
-
-    /** Runs the command and returns its exit status, or nothing if the flags do not select this source. */
-    OptionalInt run(Invocation invocation);
 
     /** Adds no flags. */
     @picocli.CommandLine.Command

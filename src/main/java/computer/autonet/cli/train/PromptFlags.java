@@ -5,17 +5,24 @@ import computer.autonet.api.Model;
 import computer.autonet.api.PredictOptions;
 import computer.autonet.base.Hash;
 import computer.autonet.base.TerminalText;
+import computer.autonet.cli.market.TextFlags;
+import computer.autonet.cli.project.PredictionOptions;
+import computer.autonet.service.batch.FileInference;
+import computer.autonet.service.batch.FileRequest;
+import computer.autonet.service.batch.JobModel;
+import computer.autonet.support.Cores;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Topic;
-import java.util.ArrayList;
-import java.util.List;
+import java.nio.file.Path;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -27,45 +34,18 @@ final class PromptFlags {
     @Nullable
     String prompt;
 
-    @Option(names = "--chat", description = "Send the prompt as a user's message, in the model's chat template.")
-    boolean chat;
+    @Mixin
+    TextFlags settings = new TextFlags();
 
-    @Option(names = "--system", paramLabel = "TEXT", description = "The system message of the chat.")
-    @Nullable
-    String system;
-
-    @Option(
-            names = "--max-tokens",
-            paramLabel = "N",
-            description = "The most tokens to generate (default: ${DEFAULT-VALUE}).")
-    int maxTokens = 128;
-
-    @Option(
-            names = "--temperature",
-            paramLabel = "T",
-            description = "From 0, always the most probable token, to 2 (default: ${DEFAULT-VALUE}).")
-    double temperature = 0.7;
-
-    @Option(
-            names = "--top-p",
-            paramLabel = "P",
-            description = "Sample from the likeliest tokens with this total probability (default: ${DEFAULT-VALUE}).")
-    double topP = 0.9;
-
-    @Option(
-            names = "--seed",
-            paramLabel = "N",
-            description = "The same seed gives the same text (default: ${DEFAULT-VALUE}).")
-    long seed = 1;
-
-    @Option(names = "--stop", paramLabel = "TEXT", description = "End before this text. May be repeated.")
-    List<String> stop = new ArrayList<>();
+    @Option(names = "--keep-going", description = "For any model: give a bad row an error in its own output line, instead of failing.")
+    boolean keepGoing;
 
     /** Requires either a prompt or an input file, each with its own flags only. */
     void check(CommandSpec command, boolean hasInput) {
-        var given = new GivenFlags(command)
-                .onlyWith("--prompt", "--chat", "--max-tokens", "--temperature", "--top-p", "--seed", "--stop")
-                .onlyWith("--chat", "--system");
+        var given = new GivenFlags(command).onlyWith("--chat", "--system");
+        if (!hasInput) {
+            given.onlyWith("INPUT", "--embed", "--keep-going");
+        }
         if (prompt == null && !hasInput) {
             throw new ParameterException(command.commandLine(), "give INPUT, or --prompt for a language model");
         }
@@ -80,14 +60,24 @@ final class PromptFlags {
     }
 
     PredictOptions options() {
-        PredictOptions options = PredictOptions.defaults()
-                .chat(chat)
-                .maxTokens(maxTokens)
-                .temperature(temperature)
-                .topP(topP)
-                .seed(seed)
-                .stop(stop.toArray(String[]::new));
-        return system == null ? options : options.system(system);
+        return settings.options();
+    }
+
+    /** Whether a file needs {@link #runFile}, as far as that is known without loading the model. */
+    boolean runsInPieces(Path model) {
+        return keepGoing || settings.embeds() || JobModel.namesBase(model);
+    }
+
+    /** For a model that does not generate. */
+    void refuseSampling(CommandSpec command) {
+        new GivenFlags(command).onlyWith("--prompt", "--chat", "--max-tokens", "--temperature", "--top-p", "--seed", "--stop");
+    }
+
+    /** Runs a file as {@code infer} does at a market. */
+    void runFile(Path model, Path input, PredictionOptions options, OutputOptions output) {
+        FileRequest request = settings.request(options, input, output.json(), keepGoing, Optional.empty());
+        JobModel local = JobModel.local(model, Cores.DEFAULT_THREADS, output::progress);
+        output.print(new FileInference(local, request, output::progress).runHere(), request.output().out());
     }
 
     /** Prints the continuation as it is generated, or as JSON at the end. */

@@ -5,8 +5,10 @@ import computer.autonet.base.Hash;
 import computer.autonet.engine.batch.BatchPolicy;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Session;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -33,6 +35,12 @@ public record BatchOrder(
         long pieceMillis,
         Optional<Path> journals) {
     public static final long DEFAULT_PIECE_MILLIS = 10_000;
+
+    public BatchOrder {
+        if (pieceMillis < DEFAULT_PIECE_MILLIS / 100 || pieceMillis > Duration.ofHours(1).toMillis()) {
+            throw CliException.users("OPTIONS_INVALID", "the time of a piece is out of range", "give 100ms to 1h");
+        }
+    }
 
     /** The key that signs, the account that pays, and the command that makes a lock in that account. */
     public record Payer(SigningKey key, Hash owner, BiFunction<Session, AccountCommand.Lock, AccountCommand> locking) {

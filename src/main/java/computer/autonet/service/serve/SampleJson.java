@@ -7,7 +7,7 @@ import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
-import computer.autonet.protocol.task.Sample;
+import computer.autonet.v1.Sample;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,0 +1,85 @@
+package computer.autonet.service.batch;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Kind;
+import computer.autonet.client.market.MarketClient;
+import computer.autonet.engine.market.SellerPolicy;
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.market.MarketProvider;
+import computer.autonet.protocol.market.MarketRules;
+import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.terminal.Report;
+import computer.autonet.terminal.Session;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * The time and cost of a purchase, if the providers are as fast as this machine and every link has 20 Mbit/s up and 100 down.
+ *
+ * @param price the providers' mean
+ * @param stakeSeconds the waits for settlements
+ * @param downloadBytes what a provider without the model must fetch first
+ */
+record JobEstimate(JobTiming timing, int machines, Amount price, double share, double pieceSeconds, double stakeSeconds, long downloadBytes) {
+    private static final double UP_BYTES_PER_SECOND = 2.5e6;
+    private static final double DOWN_BYTES_PER_SECOND = 12.5e6;
+
+    /** Partial batches, and the encryption and transfer of pieces. */
+    private static final double OVERHEAD = 1.1;
+
+    /** A node with {@code --auto} has three solvers, and sells once. */
+    private static final int EXTRA_SOLVERS = 2;
+
+    static JobEstimate of(JobMarkets markets, JobTiming timing, OptionalInt machines) {
+        BatchOrder order = markets.order();
+        Optional<MarketClient> market = markets.existing();
+        List<MarketProvider> providers = markets.withinLimit(market.map(markets::providers).orElse(List.of()));
+        double share = (double) order.share() / Law.WHOLE;
+        double piece = order.pieceMillis() / 1e3;
+        if (providers.isEmpty()) {
+            long download = markets.work().function().stream().flatMap(local -> local.function().blobs().stream()).mapToLong(BlobRef::size).sum();
+            return new JobEstimate(timing, machines.orElseGet(() -> workers(markets)), Amount.parseTokens(SellerPolicy.DEFAULT_PRICE), share, piece, 0, download);
+        }
+        MarketTerms terms = market.orElseThrow().terms();
+        int count = machines.orElse(providers.size());
+        long waits = (timing.units() - 1) / Math.max(1, JobMarkets.coveredUnits(providers) * count / providers.size());
+        Amount price = providers.stream().map(each -> each.offer().price()).reduce(Amount.ZERO, Amount::plus).share(1, providers.size());
+        return new JobEstimate(timing, count, price, share, piece, waits * (terms.answerMillis() + 1.25 * terms.windowMillis()) / 1e3, 0);
+    }
+
+    /** Workers join a market only once it is funded, so this counts those that have announced themselves as solvers. */
+    private static int workers(JobMarkets markets) {
+        if (!markets.order().providers().isEmpty()) {
+            return markets.order().providers().size();
+        }
+        Session session = markets.session();
+        int solvers = session.await(session.client().processes(Kind.SOLVER)).size();
+        return Math.min(MarketRules.MAX_PROVIDERS, Math.max(1, solvers - EXTRA_SOLVERS));
+    }
+
+    double localSeconds() {
+        return timing.startSeconds() + timing.workSeconds();
+    }
+
+    /** The slowest of the providers, the checks, the link and the stakes, and one piece time for the start and the end. */
+    double networkSeconds() {
+        double work = timing.workSeconds();
+        double checks = share == 0 ? 0 : Math.min(work, share * work + machines * timing.firstPieceSeconds());
+        double link = Math.max(timing.inputBytes() / UP_BYTES_PER_SECOND, timing.answerBytes() / DOWN_BYTES_PER_SECOND);
+        return timing.startSeconds() + pieceSeconds + Math.max(Math.max(OVERHEAD * work / machines, checks), Math.max(link, stakeSeconds));
+    }
+
+    Report addTo(Report report) {
+        double download = downloadBytes / DOWN_BYTES_PER_SECOND;
+        boolean local = localSeconds() <= networkSeconds() + download;
+        return report.with("machines", machines)
+                .with("local seconds", (long) Math.ceil(localSeconds()))
+                .with("network seconds", (long) Math.ceil(networkSeconds()))
+                .with("download seconds", Math.round(download))
+                .withCost("cost", price.share(timing.units(), 1))
+                .with("sooner", local ? "local" : "network")
+                .with("advice", local ? "run it here with predict, which is sooner and free" : "buy it, if that many machines as fast as this one are free");
+    }
+}

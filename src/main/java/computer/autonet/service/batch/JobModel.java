@@ -1,0 +1,111 @@
+package computer.autonet.service.batch;
+
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.engine.batch.PieceFormat;
+import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.inference.BaseFunctions;
+import computer.autonet.ml.inference.MarketJson;
+import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.port.file.BoundedInput;
+import computer.autonet.port.market.LocalFunction;
+import computer.autonet.port.market.MarketFunction;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.protocol.market.SoldFunction;
+import computer.autonet.support.Interruptibly;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.Report;
+import java.io.IOException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * The model that runs over a file.
+ *
+ * @param id the hash of its parameters, or of a base's description
+ * @param function empty if it is a round at its project's market, or a folder that runs here
+ * @param published whether its files come from the network
+ * @param takesPieces false at a market that takes only JSON
+ */
+public record JobModel(
+        ModelDefinition definition,
+        Hash id,
+        int round,
+        Optional<LocalFunction> function,
+        boolean published,
+        boolean takesPieces,
+        Supplier<Map<String, byte[]>> preprocessing,
+        Supplier<MarketModel> local) {
+    /** A trained model's folder or archive, or a pretrained base by its name or folder. */
+    public static JobModel local(Path source, int threads, Consumer<String> progress) {
+        if (namesBase(source)) {
+            return of(BaseFunctions.of(source.toString(), progress), false, 0, threads);
+        }
+        SavedModel saved = ModelFolder.read(source);
+        return new JobModel(saved.manifest(), saved.id().hash(), 0, Optional.empty(), false, true, saved::preprocessing, () -> MarketModelLoader.open(saved, threads));
+    }
+
+    /** Whether it is a Hugging Face folder or name. A missing entry of an existing folder is a mistyped path. */
+    public static boolean namesBase(Path source) {
+        if (Files.notExists(source)) {
+            return source.getFileSystem().equals(FileSystems.getDefault()) && !source.isAbsolute() && source.getNameCount() == 2 && Files.notExists(source.getName(0));
+        }
+        try {
+            byte[] config = BoundedInput.read(source.resolve(ModelHub.CONFIG), 1 << 20, "a config");
+            return MarketJson.read(Bytes.of(config)).has("model_type") && !ModelFolder.holdsModel(source);
+        } catch (IOException e) {
+            // The reader of trained models explains what is missing.
+            return false;
+        }
+    }
+
+    /** {@code round} is 0 for a base. */
+    static JobModel of(LocalFunction local, boolean published, int round, int threads) {
+        if (!(local.function() instanceof MarketFunction.Model model)) {
+            throw CliException.users("MODEL_UNSUPPORTED", "the function is a program, not a model", "use program map");
+        }
+        ModelManifest manifest = model.manifest();
+        if (published && BlobRef.totalSize(manifest.preprocessing()) > Runtime.getRuntime().maxMemory() / 8) {
+            throw CliException.users("MODEL_UNUSABLE", "the model's preprocessing files do not fit in the heap", "raise AUTONET_HEAP");
+        }
+        return new JobModel(manifest, model.trained().orElseGet(model::id).hash(), round, Optional.of(local), published, true,
+                () -> Interruptibly.join(local.blobs().readAll(manifest.preprocessing())),
+                () -> {
+                    requireHeap(manifest);
+                    return MarketModelLoader.open(manifest, model.parameters(local.blobs()), local.blobs(), threads);
+                });
+    }
+
+    static void requireHeap(ModelDefinition definition) {
+        if (definition instanceof ModelManifest manifest && new MarketFunction.Model(manifest).heapBytes() > Runtime.getRuntime().maxMemory()) {
+            throw CliException.users("MODEL_UNUSABLE", "the model does not fit in this machine's heap", "raise AUTONET_HEAP, or buy with --check 0%");
+        }
+    }
+
+    boolean generates() {
+        return definition.schema().target() instanceof ExampleSchema.NextToken;
+    }
+
+    boolean isBase() {
+        return function.isPresent() && function.get().function() instanceof MarketFunction.Model model && model.trained().isEmpty();
+    }
+
+    SoldWork work(PieceFormat format) {
+        return new SoldWork(function, published, function.isPresent() ? SoldFunction.ROUND : round, format, local);
+    }
+
+    Report report() {
+        return new Report().with("round", Optional.of(round).filter(number -> number > 0)).with("model", id);
+    }
+}

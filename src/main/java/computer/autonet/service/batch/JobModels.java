@@ -1,0 +1,94 @@
+package computer.autonet.service.batch;
+
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
+import computer.autonet.client.market.MarketClient;
+import computer.autonet.codec.Ids;
+import computer.autonet.engine.market.PublishedModels;
+import computer.autonet.ml.inference.BaseFunctions;
+import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.port.file.PathNames;
+import computer.autonet.port.market.LocalFunction;
+import computer.autonet.port.market.MarketFunction;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.ModelPredictor;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.service.serve.RemoteModel;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.Session;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+/** Finds the model of a purchase. {@code builtIn} gives the engine of built-in networks, if their answers are checked. */
+public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends ModelPredictor> builtIn) {
+    /**
+     * The named model, or else that of the order's market.
+     *
+     * @param name a project, a Hugging Face name or folder, or the id of a published base
+     * @param round 0 for the best
+     */
+    public JobModel find(Optional<String> name, int round) {
+        JobModel model = name.map(text -> named(text, round)).orElseGet(() -> soldAt(JobMarkets.find(session(), purchase.order().market().orElseThrow()), round));
+        FileRequest.refuseIf(round != 0 && model.round() == 0, "--round needs a project", "leave it out");
+        return model;
+    }
+
+    private Session session() {
+        return purchase.session();
+    }
+
+    private JobModel named(String name, int round) {
+        session().require(RulesFeature.FUNCTION_MARKETS);
+        if (!name.matches("project:.*|[0-9a-f]{4,64}") || PathNames.existing(name).isPresent()) {
+            return JobModel.of(BaseFunctions.of(name, purchase.progress()), false, 0, threads);
+        }
+        if (name.matches("[0-9a-f]{64}") && session().await(session().client().processes(Kind.PROJECT, name)).isEmpty()) {
+            return described(new BlobId(Hash.ofHex(name)));
+        }
+        var published = RemoteModel.find(session(), name, round).model();
+        if (!(RemoteModel.definition(published) instanceof ModelManifest manifest)) {
+            throw CliException.users("MODEL_UNSUPPORTED", "a built-in network is sold only at its project's market", "use --market or --project");
+        }
+        return onNetwork(new MarketFunction.Model(manifest, Optional.of(new BlobId(Ids.hash(published.getId())))), published.getRound());
+    }
+
+    private JobModel described(BlobId description) {
+        return onNetwork(MarketFunction.parse(session().await(session().client().getBlob(description, MarketFunction.MAX_BYTES))), 0);
+    }
+
+    private JobModel onNetwork(MarketFunction function, int round) {
+        BlobSource files = blob -> CompletableFuture.completedFuture(session().awaitTransfer(session().client().getBlob(blob.id(), blob.size())));
+        return JobModel.of(new LocalFunction(function, files.cached()), true, round, threads);
+    }
+
+    private JobModel soldAt(MarketClient market, int wanted) {
+        MarketTerms terms = market.terms();
+        if (terms.function().isPresent()) {
+            return described(terms.function().get().description());
+        }
+        int round = wanted == 0 ? market.servedRound(purchase.order().providers()) : wanted;
+        RemoteModel remote = RemoteModel.find(session(), terms.project().toString(), round);
+        ModelDefinition definition = RemoteModel.definition(remote.model());
+        return new JobModel(definition, Ids.hash(remote.model().getId()), round, Optional.empty(), true, terms.blobPayloads(),
+                () -> remote.preprocessing((ModelManifest) definition),
+                () -> {
+                    if (purchase.order().check().isEmpty()) {
+                        JobModel.requireHeap(definition);
+                    }
+                    return PublishedModels.download(this::load, market.client(), market.project(), round);
+                });
+    }
+
+    private MarketModel load(ModelDefinition definition, Parameters parameters, BlobSource blobs) {
+        return definition instanceof ModelManifest manifest
+                ? MarketModelLoader.open(manifest, parameters, blobs, threads)
+                : new MarketModelLoader(builtIn.get(), threads).load(definition, parameters, blobs);
+    }
+}

@@ -1,0 +1,107 @@
+package computer.autonet.service.batch;
+
+import computer.autonet.base.Bytes;
+import computer.autonet.engine.batch.BatchRow;
+import computer.autonet.engine.batch.PieceFormat;
+import computer.autonet.engine.batch.RowResult;
+import computer.autonet.engine.batch.RowSpool;
+import computer.autonet.port.market.PieceRows;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.InputBatch;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.service.serve.PredictionCsv;
+import computer.autonet.service.serve.PredictionOutput;
+import computer.autonet.service.serve.PredictionTable;
+import computer.autonet.service.serve.Predictor;
+import computer.autonet.service.serve.PrintLimits;
+import computer.autonet.service.serve.RemoteModel;
+import computer.autonet.terminal.Report;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Predicts the rows of a table, or images, with the reader and the writer of {@code predict}. Labels stay on this machine. */
+final class PredictionTask implements FileTask {
+    private final JobModel model;
+    private final FileRequest request;
+    private final Consumer<String> progress;
+    private final Predictor reader;
+    private final PredictionOutput.Shape shape;
+
+    /** Also records notes for the report, while {@link #write} runs. */
+    private Consumer<String> notes;
+
+    /** Any of the inputs, for their schema. */
+    private @Nullable EncodedExamples examples;
+
+    PredictionTask(JobModel model, FileRequest request, Consumer<String> progress) {
+        this.model = model;
+        this.request = request;
+        this.progress = progress;
+        notes = progress;
+        reader = new Predictor((ModelManifest) model.definition(), model.preprocessing().get(), inputs -> {
+            throw new IllegalStateException("this predictor only reads");
+        });
+        shape = PredictionOutput.Shape.of(reader);
+    }
+
+    @Override
+    public PieceFormat format() {
+        return ModelFormats.predictions(model.definition(), model.takesPieces());
+    }
+
+    @Override
+    public void read(RowSpool rows, InputLines lines) {
+        var limits = new PrintLimits(request.output().json(), request.output().probabilities());
+        Consumer<InputLines.Line> add = line -> {
+            if (request.output().out().isEmpty()) {
+                limits.add(line.kept(), shape.labels().size());
+            }
+            lines.add(line);
+        };
+        int outputs = ModelFormats.outputs(model.definition());
+        int answerBytes = outputs == 0 ? ModelFormats.EMBEDDING_BYTES : outputs * Float.BYTES;
+        reader.read(request.input(), InputLines.sink(request.keepGoing(), notes, add), batch -> {
+            examples = batch.inputs();
+            for (int i = 0; i < batch.inputs().count(); i++) {
+                add.accept(new InputLines.Line(batch.origins().get(i), batch.truths().get(i), batch.kept().get(i), 1, ""));
+                rows.add(model.takesPieces()
+                        ? new BatchRow(PieceRows.sample(batch.inputs(), i), 1, answerBytes, Bytes.EMPTY)
+                        : ModelFormats.jsonRow(model.definition(), RemoteModel.sample(batch.inputs(), i)));
+            }
+        });
+    }
+
+    @Override
+    public void write(InputLines lines, Supplier<Iterator<RowResult>> results, Report report) {
+        request.output().deliver(shape, request.input(), report, progress, (recording, sink) -> {
+            notes = recording;
+            join(lines, results.get(), sink);
+        });
+    }
+
+    @Override
+    public void backUp(InputLines lines, Iterator<RowResult> results, Consumer<String> csv) {
+        PredictionOutput output = request.output();
+        var table = new PredictionCsv(new PredictionTable(shape, output.probabilities() || output.json(), output.errors(), note -> {}));
+        join(lines, results, result -> csv.accept(table.add(result)));
+    }
+
+    private void join(InputLines lines, Iterator<RowResult> results, Consumer<Predictor.Result> sink) {
+        Function<Float, Number> values = reader.values();
+        var vectors = new VectorResults(results);
+        int width = Math.max(vectors.width(), ModelFormats.outputs(model.definition()));
+        lines.join(vectors, (line, outputs) -> {
+            if (outputs.isEmpty()) {
+                sink.accept(Predictor.Result.failed(line.origin(), line.kept(), width, line.error()));
+            } else {
+                var batch = new InputBatch(Objects.requireNonNull(examples), List.of(line.origin()), List.of(line.truth()), List.of(line.kept()));
+                sink.accept(Predictor.Result.of(batch, 0, PieceRows.floats(outputs.get(0)).orElseThrow(), values));
+            }
+        });
+    }
+}
