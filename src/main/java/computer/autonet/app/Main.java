@@ -1,5 +1,6 @@
 package computer.autonet.app;
 
+import computer.autonet.cli.pipe.StandardContext;
 import computer.autonet.cli.market.ModelPublishCommand;
 import computer.autonet.adapter.blob.Zstandard;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
@@ -178,7 +179,7 @@ public final class Main implements Runnable {
         commands.put("restore", RestoreCommand::new);
         commands.put("migrate", MigrateCommand::new);
         commands.put("completion", CompletionCommand::new);
-        CliContext context = context();
+        CliContext context = StandardContext.create();
         commands.put("mcp", () -> new McpCommand(context));
         commands.put("id", () -> new IdCommands(context));
         commands.put("cloud", () -> new CloudCommands(context));
@@ -188,16 +189,6 @@ public final class Main implements Runnable {
         commands.put("infer", () -> new InferCommand(context, new MarketInferOptions(context)));
         commands.put("verify", () -> new VerifyCommand(BridgeCommands::readChain).with(new ModelVerifyFlags()));
         return commands;
-    }
-
-    private static CliContext context() {
-        return CliContext.of(
-                new Pkcs12KeyFiles(),
-                () -> DispatchingTrainer.withThreads(1),
-                new NamedImages(),
-                InitialModel::design,
-                (endpoint, model, key, patience) -> new ChatWriter(new ChatEndpoint(endpoint, model, key, patience)),
-                new Zstandard());
     }
 
     /** Only the named command if there is one: to read the annotations of all takes longer than most commands do. */
@@ -211,12 +202,12 @@ public final class Main implements Runnable {
         commands.computeIfPresent(
                 "judge",
                 (group, client) -> () -> ClientCommands.line(client.get(), next)
-                        .addSubcommand(new JudgeModelCommand(context()))
+                        .addSubcommand(new JudgeModelCommand(StandardContext.create()))
                         .addSubcommand(new JudgeCommand()));
         commands.computeIfPresent(
                 "program",
                 (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new ResurrectCommand()));
-        commands.computeIfPresent("model", (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new ModelPublishCommand(context())));
+        commands.computeIfPresent("model", (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new ModelPublishCommand(StandardContext.create())));
 commands.computeIfPresent(
                 "provider",
                 (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new ProvideCommand()));
