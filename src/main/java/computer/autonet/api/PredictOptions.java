@@ -1,5 +1,6 @@
 package computer.autonet.api;
 
+import computer.autonet.service.batch.PromptSettings;
 import computer.autonet.ml.prediction.DecisionThreshold;
 import computer.autonet.ml.prediction.DetailRequest;
 import computer.autonet.ml.data.column.DateOrder;
@@ -222,9 +223,18 @@ public final class PredictOptions {
                     .map(system -> List.of(new ChatTurn("system", system), question))
                     .orElse(List.of(question)));
         }
-        if (values.system.isPresent()) {
+        requireChatForSystem();
+        return generator.encode(prompt);
+    }
+
+    PromptSettings prompts() {
+        requireChatForSystem();
+        return new PromptSettings(values.chat, values.system, generation);
+    }
+
+    private void requireChatForSystem() {
+        if (values.system.isPresent() && !values.chat) {
             throw new UserError("OPTIONS_INVALID", "a system message needs a chat", "add chat(true)");
         }
-        return generator.encode(prompt);
     }
 }

@@ -1,5 +1,6 @@
 package computer.autonet.cli.pipe;
 
+import computer.autonet.cli.project.InferCommand;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.api.Model;
 import computer.autonet.api.PredictOptions;
@@ -50,9 +51,10 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
         }
     }
 
-    private static Object command(String name) {
+    private Object command(String name) {
         return switch (name) {
             case "train" -> new TrainCommand();
+            case "infer" -> new PipedInfer(call).command();
             case "verify" -> new VerifyCommand().with(new ModelVerifyFlags());
             default -> new PredictCommand();
         };
@@ -60,11 +62,7 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
 
     private int execute(ParseResult parsed) {
         CommandLine line = parsed.subcommand().commandSpec().commandLine();
-        for (CommandSpec mixin : line.getCommandSpec().mixins().values()) {
-            if (mixin.userObject() instanceof KeystoreOptions keystore && request.hasNonNull("password")) {
-                keystore.usePassword(request.get("password").asText());
-            }
-        }
+        passPassword(line.getCommandSpec());
         if (!ClientCommands.prepare(parsed)) {
             return 0;
         }
@@ -77,13 +75,20 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
                 models.makeRoomForTraining();
                 line.getOut()
                         .println(flags.run(verify.modelFolder(), call::report).json());
-            } else {
+            } else if (line.getCommand() instanceof InferCommand infer) { models.makeRoomForTraining(); return infer.call(); } else {
                 predict(line.getCommand(), line.getOut());
             }
             return 0;
         } catch (Exception e) {
             throw new CommandLine.ExecutionException(line, "the call failed", e);
         }
+    }
+
+    private void passPassword(CommandSpec spec) {
+        if (spec.userObject() instanceof KeystoreOptions keystore && request.hasNonNull("password")) {
+            keystore.usePassword(request.get("password").asText());
+        }
+        spec.mixins().values().forEach(this::passPassword);
     }
 
     private void predict(PredictCommand command, PrintWriter out) throws InterruptedException {

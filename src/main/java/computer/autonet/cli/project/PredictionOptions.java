@@ -129,52 +129,6 @@ public final class PredictionOptions {
     /** Predicts every input, adds the results to {@code report} and prints it. */
     public void run(Shape model, ResultSource source, Path input, Report report, OutputOptions output) {
         output(output.json()).deliver(model, file(input), report, output::progress, source);
-        Path csv = out;
-        if (csv == null) {
-            output.print(report);
-            return;
-        }
-        try {
-            output.print(report, csv);
-        } catch (IOException e) {
-            throw CliException.io("FILE_NOT_WRITTEN", csv, e);
-        }
-    }
-
-    /** CLI-15: like {@link #run}, but buys the outputs, and only after the whole input has passed every check. */
-    void buy(Predictor model, InferenceSource.Seller seller, Path input, Report report, OutputOptions output) {
-        var limits = new PrintLimits(output.json(), probabilities);
-        Shape shape = Shape.of(model);
-        Function<Float, Number> values = model.values();
-        int classes = shape.labels().size();
-        var csv = new PredictionCsv(new PredictionTable(shape, probabilities || output.json(), false, note -> {}));
-        try (var inputs = new InputSpool();
-                var backup = new AnswerBackup(output)) {
-            run(shape, (progress, results) -> {
-                model.read(file(input), progress, batch -> {
-                    if (out == null) {
-                        batch.kept().forEach(cells -> limits.add(cells, classes));
-                    }
-                    inputs.add(batch);
-                });
-                seller.requireAffordable(inputs.count());
-                inputs.forEach(batch -> buy(seller, batch, values, result -> {
-                    backup.add(csv.add(result));
-                    results.accept(result);
-                }));
-            }, input, report, output);
-            backup.delivered();
-        }
-    }
-
-    private static void buy(
-            InferenceSource.Seller seller,
-            InputBatch batch,
-            Function<Float, Number> values,
-            Consumer<Predictor.Result> results) {
-        var next = new AtomicInteger();
-        seller.buy(
-                RemoteModel.samples(batch.inputs()),
-                output -> results.accept(Predictor.Result.of(batch, next.getAndIncrement(), output, values)));
+        output.print(report, Optional.ofNullable(out));
     }
 }

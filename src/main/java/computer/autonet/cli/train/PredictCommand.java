@@ -61,20 +61,24 @@ public final class PredictCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "MODEL",
-            description = "The folder that train wrote, or the console's zip; with --prompt also a Hugging Face model.")
+            description = "The folder that train wrote, the console's zip, or a Hugging Face language model or text encoder.")
     Path folder = Path.of("");
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "INPUT",
-            description = "A table with the model's columns, an image, a folder of images, or - for standard input.")
+            description = "A table with the model's columns, OpenAI batch lines, an image, a folder of images, or - for standard input.")
     @Nullable
     Path input;
 
     @Override
     public Integer call() {
         PredictOptions options = options();
+        if (input != null && prompting.runsInPieces(folder)) {
+ runInPieces(input);
+ return 0;
+ }
         try (Model model = input == null
                 ? Model.loadLanguageModel(folder.toString(), shown(output::progress))
                 : Model.load(folder)) {
@@ -122,6 +126,8 @@ public final class PredictCommand implements Callable<Integer> {
             prompting.generate(model, options, output);
             return;
         }
+if (model.task().equals("generation") || prompting.runsInPieces(folder)) { runInPieces(file); return; }
+ prompting.refuseSampling(output.command);
         PredictionOutput.Shape shape = shape(model);
         prediction.run(
                 shape,
@@ -130,6 +136,13 @@ public final class PredictCommand implements Callable<Integer> {
                 file,
                 new Report().with("model", Hash.ofHex(model.hash())).with("shape", model.toString()).with("interval", Optional.ofNullable(details.interval)).with("threshold", details.describeThreshold(model)),
                 output);
+    }
+
+    private void runInPieces(Path file) {
+        if (details.anyGiven() || engine != ComputeEngine.CPU) {
+            throw new UserError("OPTIONS_INVALID", "--explain, --interval, --threshold and --engine do not apply to prompts, pretrained encoders, --embed or --keep-going", "leave them out");
+        }
+        prompting.runFile(folder, file, prediction, output);
     }
 
     /** A status goes to the command's display of phases, and any other event to {@code lines}. */

@@ -106,7 +106,7 @@ public record Predictor(
     }
 
     /** Gives a reader's error the code that {@code infer} and {@code predict} use for it. */
-    static CliException inputError(DataFileException error) {
+    public static CliException inputError(DataFileException error) {
         String code = switch (error.code()) {
             case "DATASET_NOT_FOUND" -> "INPUT_MISSING";
             case "DATASET_MALFORMED", "DATASET_TOO_SMALL", "DATASET_TOO_LARGE", "DATA_MISMATCH", "COLUMN_UNKNOWN" ->
