@@ -35,7 +35,7 @@ public final class MessageOptions {
     @Option(names = "--data", paramLabel = "TEXT", description = "Message body; @FILE reads it from a file.")
     String data = "";
 
-    List<Tag> tags() {
+    public List<Tag> tags() {
         List<Tag> all = new ArrayList<>();
         if (action != null) {
             if (!tags.getOrDefault("Action", action).equals(action)) {
@@ -104,7 +104,7 @@ public final class MessageOptions {
     }
 
     /** The content for a dry run, which travels as JSON text. */
-    String dataAsText() {
+    public String dataAsText() {
         Bytes content = data();
         String decoded = new String(content.toArray(), StandardCharsets.UTF_8);
         if (!text(decoded).equals(content)) {

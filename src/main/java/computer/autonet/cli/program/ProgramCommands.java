@@ -74,7 +74,7 @@ public final class ProgramCommands implements Runnable {
         throw new ParameterException(
                 spec.commandLine(),
                 "give a command: new, publish, spawn, send, assign, ask, result, results, read, watch, show, trust, fuel, trace, attest, export"
-                        + " or run");
+                        + ", run, map or resolve");
     }
 
     // Programs

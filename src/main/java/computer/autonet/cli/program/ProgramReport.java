@@ -52,12 +52,20 @@ public final class ProgramReport {
     }
 
     private static JsonNode json(Answer answer) {
-        return json(new String(answer.json().toArray(), StandardCharsets.UTF_8));
+        return json(jsonText(answer));
     }
 
     private static JsonNode json(NumberedAnswer found) {
+        return json(jsonText(found));
+    }
+
+    private static String jsonText(Answer answer) {
+        return new String(answer.json().toArray(), StandardCharsets.UTF_8);
+    }
+
+    static String jsonText(NumberedAnswer found) {
         var answer = found.getAnswer();
-        return json(new Answer(
+        return jsonText(new Answer(
                 answer.getGas(),
                 answer.getFault(),
                 Ids.bytes(answer.getReply()),

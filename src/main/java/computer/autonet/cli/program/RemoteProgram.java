@@ -40,7 +40,7 @@ public record RemoteProgram(Session session, ProcessId id) {
     private static final long FIRST_LOOK = 100;
 
     /** Refuses an id under which nobody has founded a program. */
-    ProgramState state() {
+    public ProgramState state() {
         var state = (ProgramState) KindCodec.of(ProgramRules.KIND)
                 .stateFromProto(
                         session.await(session.client().process(id, 0, 1)).state());
@@ -119,6 +119,11 @@ public record RemoteProgram(Session session, ProcessId id) {
 
     NumberedAnswer answer(long number) {
         return answer(GetAnswerRequest.newBuilder().setNumber(number));
+    }
+
+    /** The result that the host recorded for a message, as JSON. */
+    public String reply(long number) {
+        return ProgramReport.jsonText(answer(number));
     }
 
     NumberedAnswer answer(Hash message) {

@@ -21,7 +21,8 @@ import java.util.Optional;
 public record TrainingRun(TrainSettings settings, TrainingListener listener) {
     /** Returns the JSON result of {@code train}. */
     public Report run() throws IOException, InterruptedException {
-        new OptionRules(settings).check();
+        var features = new FeatureOptions(settings);
+        features.check();
         if (settings.has(TrainOption.FEDERATION)) {
             var member = new FederatedTraining(settings, listener);
             return settings.has(TrainOption.DRY_RUN)
@@ -31,7 +32,11 @@ public record TrainingRun(TrainSettings settings, TrainingListener listener) {
         DispatchingTrainer trainer = DispatchingTrainer.withProgress(settings.get(TrainOption.THREADS), device());
         try (var importer = new DataImporter(settings.reading(), settings.splitting(), listener::relay)) {
             var locations = TrainWorkflow.Locations.of(settings);
-            return run(new TrainWorkflow(listener, importer, trainer, locations))
+            var workflow = new TrainWorkflow(listener, importer, trainer, locations);
+            Report result = settings.has(TrainOption.BUY_FEATURES)
+                    ? new FeatureTraining(workflow, trainer, features, features.order(owner().orElseThrow())).run(settings.source().orElseThrow())
+                    : run(workflow);
+            return result
                     .with("notes", (Object) importer.notes());
         } finally {
             trainer.shutDown();

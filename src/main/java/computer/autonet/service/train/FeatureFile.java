@@ -1,0 +1,130 @@
+package computer.autonet.service.train;
+
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.engine.batch.BatchResults;
+import computer.autonet.engine.batch.BatchRow;
+import computer.autonet.ml.model.FeatureSource;
+import computer.autonet.port.file.WholeFile;
+import computer.autonet.port.market.PieceRows;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.OutputFile;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+/**
+ * Bought features on disk, with only their index in memory. The file has the number of recomputed rows (8 bytes), and then each
+ * row's hash and features.
+ */
+final class FeatureFile implements FeatureSource, AutoCloseable {
+    private final RandomAccessFile file;
+    private final int width;
+    private final Map<Hash, Long> offsets = new HashMap<>();
+    private final long checked;
+    private final Hash digest;
+    private long misses;
+
+    FeatureFile(Path path, int width) throws IOException {
+        this.width = width;
+        MessageDigest content = Hash.sha256();
+        byte[] record = new byte[recordBytes(width)];
+        long size = Files.size(path);
+        try (var in = new DataInputStream(new BufferedInputStream(Files.newInputStream(path)))) {
+            checked = in.readLong();
+            for (long offset = Long.BYTES; offset < size; offset += record.length) {
+                in.readFully(record);
+                content.update(record);
+                offsets.put(Hash.of(Arrays.copyOf(record, Hash.SIZE)), offset + Hash.SIZE);
+            }
+        }
+        digest = Hash.of(content.digest());
+        file = new RandomAccessFile(path.toFile(), "r");
+    }
+
+    private static int recordBytes(int width) {
+        return Hash.SIZE + Float.BYTES * width;
+    }
+
+    static Hash key(Bytes row) {
+        return Hash.digest(row.toArray());
+    }
+
+    static boolean isComplete(Path path, long rows, int width) {
+        return path.toFile().length() == Long.BYTES + rows * recordBytes(width);
+    }
+
+    /** Writes the file atomically. No row counts as recomputed before {@link #setChecked}. */
+    static void write(Path path, BatchResults bought) {
+        try {
+            OutputFile.write(path, draft -> {
+                try (var out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(draft)))) {
+                    out.writeLong(0);
+                    for (BatchRow row : bought.rows()) {
+                        out.write(key(row.input()).toArray());
+                        out.write(bought.results().next().output().toArray());
+                    }
+                }
+                OutputFile.makePrivate(draft);
+                return draft;
+            });
+            WholeFile.sync(path.toAbsolutePath().resolveSibling(""));
+        } catch (IOException e) {
+            throw CliException.io("FILE_NOT_WRITTEN", path, e);
+        }
+    }
+
+    static void setChecked(Path path, long rows) throws IOException {
+        try (var header = new RandomAccessFile(path.toFile(), "rwd")) {
+            header.write(ByteBuffer.allocate(Long.BYTES).putLong(rows).array());
+        }
+    }
+
+    @Override
+    public synchronized Optional<float[]> find(EncodedExamples examples, int index) {
+        Long offset = offsets.get(key(PieceRows.features(examples, index)));
+        if (offset == null) {
+            misses++;
+            return Optional.empty();
+        }
+        byte[] features = new byte[Float.BYTES * width];
+        try {
+            file.seek(offset);
+            file.readFully(features);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return PieceRows.floats(Bytes.of(features));
+    }
+
+    BoughtFeatures summary() {
+        return new BoughtFeatures(offsets.size(), Math.min(checked, offsets.size()));
+    }
+
+    /** The hash of the rows and their features. */
+    Hash digest() {
+        return digest;
+    }
+
+    /** How often a row was not in the file, and so went through the encoder here. */
+    synchronized long misses() {
+        return misses;
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        file.close();
+    }
+}
