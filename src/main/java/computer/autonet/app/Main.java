@@ -62,6 +62,8 @@ import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
+import computer.autonet.cli.market.ProgramMapCommand;
+import computer.autonet.cli.market.ProgramResolveCommand;
 import picocli.CommandLine.Spec;
 
 /** The program's entry: every command of {@code ./autonet} that needs Java. */
@@ -206,7 +208,7 @@ public final class Main implements Runnable {
                         .addSubcommand(new JudgeCommand()));
         commands.computeIfPresent(
                 "program",
-                (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new ResurrectCommand()));
+                (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new ProgramMapCommand(StandardContext.create())).addSubcommand(new ProgramResolveCommand(StandardContext.create())).addSubcommand(new ResurrectCommand()));
         commands.computeIfPresent("model", (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new ModelPublishCommand(StandardContext.create())));
 commands.computeIfPresent(
                 "provider",
