@@ -128,6 +128,9 @@ final class FlagBinding {
                     .map(options::as)
                     .orElse(options)
                     .gateway(new FlagNetwork(command.gateway));
+            if (network.buysFeatures && !command.isGiven("--court")) {
+                command.gateway.gateway.court().ifPresent(court -> options = options.court(court.toString()));
+            }
         }
     }
 

@@ -69,8 +69,9 @@ final class NetworkFlags {
 
     @Option(
             names = "--check",
-            paramLabel = "FRACTION",
-            description = "With --buy-features: the share to recompute here. Default: 0.05.")
+            paramLabel = "SHARE",
+            converter = ShareConverter.class,
+            description = "With --buy-features: the share to recompute here. Default: 5%%.")
     @Nullable
     Double check;
 
