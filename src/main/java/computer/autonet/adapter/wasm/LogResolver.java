@@ -13,6 +13,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 /** Fetches the log and the blobs that a request names, and has them computed (FUNC-05). */
 final class LogResolver extends MeteredRows {
+    /** A program can name any blob as its module or model. */
+    private static final int MAX_MODULE_BYTES = 32 << 20;
+
+    /** A whole memory, with its page numbers and tables. */
+    private static final int MAX_IMAGE_BYTES = 72 << 20;
+
     /** Blobs are fetched beforehand, so that the shared compiler thread never waits for the network. */
     private record Fetched(Map<BlobId, Bytes> blobs) implements Evaluator.Shelf {
         @Override
@@ -53,7 +59,7 @@ final class LogResolver extends MeteredRows {
         Spawn spawn = history.state().spawn().orElseThrow();
         var shelf = new Fetched(new HashMap<>());
         Stream.concat(Stream.of(spawn.module()), spawn.model().map(TrainedModel::blob).stream())
-                .forEach(id -> logs.blob(id).ifPresent(content -> shelf.blobs().put(id, content)));
+                .forEach(id -> logs.blob(id, MAX_MODULE_BYTES).ifPresent(content -> shelf.blobs().put(id, content)));
         CompiledModule code = Programs.checkedCode(spawn.module(), shelf)
                 .orElseThrow(() -> unsupported("the program's module cannot run safely", "check it with program publish"));
         var replay = new MessageReplay(history, shelf, checkTime);
@@ -70,7 +76,7 @@ final class LogResolver extends MeteredRows {
         var computer = new ProgramComputer(code);
         for (BlobId id : snapshot.image().blobs()) {
             try {
-                computer.load(logs.blob(id).orElse(Bytes.EMPTY));
+                computer.load(logs.blob(id, MAX_IMAGE_BYTES).orElse(Bytes.EMPTY));
             } catch (IllegalArgumentException notAnImage) {
                 return Optional.empty();
             }

@@ -1,5 +1,8 @@
 package computer.autonet.engine.market;
 
+import computer.autonet.base.Causes;
+import computer.autonet.client.RefusedException;
+import java.util.concurrent.CompletionException;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
@@ -76,11 +79,19 @@ public record GatewayProgramLogs(NetworkClient client) implements ProgramLogs {
     }
 
     @Override
-    public Optional<Bytes> blob(BlobId id) {
-        return await(client.findBlob(id)).map(Bytes::of);
+    public Optional<Bytes> blob(BlobId id, int maxBytes) {
+        try {
+            return Optional.of(Bytes.of(await(client.getBlob(id, maxBytes))));
+        } catch (RefusedException e) {
+            return Optional.empty();
+        }
     }
 
     private <T> T await(CompletionStage<T> stage) {
-        return client.timer().await(stage.toCompletableFuture());
+        try {
+            return client.timer().await(stage.toCompletableFuture());
+        } catch (CompletionException e) {
+            throw Causes.of(e) instanceof RuntimeException cause ? cause : e;
+        }
     }
 }

@@ -40,6 +40,6 @@ public interface ProgramLogs {
      */
     History read(Hash program, long message, long answered);
 
-    /** Empty if the network does not have it. */
-    Optional<Bytes> blob(BlobId id);
+    /** Empty if the network does not send it, or if it is larger than {@code maxBytes}. */
+    Optional<Bytes> blob(BlobId id, int maxBytes);
 }

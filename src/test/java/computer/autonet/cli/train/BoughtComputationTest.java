@@ -62,7 +62,7 @@ class BoughtComputationTest {
         assertThat(features.get("computedHere").asInt()).isZero();
         assertThat(features.get("checked").asInt() + features.get("repeated").asInt()).as("further passes").isBetween(1, 90);
         assertThat(folder.resolve("bought/README.md")).content().contains("the owner recomputed " + features.get("checked"));
-        runs.assertReproduced("bought", data, "--model", encoder);
+        runs.assertReproduced("bought", data, "--base", encoder);
 
         JsonNode searched = runs.train("bought", job, buying, "--search=2", "--seed=2", "--refit").get("features");
         assertThat(searched.get("cost").asText()).isEqualTo("0");

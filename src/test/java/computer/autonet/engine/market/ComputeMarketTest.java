@@ -237,7 +237,7 @@ class ComputeMarketTest {
         ProgramState last = add(program);
         ObjectNode request = request(last).put("snapshot", 1_000);
 
-        assertThat(logs.blob(image)).isEmpty();
+        assertThat(logs.blob(image, Integer.MAX_VALUE)).isEmpty();
         JsonNode rebuilt = resolve(logs, request);
         assertThat(rebuilt.at("/output/root").asText()).isEqualTo(last.root().toHex());
         assertThat(rebuilt.at("/output/gas").asLong()).isEqualTo(last.gasSinceImage());
@@ -257,7 +257,7 @@ class ComputeMarketTest {
         }
 
         @Override
-        public Optional<Bytes> blob(BlobId id) {
+        public Optional<Bytes> blob(BlobId id, int maxBytes) {
             return Optional.ofNullable(blobs.get(id));
         }
     }

@@ -131,6 +131,7 @@ class ModelPiecesTest {
             List<Pieces.Row> results = ask(model, List.of(json("bad ".repeat(99)), Bytes.ofHex("c3"), json("good bad")));
 
             assertThat(PieceRows.embedding(results.get(0).bytes()).orElseThrow().tokens()).isEqualTo(8);
+            assertThat(ask(model, List.of(Bytes.EMPTY, json(" "), json("a\0b"), json("😀")))).noneMatch(Pieces.Row::failed);
             assertThat(results).endsWith(INVALID, Pieces.Row.of(new PieceRows.Embedding(4, expected).toBytes()));
             assertThat(MarketJson.toFloat(MarketJson.read(model.answer(json("{'texts':['good bad'],'embed':true}"), 1, () -> false).bytes())
                     .at("/predictions/0/embedding/0"))).isEqualTo(expected[0]);
