@@ -67,6 +67,11 @@ public final class DataFile {
         return new DataFile(path, name, options, notes, column);
     }
 
+    /** The sink for notes, which may be {@link BadRows}. */
+    public Consumer<String> notes() {
+        return notes;
+    }
+
     /** Reports a note once, however many passes over the file find it. */
     public void note(String text) {
         if (noted.add(text)) {

@@ -27,9 +27,6 @@ import java.util.stream.IntStream;
  * @param ask buys one answer to a request with a unit limit, such as {@code buyer::ask}
  */
 public record PaidPredictions(ModelDefinition model, MarketBuyer buyer, BiFunction<byte[], Integer, PaidAnswer> ask) {
-    /** The longest float in JSON, with its comma. */
-    private static final int BYTES_PER_NUMBER = 16;
-
     /** For each input the probabilities, the embedding or the one value. */
     public float[][] predict(EncodedExamples inputs) {
         return predict(RemoteModel.samples(inputs));
@@ -48,14 +45,7 @@ public record PaidPredictions(ModelDefinition model, MarketBuyer buyer, BiFuncti
 
     /** Passes on each output, in order, before the next request is paid. */
     public void predict(List<Sample> samples, Consumer<float[]> results) {
-        buy(samples.stream().map(this::json).toList(), results);
-    }
-
-    private JsonNode json(Sample sample) {
-        if (model instanceof ModelManifest && model.schema().input() instanceof ExampleSchema.Pixels) {
-            return pixels(sample);
-        }
-        return MarketJson.object().putPOJO("values", sample.getValuesList()).putPOJO("codes", sample.getCodesList());
+        buy(samples.stream().map(new SampleJson(model)::input).toList(), results);
     }
 
     static JsonNode pixels(Sample image) {
@@ -70,7 +60,7 @@ public record PaidPredictions(ModelDefinition model, MarketBuyer buyer, BiFuncti
     private void buy(List<JsonNode> samples, Consumer<float[]> results) {
         Bytes request = MarketJson.write(MarketJson.object().putPOJO("samples", samples));
         if (samples.size() == 1
-                || Math.max(request.size() + Sealing.OVERHEAD, (long) samples.size() * classes() * BYTES_PER_NUMBER)
+                || Math.max(request.size() + Sealing.OVERHEAD, (long) samples.size() * classes() * SampleJson.BYTES_PER_NUMBER)
                         <= MarketRules.MAX_PAYLOAD_BYTES) {
             try {
                 outputs(ask.apply(request.toArray(), samples.size()), samples.size())
@@ -92,31 +82,6 @@ public record PaidPredictions(ModelDefinition model, MarketBuyer buyer, BiFuncti
     }
 
     private List<float[]> outputs(PaidAnswer answer, int count) {
-        List<float[]> outputs = new ArrayList<>();
-        MarketJson.read(answer.output()).path("predictions").forEach(prediction -> outputs.add(output(prediction)));
-        if (outputs.size() != count
-                || !outputs.stream()
-                        .allMatch(output -> isValid(output, classes() > 0 ? classes() : outputs.get(0).length))) {
-            throw buyer.reject(answer.provider(), answer.request());
-        }
-        return outputs;
-    }
-
-    private static boolean isValid(float[] output, int width) {
-        return width > 0
-                && output.length == width
-                && IntStream.range(0, width).allMatch(i -> Float.isFinite(output[i]));
-    }
-
-    private float[] output(JsonNode prediction) {
-        if (model.schema().target() instanceof ExampleSchema.Regression) {
-            return new float[] {MarketJson.toFloat(prediction.path("value"))};
-        }
-        JsonNode numbers = prediction.path(classes() > 0 ? "probabilities" : "embedding");
-        float[] output = new float[numbers.size()];
-        for (int i = 0; i < output.length; i++) {
-            output[i] = MarketJson.toFloat(numbers.path(i));
-        }
-        return output;
+        return new SampleJson(model).outputs(answer.output(), count).orElseThrow(() -> buyer.reject(answer.provider(), answer.request()));
     }
 }

@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.column.CellInterpreter;
@@ -49,16 +50,21 @@ public final class PredictionInputs {
                     .orElse(KeptColumns.NONE);
             try (var meter = ProgressMeter.start("predicting", data.source.expectedCount(), "inputs")) {
                 List<RawExample> pending = new ArrayList<>();
-                Runnable deliver = () -> batches.accept(batch(schema, pending, kept));
+                Runnable flush = () -> {
+                    if (!pending.isEmpty()) {
+                        meter.run(pending.size(), () -> batches.accept(batch(schema, pending, kept)));
+                        pending.clear();
+                    }
+                };
+                BadRows.report(progress, flush, kept::cells);
                 data.source.forEach(example -> {
                     if (pending.size() == InputBatch.capacity(schema.input())) {
-                        meter.run(pending.size(), deliver);
-                        pending.clear();
+                        flush.run();
                     }
                     pending.add(example);
                     Cancellation.check();
                 });
-                meter.run(pending.size(), deliver);
+                flush.run();
             }
             return data.source instanceof TableSource table ? table.unknownCategories() : Map.of();
         }

@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.dataset;
 
+import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataException.Reason;
 import computer.autonet.ml.data.DataFile;
@@ -122,6 +123,9 @@ final class TableSource implements ExampleSource {
         var source = new TableSource(table, cells, files, options, labelledOnly, progress);
         if (table.isRowByRow()) {
             source.leaveOutUnusable();
+        }
+        if (progress instanceof BadRows) {
+            source.featureEncoder().ifPresent(encoder -> table.leaveOutUnusable(row -> !BadRows.passes(progress, row.line(), row.originals(), () -> encoder.encode(row))));
         }
         source.check();
         return source;

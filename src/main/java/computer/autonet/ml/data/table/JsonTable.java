@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.NoteTally;
@@ -42,7 +43,7 @@ final class JsonTable extends TableFile {
     JsonTable(DataFile file, Set<String> expected) throws IOException {
         super(file);
         columns = new FieldColumns(file.name());
-        lineByLine = isRowByRow() && hasObjectPerLine(sample(file));
+        lineByLine = (isRowByRow() || file.notes() instanceof BadRows) && hasObjectPerLine(sample(file));
         try (TableText text = TableText.open(file);
                 JsonParser json = JSON.createParser(text)) {
             rowsKey = lineByLine ? Optional.empty() : JsonEnvelope.rowsKey(file, text, json, expected);
@@ -112,7 +113,9 @@ final class JsonTable extends TableFile {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 Optional<TableRow> row = parseLine(line, number);
                 row.ifPresent(rows);
-                if (row.isEmpty() && !line.isBlank()) {
+                if (row.isEmpty() && !line.isBlank() && !isRowByRow()) {
+                    BadRows.reject(file.notes(), Long.toString(number), List.of(), DataException.malformed(locate(number) + ": not one JSON object", REMEDY));
+                } else if (row.isEmpty() && !line.isBlank()) {
                     skip(SkippedRows.Cause.UNUSABLE, number);
                     findings.add("lines that are not one JSON object are left out", "line " + number);
                 }
