@@ -4,6 +4,7 @@ import importlib.util
 from typing import TYPE_CHECKING
 
 from .errors import AutonetError, AutonetWarning
+from .inference import infer
 from .progress import Progress
 from .trained import TrainedModel, load
 from .training import train
@@ -74,6 +75,7 @@ __all__ = [
     "VerifiedId",
     "atn",
     "format_atn",
+    "infer",
     "load",
     "train",
     "verify_balance",

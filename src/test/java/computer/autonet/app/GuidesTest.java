@@ -3,6 +3,7 @@ package computer.autonet.app;
 import static computer.autonet.app.GuideTerminal.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.ml.data.hub.PretrainedModel;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.GuidePage;
 import computer.autonet.testkit.Local;
@@ -116,6 +117,26 @@ class GuidesTest {
 
         terminal.stopService();
         assertThat(terminal.type(page.commands())).contains("Adelie", "Chinstrap", "Gentoo");
+        page.assertFinished();
+    }
+
+    @Test
+    @Tag("models")
+    void batch08TheEmbeddingGuideBuysWhatPredictWrites() throws Exception {
+        String name = "sentence-transformers/all-MiniLM-L6-v2";
+        Path copy = PretrainedModel.fetch(name, line -> {});
+        // The terminal has its own home, so a folder of that name stands for the download.
+        Files.createDirectories(home.resolve(name).getParent());
+        Files.createSymbolicLink(home.resolve(name), copy.toAbsolutePath());
+        GuidePage page = read("docs/guides/embed.md");
+        startNodeAndJoin(page);
+
+        page.assertShows(terminal.type(page.commands()));
+        page.assertShows(terminal.type(page.commands()));
+        terminal.type(page.commands());
+
+        assertThat(home.resolve("data/vectors.csv")).hasSameBinaryContentAs(home.resolve("data/local.csv")).content().hasLineCount(201).contains(",e383,id\n");
+        assertThat(terminal.service().text()).contains("serving");
         page.assertFinished();
     }
 

@@ -14,7 +14,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 
-/** Decides which provider gets which rows (BATCH-01 to BATCH-04). It reads no clock, and sends nothing. */
+/** Decides which provider gets which rows (BATCH-01, BATCH-02, BATCH-03, BATCH-04). It reads no clock, and sends nothing. */
 final class PieceScheduler {
     /** Each open piece holds a thread and its payloads. */
     private static final int MAX_OPEN = 256;

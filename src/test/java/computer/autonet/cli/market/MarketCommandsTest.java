@@ -113,7 +113,7 @@ class MarketCommandsTest {
                     .start()) {
                 assertThat(terminal.run(infer + " --check 100%").err())
                         .contains("ANSWER_FALSE", "challenged in trial:");
-                assertThat(terminal.run(infer).err()).contains("ANSWER_INVALID", "market challenge");
+                assertThat(terminal.run(infer + " --check 0%").err()).contains("ANSWER_INVALID", "market challenge");
             }
             assertThat(terminal.ok("market challenge --as buyer " + market.id() + " "
                                     + market.state().answered().lastKey())
@@ -173,32 +173,36 @@ class MarketCommandsTest {
 
             Shell.Ran whole = terminal.run(infer + " --budget 0.215");
             assertThat(whole.json().get("predictions")).hasSize(1_100);
-            assertThat(backup(whole)).doesNotExist();
+            assertThat(named(whole, "are kept in ")).doesNotExist();
             assertThat(terminal.run(infer + " --budget 1").err()).contains("your open tab has 0.105");
 
             Path out = Files.writeString(folder.resolve("p.csv"), "old");
             try (var cheaper = answeringOnlyOnce(market)) {
-                Shell.Ran failed = terminal.run(infer + " --keep id --out " + out);
+                Shell.Ran failed = terminal.run(infer + " --check 0% --keep id --out " + out + " --provider " + LocalMarket.key("rival").identity());
                 assertThat(failed.exit()).isNotZero();
-                assertThat(failed.err()).contains("saved 1024 paid answers", "ANSWER_INVALID");
-                assertThat(Files.readAllLines(Files.move(backup(failed), folder.resolve("saved.csv"))))
+                assertThat(failed.err()).contains("saved 1024 paid answers", "UNAVAILABLE");
+                assertThat(Files.readAllLines(Files.move(named(failed, "paid answers in "), folder.resolve("saved.csv"))))
                         .hasSize(1 + 1_024)
                         .endsWith("1023,1025,b,0.7500,,0.25,0.75,r");
                 assertThat(out).hasContent("old");
+                Shell.Ran resumed = terminal.run(infer + " --keep id --max-price 1 --out " + out);
+                assertThat(resumed.err()).contains("continuing: 1024 of 1100", "the model gives another answer");
             }
         }
     }
 
-    private static Path backup(Shell.Ran ran) {
-        return Path.of(ran.err().split("are kept in ", 2)[1].lines().findFirst().orElseThrow());
+    private static Path named(Shell.Ran ran, String after) {
+        return Path.of(ran.err().split(after, 2)[1].lines().findFirst().orElseThrow());
     }
 
     private static InferenceProvider answeringOnlyOnce(MarketClient market) {
         var answered = new AtomicBoolean();
         var models = new PublishedModels((definition, parameters, blobs) -> (request, units, cancelled) -> {
             String answer = "{\"predictions\":" + Collections.nCopies(units, "{\"probabilities\":[0.25,0.75]}") + "}";
-            return new MarketModel.Output(
-                    answered.getAndSet(true) ? Bytes.EMPTY : Bytes.of(answer.getBytes(UTF_8)), units);
+            if (answered.getAndSet(true)) {
+ throw new IllegalStateException("out of order");
+}
+ return new MarketModel.Output( Bytes.of(answer.getBytes(UTF_8)), units);
         });
         var listing = new InferenceProvider.Listing(TestMarket.PRICE.share(1, 2), Amount.ofTokens(100), 1, 0);
         return new InferenceProvider(market, LocalMarket.key("rival"), listing, models, Runnable::run, line -> {})
@@ -224,8 +228,9 @@ class MarketCommandsTest {
                     "\ufeff{\"max_tokens\": 5,\r\n\"messages\": [{\"role\": \"user\", \"content\": \"Hi\"}]}");
             assertThat(terminal.ok(infer + " --request " + request).get("answer"))
                     .isEqualTo(paid.get("answer"));
-            assertThatThrownBy(() -> market.await(
-                            local.node().api().infer(computer.autonet.v1.InferRequest.getDefaultInstance())))
+            Path prompts = Files.writeString(folder.resolve("prompts.txt"), "Ho\nHi\n");
+            assertThat(terminal.ok(infer + " --chat --max-tokens 5 --temperature 0 --input " + prompts).at("/predictions/1/text")).isEqualTo(paid.at("/answer/text"));
+            assertThatThrownBy(() -> market.await(local.node().api().infer(computer.autonet.v1.InferRequest.getDefaultInstance())))
                     .hasMessageContaining("for free");
             buyAsProgram(market);
         }

@@ -52,7 +52,8 @@ final class MarketTerminal {
         String keys = text.contains("--as")
                 ? " --keystore " + folder.resolve("keys.p12") + " --password-file " + folder.resolve("password")
                 : "";
-        var out = new StringWriter();
+        String journal = text.contains("--as") && text.contains("--input") ? " --journal " + folder.resolve("jobs") : "";
+ var out = new StringWriter();
         var err = new StringWriter();
         CommandLine root = new CommandLine(CommandSpec.create().name("autonet"))
                 .addSubcommand(new MarketCommands(context).line(""))
@@ -62,7 +63,7 @@ final class MarketTerminal {
         int exit = ClientCommands.shape(root)
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
-                .execute((text + keys + " --json").split(" ", -1));
+                .execute((text + keys + journal + " --json").split(" ", -1));
         return new Shell.Ran(exit, out.toString(), err.toString());
     }
 

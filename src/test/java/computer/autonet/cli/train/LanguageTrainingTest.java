@@ -55,7 +55,8 @@ class LanguageTrainingTest {
                 .doesNotContain(folder.toString());
         assertThat(Printed.by("predict", tuned.toString(), "--chat", "--prompt=77", "--temperature=0"))
                 .startsWith("y");
-        assertThatThrownBy(() -> LocalModels.predict(tuned, chats)).hasMessageContaining("--prompt");
+        Path questions = Files.writeString(folder.resolve("questions.txt"), "77\n");
+        assertThat(LocalModels.predict(tuned, questions, "--chat", "--temperature=0").at("/predictions/0/text").asText()).startsWith("y");
         assertThat(Printed.by(
                         runs.command("worse", chats, "--from", tuned, "--rounds=1", "--steps=4", "--learning-rate=1")))
                 .containsPattern("training diverged.*--learning-rate");

@@ -62,11 +62,13 @@ public final class TextInputs {
         table.skipped().forEach(skipped -> file.note(table.name() + ": " + skipped.describe()));
     }
 
+    /** A final reply is the label of a training file, and is left out. */
     private static List<ChatTurn> turns(TableFile table, TableRow row) {
-        return Stream.iterate(0, i -> i + 1)
+ List<ChatTurn> turns = Stream.iterate(0, i -> i + 1)
                 .map(i -> new ChatTurn(text(row, table.find("messages." + i + ".role")), text(row, table.find("messages." + i + ".content"))))
-                .takeWhile(turn -> !turn.role().isEmpty())
-                .toList();
+                .takeWhile(turn -> !turn.role().isEmpty()).toList();
+ int last = turns.size() - 1;
+ return last > 0 && turns.get(last).role().equals("assistant") ? turns.subList(0, last) : turns;
     }
 
     private static String text(TableRow row, Optional<Integer> column) {

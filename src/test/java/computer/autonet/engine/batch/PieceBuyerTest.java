@@ -1,0 +1,237 @@
+package computer.autonet.engine.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.CodedException;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.market.PaidAnswer;
+import computer.autonet.client.market.RequestOutcome;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.port.market.PieceRows;
+import computer.autonet.port.market.Pieces;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.market.MarketCommand;
+import computer.autonet.protocol.market.MarketTerms;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The buyer with its threads and its journal, at a market that answers at once. Its clock stands still . */
+@Timeout(120)
+class PieceBuyerTest {
+    private static final Hash FIRST = Hash.digest("first");
+    private static final Hash SECOND = Hash.digest("second");
+    private static final Amount AMPLE = Amount.ofTokens(10_000);
+    private static final PieceFormat FORMAT = new FramedPieces(new PieceFormat.Sizes(2, 1, 2, 2, 1_000), output -> true);
+    private static final MarketModel ECHO = mapping(row -> switch (Pieces.Row.of(row).text()) {
+        case "bad" -> Pieces.Row.error("CONTEXT_EXCEEDED");
+        case "declined" -> throw new MarketModel.InvalidRequestException("INPUT_INVALID", "it overflows", "scale it");
+        default -> Pieces.Row.of(row);
+    });
+    private static final MarketModel LIE = mapping(row -> Pieces.Row.of(Bytes.EMPTY));
+
+    @TempDir
+    Path folder;
+
+    private final Map<Hash, MarketModel> providers = new LinkedHashMap<>(Map.of(FIRST, ECHO));
+    private final FakeMarket market = new FakeMarket();
+    private boolean keepGoing;
+    private long share = BatchPolicy.DEFAULT_CHECK;
+
+    private final class FakeMarket implements PieceMarket {
+        final Map<Hash, RequestOutcome> log = new HashMap<>();
+        final List<Long> challenged = new CopyOnWriteArrayList<>();
+        long requests;
+        long paid;
+        long lostRequest;
+        boolean lostArrives;
+
+        @Override
+        public MarketTerms terms() {
+            return new MarketTerms(new ProcessId(Kind.PROJECT, FIRST), new ProcessId(Kind.COURT, FIRST), 0, FIRST, Optional.empty(), Amount.ZERO, 180_000, 600_000);
+        }
+
+        @Override
+        public PieceMarket.Quotes quotes() {
+            return new PieceMarket.Quotes(providers.keySet().stream().map(address -> new ProviderQuote(address, Amount.ofTokens(1), 2, AMPLE, AMPLE, AMPLE, false)).toList(), 0);
+        }
+
+        @Override
+        public synchronized RequestOutcome buy(Hash provider, Amount price, Bytes request, int units, Consumer<Hash> journal) {
+            long number = ++requests;
+            Hash salt = Hash.digest("salt " + number);
+            journal.accept(salt);
+            if (number != lostRequest || lostArrives) {
+                log.put(salt, outcome(number, provider, request, units));
+            }
+            if (number == lostRequest) {
+                throw new IllegalStateException("killed");
+            }
+            return Tables.at(log, salt);
+        }
+
+        private RequestOutcome outcome(long number, Hash provider, Bytes request, int units) {
+            var challenge = new MarketCommand.ChallengeAnswer(number, 0, Bytes.EMPTY, Optional.empty());
+            try {
+                MarketModel.Output output = Tables.at(providers, provider).answer(request, units, () -> false);
+                paid += output.units();
+                Amount cost = Amount.ofTokens(output.units());
+                return output.bytes().isEmpty()
+                        ? new RequestOutcome.Unreadable(cost, challenge)
+                        : new RequestOutcome.Answered(new PaidAnswer(number, provider, 1, output.units(), cost, output.bytes()), challenge);
+            } catch (MarketModel.InvalidRequestException e) {
+                return new RequestOutcome.Unpaid(new RefusedException(e.code(), e.problem(), e.remedy()));
+            }
+        }
+
+        @Override
+        public synchronized Map<Hash, Supplier<RequestOutcome>> recover(long fromSlot, Set<Hash> saltHashes) {
+            Map<Hash, Supplier<RequestOutcome>> found = new HashMap<>();
+            log.forEach((salt, outcome) -> found.put(salt, () -> outcome));
+            return found;
+        }
+
+        @Override
+        public ProcessId challenge(long request) {
+            challenged.add(request);
+            return terms().court();
+        }
+
+        @Override
+        public boolean isSettled(long request) {
+            return false;
+        }
+
+        @Override
+        public String challengeCommand(long request) {
+            return "challenge " + request;
+        }
+    }
+
+    private static MarketModel mapping(Function<Bytes, Pieces.Row> function) {
+        return (request, units, cancelled) -> new MarketModel.Output(Pieces.answer(Pieces.rows(request, 2).stream().map(function).toList()), units);
+    }
+
+    private static List<String> numbers(int count) {
+        return IntStream.range(0, count).mapToObj(Integer::toString).toList();
+    }
+
+    /** The outputs, or the codes of the errors. */
+    private List<String> buy(List<String> inputs, Amount budget) throws IOException {
+        try (var rows = new RowSpool();
+                var journal = new BatchJournal(folder.resolve("journal"));
+                var local = new LocalPieces(rows, FORMAT, () -> ECHO)) {
+            inputs.forEach(text -> rows.add(new BatchRow(PieceRows.text(text), 1, 0, Bytes.EMPTY)));
+            var policy = new BatchPolicy(budget, Optional.empty(), OptionalLong.of(share), keepGoing, 10_000);
+            new PieceBuyer(new PieceBuyer.Job(rows, FORMAT, local, journal, policy, () -> 0, line -> {}), market, new Random(1)).run();
+            List<String> outputs = new ArrayList<>();
+            journal.results().forEachRemaining(result -> outputs.add(result.error().map(CodedException::code).orElse(Pieces.Row.of(result.output()).text())));
+            return outputs;
+        }
+    }
+
+    @Test
+    void batch06AProviderThatFalsifiesHalfOf400PiecesIsChallengedAndLosesAllOfThem() throws IOException {
+        providers.put(FIRST, (request, units, cancelled) -> (market.requests % 2 == 1 ? ECHO : LIE).answer(request, units, cancelled));
+
+        assertThatThrownBy(() -> buy(numbers(800), AMPLE)).hasMessageContainingAll("ANSWER_FALSE", "challenged");
+        assertThat(market.challenged).isNotEmpty().allMatch(request -> request % 2 == 0);
+
+        long wasted = market.paid;
+        providers.put(SECOND, ECHO);
+        assertThat(buy(numbers(800), AMPLE)).isEqualTo(numbers(800));
+        assertThat(market.paid - wasted).isEqualTo(800);
+    }
+
+    static Stream<MarketModel> cheats() {
+        return Stream.of(
+                LIE,
+                mapping(row -> Pieces.Row.error("INPUT_INVALID")),
+                (request, units, cancelled) -> new MarketModel.Output(Bytes.EMPTY, units),
+                (request, units, cancelled) -> new MarketModel.Output(request, units),
+                (request, units, cancelled) -> ECHO.answer(request, units + 1, cancelled));
+    }
+
+    @ParameterizedTest
+    @MethodSource("cheats")
+    void batch06OthersFinishAfterAFalseUnreadableMalformedOrOverchargedFirstPiece(MarketModel cheat) throws IOException {
+        providers.put(SECOND, cheat);
+
+        assertThat(buy(numbers(20), AMPLE)).isEqualTo(numbers(20));
+        assertThat(market.challenged).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void batch07AKillAroundARequestAndATornRecordCostNothing(boolean arrives) throws IOException {
+        providers.put(SECOND, ECHO);
+        market.lostRequest = 7;
+        market.lostArrives = arrives;
+        assertThatThrownBy(() -> buy(numbers(40), AMPLE)).hasMessage("killed");
+        Files.write(folder.resolve("journal"), new byte[] {0, 0, 0, 2, 1, 2, 3, 4, 5, 6}, StandardOpenOption.APPEND);
+
+        assertThat(buy(numbers(40), AMPLE)).isEqualTo(numbers(40));
+        assertThat(market.paid).isEqualTo(40);
+    }
+
+    @Test
+    void batch07ASpentBudgetKeepsWhatItBought() throws IOException {
+        assertThatThrownBy(() -> buy(numbers(20), Amount.ofTokens(13))).hasMessageContainingAll("INSUFFICIENT_FUNDS", "13 of 20");
+
+        assertThat(buy(numbers(20), Amount.ofTokens(7))).isEqualTo(numbers(20));
+        assertThat(market.paid).isEqualTo(20);
+    }
+
+    @Test
+    void batch07ALargerShareAlsoCoversTheAnswersOfAnEarlierRun() throws IOException {
+        providers.put(FIRST, LIE);
+        share = 0;
+        assertThat(buy(numbers(4), AMPLE)).containsOnly("");
+
+        share = Law.WHOLE;
+        providers.put(SECOND, ECHO);
+        assertThat(buy(numbers(4), AMPLE)).isEqualTo(numbers(4));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"bad,CONTEXT_EXCEEDED,6", "declined,INPUT_INVALID,5"})
+    void aBadRowEndsTheJobUntilItKeepsGoing(String row, String code, long paid) throws IOException {
+        List<String> inputs = List.of("a", "b", "c", row, "e", "f");
+        assertThatThrownBy(() -> buy(inputs, AMPLE)).hasMessageStartingWith(code + ": input 3");
+
+        keepGoing = true;
+        assertThat(buy(inputs, AMPLE)).containsExactly("a", "b", "c", code, "e", "f");
+        assertThat(market.paid).isEqualTo(paid);
+        assertThat(market.challenged).isEmpty();
+    }
+}

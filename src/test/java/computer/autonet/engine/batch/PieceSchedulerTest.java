@@ -1,0 +1,97 @@
+package computer.autonet.engine.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.base.Amount;
+import computer.autonet.protocol.law.Law;
+import java.util.Optional;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PieceSchedulerTest {
+    private static final long ROWS = 30_000;
+    private static final double LOCAL_MILLIS = ROWS * SimulatedJob.ROW_MILLIS;
+
+    @ParameterizedTest
+    @CsvSource({"8,1,1", "16,1,2", "16,128,3"})
+    void batch01ProvidersStayBusyAndNoRowIsPaidTwice(int providers, int batchRows, long seed) {
+        var job = new SimulatedJob(ROWS, providers, seed);
+        job.batchRows = batchRows;
+
+        assertThat(LOCAL_MILLIS / job.run()).isGreaterThan(0.85 * providers);
+        assertThat(job.paidRows()).isEqualTo(ROWS);
+        assertThat(job.checkedRows).isBetween(ROWS * 3 / 100, ROWS * 7 / 100);
+        assertThat(job.sellers).allMatch(seller -> seller.largestPiece * SimulatedJob.ROW_MILLIS < 12_000);
+    }
+
+    @Test
+    void batch01AProviderThatJoinsLateGetsItsShare() {
+        var job = new SimulatedJob(6_000, 2, 1);
+        job.sellers.get(1).joinMillis = 100_000;
+
+        job.run();
+
+        assertThat(job.sellers.get(1).rows).isBetween(1_800L, 2_200L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {0, 60_000, 195_000})
+    void batch03OneKilledAndOneSlowProviderOfEightAddAtMost40Percent(long deathMillis) {
+        var job = new SimulatedJob(ROWS, 8, deathMillis);
+        job.sellers.get(0).deathMillis = deathMillis;
+        job.sellers.get(1).slowness = 3;
+
+        assertThat((double) job.run()).isLessThan(1.4 * LOCAL_MILLIS / 8);
+        assertThat(job.paidRows()).isEqualTo(ROWS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100,100,false,1", "3000,100,false,2", "3000,100,true,3", "3000,0.03,true,1"})
+    void batch02DearerProvidersNeedALongJobOrALimitAndSpareBudget(long rows, String budget, boolean limit, int used) {
+        var job = new SimulatedJob(rows, 3, 1);
+        job.sellers.get(1).price = SimulatedJob.PRICE.share(3, 2);
+        job.sellers.get(2).price = SimulatedJob.PRICE.share(2, 1);
+        job.budget = Amount.parseTokens(budget);
+        job.maxPrice = Optional.of(job.sellers.get(2).price).filter(price -> limit);
+
+        job.run();
+
+        assertThat(job.sellers).filteredOn(seller -> seller.rows > 0).isEqualTo(job.sellers.subList(0, used));
+    }
+
+    @Test
+    void batch04AJobWaitsForRoomInTheStake() {
+        var job = new SimulatedJob(1_500, 1, 1);
+        job.sellers.get(0).room = SimulatedJob.PRICE.share(1_000, 1);
+
+        assertThat(job.run()).isBetween(SimulatedJob.WINDOW_MILLIS, SimulatedJob.WINDOW_MILLIS + 60_000);
+    }
+
+    @Test
+    void batch05ChecksEndWithinTheWindowEvenIfTheyCannotKeepUp() {
+        var job = new SimulatedJob(ROWS, 16, 1);
+        job.share = Law.WHOLE;
+
+        job.run();
+
+        assertThat(job.checkedRows).isEqualTo(ROWS);
+        assertThat(job.longestCheckMillis).isLessThan(SimulatedJob.WINDOW_MILLIS);
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {10_000, 50_000, 630_000})
+    void batch05EveryPositionIsSampledEquallyOften(long share) {
+        var sampler = new PieceSampler(share, new Random(share));
+        int[] chosen = new int[20];
+        for (int i = 0; i < 400_000; i++) {
+            chosen[i % 20] += sampler.choose() ? 1 : 0;
+        }
+
+        double expected = 20_000.0 * share / Law.WHOLE;
+        assertThat(IntStream.of(chosen)).allMatch(count -> Math.abs(count - expected) < 4 * Math.sqrt(expected));
+    }
+}
