@@ -20,7 +20,7 @@ import computer.autonet.port.market.Pieces;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
-import computer.autonet.process.host.Local;
+import computer.autonet.testkit.Local;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.market.MarketEvent;

@@ -3,6 +3,7 @@ package computer.autonet.cli.project;
 import computer.autonet.port.training.ImageSets;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.TrainableModel;
+import computer.autonet.service.serve.PredictionTable;
 import computer.autonet.service.serve.RemoteModel;
 import computer.autonet.service.serve.Samples;
 import computer.autonet.terminal.CliException;

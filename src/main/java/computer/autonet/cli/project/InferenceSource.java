@@ -2,9 +2,7 @@ package computer.autonet.cli.project;
 
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.OutputOptions;
-import java.util.List;
 import java.util.OptionalInt;
-import java.util.function.Consumer;
 
 /** Further flags of {@code infer} that replace the gateway's free inference. The application supplies them. */
 public interface InferenceSource {
@@ -21,13 +19,6 @@ public interface InferenceSource {
     /** Whether {@code --input} may name a file that only this source can find. */
     default boolean resolvesInput() {
         return false;
-    }
-
-    /** Sells a model's outputs. */
-    interface Seller {
-        void requireAffordable(long inputs);
-
-        void buy(List<computer.autonet.v1.Sample> samples, Consumer<float[]> outputs);
     }
 
     /** Adds no flags. */

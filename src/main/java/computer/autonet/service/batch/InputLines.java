@@ -42,7 +42,7 @@ final class InputLines implements AutoCloseable {
     /** The sink for a reader's notes. With {@code keepGoing} it passes bad rows to {@code lines}. */
     static Consumer<String> sink(boolean keepGoing, Consumer<String> progress, Consumer<Line> lines) {
         return keepGoing
-                ? new BadRows(progress, bad -> lines.accept(new Line(bad.origin(), "", bad.kept(), 0, message(bad.error()))))
+                ? new BadRows(progress, bad -> lines.accept(new Line(bad.origin(), "", bad.kept(), 0, message(Predictor.inputError(bad.error())))))
                 : progress;
     }
 

@@ -63,7 +63,7 @@ final class TextTask implements FileTask {
         try {
             TextInputs.open(request.input(), InputLines.sink(request.keepGoing(), progress, lines::add), file -> read(file, rows, lines));
         } catch (DataFileException e) {
-            throw e;
+            throw Predictor.inputError(e);
         }
     }
 

@@ -1,0 +1,177 @@
+package computer.autonet.api;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.ml.training.ComputeEngine;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.service.batch.BatchOrder;
+import computer.autonet.support.Cores;
+import computer.autonet.support.UserError;
+import computer.autonet.terminal.Parse;
+import java.math.BigDecimal;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The options of {@link Autonet#infer}, named after the flags of {@code infer}. Immutable. Amounts are in ATN. */
+public final class InferOptions {
+    /** The values after all changes. */
+    static final class Values {
+        Optional<String> model = Optional.empty();
+        Optional<String> market = Optional.empty();
+        Optional<String> court = Optional.empty();
+        int round;
+        Optional<RemoteNetwork> gateway = Optional.empty();
+        Optional<SigningKey> buyer = Optional.empty();
+        Optional<Amount> budget = Optional.empty();
+        Optional<Amount> maxPrice = Optional.empty();
+        Set<Hash> providers = Set.of();
+        OptionalLong check = OptionalLong.empty();
+        long pieceMillis = BatchOrder.DEFAULT_PIECE_MILLIS;
+        Optional<Path> journal = Optional.empty();
+        OptionalInt machines = OptionalInt.empty();
+        int threads = Cores.DEFAULT_THREADS;
+        boolean keepGoing;
+        boolean embed;
+        boolean probabilities;
+        PredictOptions predict = PredictOptions.defaults();
+    }
+
+    final Path input;
+    final Path out;
+    final Values values = new Values();
+    private final List<Consumer<Values>> changes;
+
+    private InferOptions(Path input, Path out, List<Consumer<Values>> changes) {
+        this.input = input;
+        this.out = out;
+        this.changes = changes;
+        changes.forEach(change -> change.accept(values));
+    }
+
+    /** Reads {@code input}, and writes the results to {@code out}. */
+    public static InferOptions of(Path input, Path out) {
+        return new InferOptions(input, out, List.of());
+    }
+
+    /** A Hugging Face name or folder, the id of a published base, or a project. */
+    public InferOptions model(String name) {
+        return with(next -> next.model = Optional.of(name));
+    }
+
+    /** Buys at this market, instead of finding or creating one for a {@link #model}. */
+    public InferOptions market(String id) {
+        return with(next -> next.market = Optional.of(id));
+    }
+
+    /** Default: the network's own. */
+    public InferOptions court(String id) {
+        return with(next -> next.court = Optional.of(id));
+    }
+
+    /** A project's round. Default: the best. */
+    public InferOptions round(int number) {
+        return with(next -> next.round = number);
+    }
+
+    public InferOptions gateway(RemoteNetwork network) {
+        return with(next -> next.gateway = Optional.of(network));
+    }
+
+    /** The key that signs and pays, such as one from {@link Keyring#signer}. */
+    public InferOptions as(SigningKey key) {
+        return with(next -> next.buyer = Optional.of(key));
+    }
+
+    /** The most that one call spends. */
+    public InferOptions budget(BigDecimal amount) {
+        return with(next -> next.budget = Optional.of(Parse.amount(amount.toPlainString())));
+    }
+
+    /** Per input or token. Default: less than twice the lowest price. */
+    public InferOptions maxPrice(BigDecimal amount) {
+        return with(next -> next.maxPrice = Optional.of(Parse.amount(amount.toPlainString())));
+    }
+
+    /** The only providers that may read the rows. */
+    public InferOptions providers(Identity... allowed) {
+        Set<Hash> addresses = Stream.of(allowed).map(Identity::address).collect(Collectors.toSet());
+        return with(next -> next.providers = addresses);
+    }
+
+    /** The share of the pieces to recompute, from 0 to 1. Default: 0.05. */
+    public InferOptions check(double share) {
+        return with(next -> {
+            require(share >= 0 && share <= 1, "check is " + share, "give 0 to 1");
+            next.check = OptionalLong.of(Math.round(share * Law.WHOLE));
+        });
+    }
+
+    /** How long a provider should work on one request. Default: ten seconds. */
+    public InferOptions pieceTime(Duration time) {
+        return with(next -> next.pieceMillis = time.toMillis());
+    }
+
+    /** Where paid answers are kept until the job is complete. Default: the user's cache. */
+    public InferOptions journal(Path folder) {
+        return with(next -> next.journal = Optional.of(folder));
+    }
+
+    /** The providers that an estimate assumes. */
+    public InferOptions machines(int count) {
+        return with(next -> next.machines = OptionalInt.of(positive("machines", count)));
+    }
+
+    /** For the checks. */
+    public InferOptions threads(int count) {
+        return with(next -> next.threads = positive("threads", count));
+    }
+
+    /** Gives a bad row an error in its own output line. */
+    public InferOptions keepGoing(boolean enabled) {
+        return with(next -> next.keepGoing = enabled);
+    }
+
+    /** Writes embeddings, also if the model classifies. */
+    public InferOptions embed(boolean enabled) {
+        return with(next -> next.embed = enabled);
+    }
+
+    /** Adds a column for each class. */
+    public InferOptions probabilities(boolean enabled) {
+        return with(next -> next.probabilities = enabled);
+    }
+
+    /** How to read the file and to generate text. */
+    public InferOptions predict(PredictOptions options) {
+        return with(next -> {
+            require(options.details().equals(PredictOptions.defaults().details()) && options.computeEngine() == ComputeEngine.CPU,
+                    "explain, interval, threshold and engine do not apply to a purchase", "leave them out");
+            next.predict = options;
+        });
+    }
+
+    private InferOptions with(Consumer<Values> change) {
+        return AutonetException.guard(() -> new InferOptions(input, out, Stream.concat(changes.stream(), Stream.of(change)).toList()));
+    }
+
+    private static int positive(String option, int count) {
+        require(count > 0, option + " is " + count, "give 1 or more");
+        return count;
+    }
+
+    static void require(boolean condition, String problem, String remedy) {
+        if (!condition) {
+            throw new UserError("OPTIONS_INVALID", problem, remedy);
+        }
+    }
+}

@@ -1,0 +1,13 @@
+package computer.autonet.api;
+
+import java.math.BigDecimal;
+
+/**
+ * A finished purchase.
+ *
+ * @param failed the inputs whose output line has an error
+ * @param cost in ATN, including earlier runs of the same job
+ * @param assurance what the recomputed sample shows, for people
+ * @param json the result of {@code infer --json}
+ */
+public record InferResult(long inputs, long failed, BigDecimal cost, String assurance, String json) {}
