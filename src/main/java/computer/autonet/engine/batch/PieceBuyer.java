@@ -50,7 +50,7 @@ public final class PieceBuyer {
         this.job = job;
         this.market = market;
         journal = job.journal;
-        scheduler = new PieceScheduler(job.rows, job.format.sizes(), job.policy, market.terms().answerMillis());
+        scheduler = new PieceScheduler(job.rows, job.format.sizes(), job.policy, market.terms().answerMillis(), job.clock.getAsLong());
         audit = new PieceAudit(job, market, loop, scheduler, random);
         status = new BatchStatus(job, market.terms(), scheduler);
     }

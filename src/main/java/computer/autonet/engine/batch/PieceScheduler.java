@@ -21,6 +21,9 @@ final class PieceScheduler {
 
     private static final long MAX_OPEN_BYTES = 128 << 20;
 
+    /** How long unusually dear providers wait for rivals, in piece times. Else the first to join could take the budget. */
+    private static final int ARRIVAL = 3;
+
     /** A request without an outcome. The price is zero if an earlier run pays for it. */
     record Piece(long id, Hash provider, RowRange rows, int units, Amount price, long askedMillis, long lateMillis) {
         Amount reserved() {
@@ -43,7 +46,8 @@ final class PieceScheduler {
     private final BatchPolicy policy;
     private final long longestMillis;
     private final long pieceMillis;
-    private final double unitsPerRow;
+    private final long arrivalMillis;
+ private final double unitsPerRow;
     private final RowRanges unassigned = new RowRanges();
     private final Map<Hash, List<Piece>> open = new LinkedHashMap<>();
     private final Set<Piece> repeated = new HashSet<>();
@@ -60,14 +64,15 @@ final class PieceScheduler {
     private long chargedUnits;
 
     /** {@code answerMillis} is the market's deadline for a request. */
-    PieceScheduler(RowSizes rows, PieceFormat.Sizes sizes, BatchPolicy policy, long answerMillis) {
+    PieceScheduler(RowSizes rows, PieceFormat.Sizes sizes, BatchPolicy policy, long answerMillis, long now) {
         this.rows = rows;
         this.sizes = sizes;
         this.policy = policy;
         longestMillis = answerMillis / 4;
         pieceMillis = Math.min(policy.pieceMillis(), longestMillis);
         unitsPerRow = (double) rows.units(rows.all()) / rows.count();
-        available = policy.budget();
+        arrivalMillis = now + ARRIVAL * policy.pieceMillis();
+ available = policy.budget();
         unassigned.add(rows.all());
     }
 
@@ -299,7 +304,7 @@ final class PieceScheduler {
     }
 
     private List<ProviderQuote> reliable(long now) {
-        return quotes.stream().filter(quote -> !banned.contains(quote.provider()) && !pace(quote.provider()).isSuspended(now)).toList();
+        return quotes.stream().filter(quote -> !banned.contains(quote.provider()) && !pace(quote.provider()).isSuspended(now)).filter(quote -> now >= arrivalMillis || policy.usualPrice().map(usual -> policy.accepts(quote.price(), usual)).orElse(true)).toList();
     }
 
     private boolean isWorking(Hash provider, long now) {

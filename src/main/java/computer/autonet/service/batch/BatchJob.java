@@ -61,13 +61,15 @@ final class BatchJob implements AutoCloseable {
         });
         var tabs = new BuyerTabs(session, market, order, progress);
         boolean ownTab = work.function().isPresent() && order.budget().isPresent();
-        if (journal.hasPurchases()) {
+        List<MarketProvider> providers = markets.providers(market);
+ if (journal.hasPurchases()) {
             progress.accept("continuing: " + journal.rows() + " of " + Report.count(rows.count(), "row") + " are bought already");
-        } else {
-            requireAffordable(markets, market, rows, ownTab ? Optional.empty() : tabs.open());
+        } else if (work.function().isEmpty()) {
+ requireAffordable(providers, work.round(), market, rows, tabs.open());
         }
         progress.accept("note: the providers read the rows that they compute");
-        warnOfFewJurors(market);
+        noteSmallStakes(markets.withinLimit(providers), rows);
+ warnOfFewJurors(market);
         // Closing also stops an earlier run's requests that are still on their way.
         journal.tab().filter(tab -> ownTab || (tab.spent() && order.budget().isPresent())).ifPresent(tab -> tabs.close(tab.number()));
         BuyerTabs.Funds funds = ownTab ? tabs.lock() : tabs.reuseOrLock();
@@ -116,15 +118,10 @@ final class BatchJob implements AutoCloseable {
                 .ifPresent(state -> progress.accept("warning: " + court.brief() + " has too few jurors now, so a false answer may go unpunished"));
     }
 
-    /** CLI-15: refuses rows that cannot all be bought, even at the lowest price. A function's providers may still come. */
-    private void requireAffordable(JobMarkets markets, MarketClient market, RowSpool rows, Optional<BuyerTabs.Funds> tab) {
-        List<MarketProvider> providers = markets.providers(market);
-        List<MarketProvider> usable = markets.withinLimit(providers);
-        if (usable.isEmpty() && markets.work().function().isPresent()) {
-            return;
-        }
+    /** CLI-15: refuses rows that cannot all be bought, even at the lowest price. At a function's market, cheaper providers may still come. */
+    private void requireAffordable(List<MarketProvider> providers, int round, MarketClient market, RowSpool rows, Optional<BuyerTabs.Funds> tab) {
         if (providers.isEmpty()) {
-            throw CliException.users("NO_PROVIDER", "no active provider offers round " + markets.work().round(), "see the offers with market show " + market.id().brief());
+            throw CliException.users("NO_PROVIDER", "no active provider offers round " + round, "see the offers with market show " + market.id().brief());
         }
         Amount price = providers.get(0).offer().price();
         requireCovered(order.maxPrice(), price, "the lowest price is " + price.briefUp() + " ATN, and --max-price is ", "raise it");
@@ -132,8 +129,11 @@ final class BatchJob implements AutoCloseable {
         String need = "the cost of " + Report.count(rows.count(), "input") + " is at least " + cost.briefUp() + " ATN, and ";
         requireCovered(tab.map(BuyerTabs.Funds::available), cost, need + "your open tab has ", "run market close and give a larger --budget, or send fewer inputs");
         requireCovered(order.budget(), cost, need + "--budget is ", "raise it, or send fewer inputs");
+        }
+
+    private void noteSmallStakes(List<MarketProvider> usable, RowSpool rows) {
         long covered = JobMarkets.coveredUnits(usable);
-        if (covered < rows.units(rows.all())) {
+        if (!usable.isEmpty() && covered < rows.units(rows.all())) {
             progress.accept("note: the providers' stakes cover " + covered + " of up to " + rows.units(rows.all()) + " units at a time, so the job may wait for settlements");
         }
     }

@@ -3,6 +3,7 @@ package computer.autonet.service.batch;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.engine.batch.BatchPolicy;
+import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.terminal.CliException;
@@ -50,7 +51,8 @@ public record BatchOrder(
     }
 
     BatchPolicy policy(Amount available) {
-        return new BatchPolicy(budget.map(available::min).orElse(available), maxPrice, check, keepGoing, pieceMillis);
+        Optional<Amount> usual = market.isEmpty() && providers.isEmpty() ? Optional.of(Amount.parseTokens(SellerPolicy.DEFAULT_PRICE)) : Optional.empty();
+ return new BatchPolicy(budget.map(available::min).orElse(available), maxPrice, usual, check, keepGoing, pieceMillis);
     }
 
     long share() {

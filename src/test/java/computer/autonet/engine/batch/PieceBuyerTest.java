@@ -152,7 +152,7 @@ class PieceBuyerTest {
                 var journal = new BatchJournal(folder.resolve("journal"));
                 var local = new LocalPieces(rows, FORMAT, () -> ECHO)) {
             inputs.forEach(text -> rows.add(new BatchRow(PieceRows.text(text), 1, 0, Bytes.EMPTY)));
-            var policy = new BatchPolicy(budget, Optional.empty(), OptionalLong.of(share), keepGoing, 10_000);
+            var policy = new BatchPolicy(budget, Optional.empty(), Optional.empty(), OptionalLong.of(share), keepGoing, 10_000);
             new PieceBuyer(new PieceBuyer.Job(rows, FORMAT, local, journal, policy, () -> 0, line -> {}), market, new Random(1)).run();
             List<String> outputs = new ArrayList<>();
             journal.results().forEachRemaining(result -> outputs.add(result.error().map(CodedException::code).orElse(Pieces.Row.of(result.output()).text())));

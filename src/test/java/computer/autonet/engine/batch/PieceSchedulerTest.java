@@ -64,6 +64,17 @@ class PieceSchedulerTest {
     }
 
     @Test
+    void batch02ADearProviderGainsNothingByJoiningFirst() {
+        var job = new SimulatedJob(1_000, 2, 1);
+        job.sellers.get(0).price = Amount.ofTokens(1);
+        job.sellers.get(1).joinMillis = 20_000;
+
+        job.run();
+
+        assertThat(job.sellers.get(0).rows).isZero();
+    }
+
+    @Test
     void batch04AJobWaitsForRoomInTheStake() {
         var job = new SimulatedJob(1_500, 1, 1);
         job.sellers.get(0).room = SimulatedJob.PRICE.share(1_000, 1);

@@ -57,7 +57,7 @@ public final class TextInputs {
             file.note("reading the column " + Cells.quote(table.columns().get(column.orElseThrow())));
         }
         KeptColumns kept = KeptColumns.find(table, input.keep());
-        BadRows.report(file::note, () -> {}, kept::cells);
+        BadRows.report(file.notes(), () -> {}, kept::cells);
         table.forEach("reading", row -> rows.accept(new TextRow(row.line(), text(row, column), chats ? turns(table, row) : List.of(), kept.cells(row))));
         table.skipped().forEach(skipped -> file.note(table.name() + ": " + skipped.describe()));
     }

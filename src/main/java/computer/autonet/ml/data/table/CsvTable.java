@@ -1,5 +1,6 @@
 package computer.autonet.ml.data.table;
 
+import computer.autonet.ml.data.BadRows;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.NoteTally;
@@ -73,8 +74,7 @@ final class CsvTable extends GridTable {
     void read(Consumer<TableRow> rows) throws IOException {
         var findings = new NoteTally();
         dialect.read(file, row -> {
-            if (admit(row)) {
-                requireRegular(row);
+            if (admit(row) && isUsable(row)) {
                 int swallowed = StrayQuotes.swallowedLines(row, dialect.delimiter());
                 List<TableRow> recovered =
                         swallowed == 0 || file.options().legacy() ? List.of() : swallowedRows.recover(row);
@@ -83,8 +83,7 @@ final class CsvTable extends GridTable {
                             "stray quotes around whole rows are read as ordinary characters",
                             "line " + row.line() + " to " + (row.line() + swallowed));
                     for (TableRow each : recovered) {
-                        if (admit(each)) {
-                            requireRegular(each);
+                        if (admit(each) && isUsable(each)) {
                             rows.accept(each);
                         }
                     }
@@ -106,6 +105,10 @@ final class CsvTable extends GridTable {
         int width = row.cells().size();
         return (width == rowWidth || width == header.cells().size())
                 && row.usedWidth() <= columns().size();
+    }
+
+    private boolean isUsable(TableRow row) {
+        return isRegular(row) || BadRows.passes(file.notes(), row.line(), row.originals(), () -> requireRegular(row));
     }
 
     private void requireRegular(TableRow row) {
