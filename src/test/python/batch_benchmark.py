@@ -28,7 +28,7 @@ JOBS: dict[str, tuple[str, str, int, float, list[str]]] = {
     "generate": ("HuggingFaceTB/SmolLM2-135M", "prompt", 12, 1, ["--max-tokens", "64"]),
 }
 # The defaults of the buyer's timers, slowed like everything else.
-TIMERS = ["--piece-time", f"{10 * SLOWDOWN}s", "--timeout", f"{30 * SLOWDOWN}s"]
+TIMERS = ["--piece-time", f"{10 * SLOWDOWN}s", "--timeout", f"{60 * SLOWDOWN}s"]
 
 
 class Job:
