@@ -40,6 +40,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import com.tngtech.archunit.core.domain.properties.HasName;
 import picocli.CommandLine.Command;
 
 /** The directions between layers (docs/architecture.md), each as a rule that names what a layer may use. */
@@ -379,7 +380,8 @@ class ArchitectureTest {
 
     /** The classes of higher layers that client commands share with the model server. They obey the same rules. */
     private static final DescribedPredicate<JavaClass> CLIENT_CODE =
-            CLIENT_COMMANDS.or(belongToAnyOf(Predictor.class, RemoteModel.class, Samples.class));
+            CLIENT_COMMANDS.or(belongToAnyOf(Predictor.class, RemoteModel.class, Samples.class))
+                    .or(HasName.Predicates.nameMatching(".*[.]serve[.](Prediction(Output|Table|Csv)|PrintLimits|ExplanationColumns)([$].*)?"));
 
     @ArchTest
     static final ArchRule clientCommands = classes()
