@@ -31,6 +31,10 @@ public final class PortabilityProbe {
             CONV_JEPA ecb9ee035056afd52ddd3669ee837a9f
             ROUNDS 6cd13133a5c1bc266ff54834272d2845
             TREES 8b9ad293c9ae7fc1 bad0e43110ee8ef1 19c9132c585cc17c
+            POISSON 1d8f5da3e169c661 3d0d67b5d903f075
+            TWEEDIE 32de9bcba13fa502 ba24c605d563a462
+            GAMMA cc31007fa01b0dad 83b4ee7b11a0149f
+            TAGS 9345d7c1e6121b90 d8d97cc01e9984ed
             TABLE 9d1e22b1b67549537e79160507f4a411
             REGRESSION 85ac652b95065117d0085758ccf8225d
             IMAGE f5a6e502b81bb7190c1eedd7adce2eb1

@@ -40,7 +40,7 @@ class LabelKindsServingTest {
 
     /** Trains on rows whose text is bad, bad, good and good in turn. */
     private JsonNode answer(String family, LearningTask task, String... labels) throws IOException {
-        Path data = Files.writeString(folder.resolve("t.csv"), "text,y\n" + "bad,%s\nbad,%s\ngood,%s\ngood,%s\n".formatted((Object[]) labels).repeat(8));
+        Path data = Files.writeString(folder.resolve("t.csv"), "text,y\n" + "bad,%s\nbad,%s\ngood,%s\ngood,%s\n".formatted((Object[]) labels).repeat(family.equals("trees") ? 64 : 4));
         boolean text = family.equals("bert");
         var options = new ReadOptions(Optional.of("y"), Optional.of("text").filter(name -> text), Optional.of(task), List.of(), List.of(), Optional.empty(), Optional.empty(), Optional.empty());
         String name = text ? LocalModels.tinyEncoder(folder.resolve("base")).toString() : family;
@@ -48,8 +48,8 @@ class LabelKindsServingTest {
             var initial = new InitialModel(new ModelDesigner.Choice(Optional.of(name), 0, Optional.empty(), 1), TextUse.ALONE, note -> {});
             DataAnalysis analysis = initial.analyze(importer, data);
             EncodedExamples examples = importer.whole(analysis);
-            SavedModel start = initial.create(analysis, examples, 10_000);
-            var plan = new TrainingPlan(start.manifest(), 1, 200, 32, family.equals("mlp") ? 10_000 : 200_000, 200);
+            SavedModel start = initial.create(analysis, examples, 40_000);
+            var plan = new TrainingPlan(start.manifest(), 1, 200, examples.count(), family.equals("mlp") ? 10_000 : 200_000, 200);
             float[] trained = start.open(1).advance(plan, TrainingPoint.start(start.parameters().toArray()), examples).end().parameters();
             ModelFolder.write(folder.resolve("model"), new SavedModel(start.manifest(), start.frozen(), start.preprocessing(), Parameters.of(trained)), LocalModels.CARD);
         }

@@ -45,7 +45,8 @@ public final class TextLanguage {
         }
         List<String> words = WORD.matcher(start).results().map(word -> word.group()).toList();
         long foreign = words.stream().filter(word -> FOREIGN.contains(word) || word.codePoints().anyMatch(c -> c > 'z' && isLatin(c))).count();
-        return 8 * foreign >= words.size() && foreign > words.stream().filter(ENGLISH::contains).count();
+        // English has names and loan words with accents, so its own words count double.
+        return 8 * foreign >= words.size() && foreign > 2 * words.stream().filter(ENGLISH::contains).count();
     }
 
     /** Whether more than a quarter of the letters are not Latin. */

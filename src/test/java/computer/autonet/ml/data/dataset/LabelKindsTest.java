@@ -96,8 +96,8 @@ class LabelKindsTest {
         assertThatThrownBy(() -> labels("1#-2#5", "--task=amount")).hasMessageContainingAll("negative value -2", "--task regression");
         assertThatThrownBy(() -> labels("a#", "--task=tags")).hasMessageContaining("a single tag");
         assertThatThrownBy(() -> new ColumnFixture(folder, table("x,y", 1_025, i -> i % 3 + ",t" + i), "--task=tags")).hasMessageContaining("remove rare tags");
-        assertThatThrownBy(() -> new ColumnFixture(folder, "{\"x\":1,\"y\":[\"a\"]}\n")).hasMessageContaining("--task tags");
-        assertThatThrownBy(() -> new ColumnFixture(folder, "{\"x\":1,\"y\":[[1]]}\n", "--task=tags")).hasMessageContaining("holds lists");
+        assertThatThrownBy(() -> new ColumnFixture(folder, "{\"x\":1,\"y\":[\"a\"]}\n".repeat(2))).hasMessageContaining("--task tags");
+        assertThatThrownBy(() -> new ColumnFixture(folder, "{\"x\":1,\"y\":[[1]]}\n".repeat(2), "--task=tags")).hasMessageContaining("holds lists");
         assertThatThrownBy(() -> labels("0.5#2").read("x\n1\n", "--task=count")).hasMessageContaining("the model predicts a number");
     }
 
