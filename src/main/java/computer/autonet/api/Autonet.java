@@ -102,12 +102,18 @@ public final class Autonet {
     public static InferResult infer(InferOptions options, Consumer<? super Progress> listener) {
         String json = InferCall.run(options, listener, (job, purchase) -> job.buy(purchase, report -> true));
         JsonNode result = parse(json);
-        return new InferResult(result.required("inputs").asLong(), result.path("failed").asLong(), new BigDecimal(result.required("cost").asText()), result.path("assurance").asText(), json);
+        return new InferResult(
+                result.required("inputs").asLong(),
+                result.path("failed").asLong(),
+                new BigDecimal(result.required("cost").asText()),
+                result.path("assurance").asText(),
+                json);
     }
 
     /** Times a sample of the file on this machine. It spends and uploads nothing. */
     public static InferEstimate estimateInfer(InferOptions options, Consumer<? super Progress> listener) {
-        String json = InferCall.run(options, listener, (job, purchase) -> job.estimate(purchase, options.values.machines));
+        String json =
+                InferCall.run(options, listener, (job, purchase) -> job.estimate(purchase, options.values.machines));
         JsonNode result = parse(json);
         return new InferEstimate(
                 Duration.ofSeconds(result.required("localSeconds").asLong()),

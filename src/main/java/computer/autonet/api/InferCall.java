@@ -22,23 +22,44 @@ final class InferCall {
     private InferCall() {}
 
     /** Returns the JSON result. */
-    static String run(InferOptions options, Consumer<? super Progress> listener, BiFunction<FileInference, BatchPurchase, Report> work) {
+    static String run(
+            InferOptions options,
+            Consumer<? super Progress> listener,
+            BiFunction<FileInference, BatchPurchase, Report> work) {
         var call = new TrainingCall(listener);
         Consumer<String> progress = line -> Notice.in(line).ifPresentOrElse(call::notice, () -> call.info(line));
         InferOptions.Values values = options.values;
         return call.run(() -> {
-            InferOptions.require(values.gateway.isPresent() && values.buyer.isPresent() && (values.model.isPresent() || values.market.isPresent()),
-                    "the options are incomplete", "give gateway, as, and model or market");
-            var order = new BatchOrder(BatchOrder.Payer.of(values.buyer.orElseThrow()), values.budget, values.maxPrice, values.providers, values.check,
-                    values.market, values.court, values.keepGoing, values.pieceMillis, values.journal);
-            var request = new FileRequest(values.predict.file(options.input), new PredictionOutput(Optional.of(options.out), values.probabilities, true, values.keepGoing),
-                    values.embed, values.predict.prompts(), Optional.empty());
+            InferOptions.require(
+                    values.gateway.isPresent()
+                            && values.buyer.isPresent()
+                            && (values.model.isPresent() || values.market.isPresent()),
+                    "the options are incomplete",
+                    "give gateway, as, and model or market");
+            var order = new BatchOrder(
+                    BatchOrder.Payer.of(values.buyer.orElseThrow()),
+                    values.budget,
+                    values.maxPrice,
+                    values.providers,
+                    values.check,
+                    values.market,
+                    values.court,
+                    values.keepGoing,
+                    values.pieceMillis,
+                    values.journal);
+            var request = new FileRequest(
+                    values.predict.file(options.input),
+                    new PredictionOutput(Optional.of(options.out), values.probabilities, true, values.keepGoing),
+                    values.embed,
+                    values.predict.prompts(),
+                    Optional.empty());
             RemoteNetwork network = values.gateway.orElseThrow();
             RemoteGateway gateway = network.connect();
             try (var session = new Session(gateway, network.address(), network.timeout(), gateway::close)) {
                 network.checkpoint().map(Hash::ofHex).ifPresent(session.client()::trustCheckpoint);
                 var purchase = new BatchPurchase(session, order, progress);
-                JobModel model = new JobModels(purchase, values.threads, () -> DispatchingTrainer.withThreads(1)).find(values.model, values.round);
+                JobModel model = new JobModels(purchase, values.threads, () -> DispatchingTrainer.withThreads(1))
+                        .find(values.model, values.round);
                 return work.apply(new FileInference(model, request, progress), purchase);
             }
         });

@@ -154,14 +154,18 @@ public final class InferOptions {
     /** How to read the file and to generate text. */
     public InferOptions predict(PredictOptions options) {
         return with(next -> {
-            require(options.details().equals(PredictOptions.defaults().details()) && options.computeEngine() == ComputeEngine.CPU,
-                    "explain, interval, threshold and engine do not apply to a purchase", "leave them out");
+            require(
+                    options.details().equals(PredictOptions.defaults().details())
+                            && options.computeEngine() == ComputeEngine.CPU,
+                    "explain, interval, threshold and engine do not apply to a purchase",
+                    "leave them out");
             next.predict = options;
         });
     }
 
     private InferOptions with(Consumer<Values> change) {
-        return AutonetException.guard(() -> new InferOptions(input, out, Stream.concat(changes.stream(), Stream.of(change)).toList()));
+        return AutonetException.guard(() -> new InferOptions(
+                input, out, Stream.concat(changes.stream(), Stream.of(change)).toList()));
     }
 
     private static int positive(String option, int count) {

@@ -66,7 +66,10 @@ class BatchNetworkTest {
         int port = Local.freePort();
         gateway = "127.0.0.1:" + port;
         LocalModels.tinyEncoder(home.resolve("base"));
-        terminal = new GuideTerminal(home, List.of("AUTONET_GATEWAY_PORT=" + port, "XDG_CACHE_HOME=" + home.resolve("cache")), List.of("-Xmx512m"));
+        terminal = new GuideTerminal(
+                home,
+                List.of("AUTONET_GATEWAY_PORT=" + port, "XDG_CACHE_HOME=" + home.resolve("cache")),
+                List.of("-Xmx512m"));
         terminal.type("autonet network create --out net --nodes a\nautonet node --config net/a.node.conf --auto");
     }
 
@@ -76,7 +79,11 @@ class BatchNetworkTest {
     }
 
     private Path texts(int count) throws IOException {
-        return Files.write(home.resolve("texts.txt"), IntStream.range(0, count).mapToObj(i -> List.of("good", "bad", "good bad").get(i % 7 % 3)).toList());
+        return Files.write(
+                home.resolve("texts.txt"),
+                IntStream.range(0, count)
+                        .mapToObj(i -> List.of("good", "bad", "good bad").get(i % 7 % 3))
+                        .toList());
     }
 
     private Session connect() {
@@ -88,23 +95,37 @@ class BatchNetworkTest {
     @Test
     void batch07AKilledBuyerOfAMillionRowsContinuesIn512MiBAndPaysOnce() throws Exception {
         texts(1_000_000);
-        String infer = "autonet infer --model base --input texts.txt --out bought.csv --budget 20 --keystore net/owner.p12 --password-file net/owner.password --as owner --gateway " + gateway;
+        String infer =
+                "autonet infer --model base --input texts.txt --out bought.csv --budget 20 --keystore net/owner.p12 --password-file net/owner.password --as owner --gateway "
+                        + gateway;
         try (Session session = connect()) {
             MarketClient market;
             try (Forked killed = terminal.start(infer)) {
                 killed.await("are kept in", 300);
-                market = new MarketClient(session.client(), session.await(session.client().processes(MarketRules.KIND)).get(0));
-                Patience.await("some answers", 120, () -> market.state().answered().size() > 20);
+                market = new MarketClient(
+                        session.client(),
+                        session.await(session.client().processes(MarketRules.KIND))
+                                .get(0));
+                Patience.await(
+                        "some answers", 120, () -> market.state().answered().size() > 20);
             }
             Forked resumed = terminal.start(infer);
 
             assertThat(resumed.status(600)).as(resumed.text()).isZero();
             assertThat(resumed.text()).contains("continuing: ").containsPattern("cost +10 ATN");
-            assertThat(session.entries(market.id(), 0).stream().flatMap(entry -> MarketClient.event(entry.draft(), MarketEvent.Answered.class).stream()).mapToLong(MarketEvent.Answered::units).sum()).isEqualTo(1_000_000);
+            assertThat(session.entries(market.id(), 0).stream()
+                            .flatMap(entry -> MarketClient.event(entry.draft(), MarketEvent.Answered.class).stream())
+                            .mapToLong(MarketEvent.Answered::units)
+                            .sum())
+                    .isEqualTo(1_000_000);
             assertThat(market.state().tabs().values()).allMatch(MarketTab::closing);
         }
         try (Stream<String> lines = Files.lines(home.resolve("bought.csv"))) {
-            assertThat(lines.skip(1).map(line -> line.split(",", 3)).map(cells -> Integer.parseInt(cells[0]) % 7 % 3 + cells[2]).collect(Collectors.groupingBy(row -> row, Collectors.counting())).values())
+            assertThat(lines.skip(1)
+                            .map(line -> line.split(",", 3))
+                            .map(cells -> Integer.parseInt(cells[0]) % 7 % 3 + cells[2])
+                            .collect(Collectors.groupingBy(row -> row, Collectors.counting()))
+                            .values())
                     .containsExactlyInAnyOrder(428_572L, 285_714L, 285_714L);
         }
         assertThat(home.resolve("cache/autonet/jobs")).isEmptyDirectory();
@@ -112,36 +133,61 @@ class BatchNetworkTest {
 
     @Test
     void batch06ALiarIsSlashedAndTheLibraryWritesWhatPredictWrites() throws Exception {
-        SigningKey owner = Keyring.open(home.resolve("net/owner.p12"), Files.readString(home.resolve("net/owner.password")).strip().toCharArray()).signer("owner");
+        SigningKey owner = Keyring.open(
+                        home.resolve("net/owner.p12"),
+                        Files.readString(home.resolve("net/owner.password"))
+                                .strip()
+                                .toCharArray())
+                .signer("owner");
         SigningKey liar = LocalMarket.key("liar");
-        terminal.type("autonet account transfer --to " + liar.identity() + " 600 --keystore net/owner.p12 --password-file net/owner.password --as owner --gateway " + gateway);
-        InferOptions options = InferOptions.of(texts(10), home.resolve("bought.csv")).model(home.resolve("base").toString()).gateway(RemoteNetwork.at(gateway)).as(owner).budget(BigDecimal.TEN).journal(home.resolve("jobs"));
+        terminal.type("autonet account transfer --to " + liar.identity()
+                + " 600 --keystore net/owner.p12 --password-file net/owner.password --as owner --gateway " + gateway);
+        InferOptions options = InferOptions.of(texts(10), home.resolve("bought.csv"))
+                .model(home.resolve("base").toString())
+                .gateway(RemoteNetwork.at(gateway))
+                .as(owner)
+                .budget(BigDecimal.TEN)
+                .journal(home.resolve("jobs"));
         InferEstimate estimate = Autonet.estimateInfer(options, event -> {});
         assertThat(estimate.localIsSooner()).isTrue();
         assertThat(Autonet.infer(options, event -> {}).cost()).isEqualTo(estimate.cost());
 
         try (Session session = connect();
                 var models = new PublishedModels(BatchNetworkTest::lyingAfterTheFirstPiece)) {
-            var market = new MarketClient(session.client(), session.await(session.client().processes(MarketRules.KIND)).get(0));
+            var market = new MarketClient(
+                    session.client(),
+                    session.await(session.client().processes(MarketRules.KIND)).get(0));
             // At half the price, it gets every piece until it is caught.
             var listing = new InferenceProvider.Listing(Amount.parseTokens("0.000005"), Amount.ofTokens(100), 4, 0);
             Path input = texts(25_000);
             List<Progress> events = new ArrayList<>();
-            try (var provider = new InferenceProvider(market, liar, listing, models, ForkJoinPool.commonPool(), line -> {}).start()) {
+            try (var provider = new InferenceProvider(
+                            market, liar, listing, models, ForkJoinPool.commonPool(), line -> {})
+                    .start()) {
                 assertThat(Autonet.infer(options, events::add).json()).contains("\"discarded\":true");
             }
 
-            assertThat(events).anyMatch(event -> event instanceof Progress.Warning && event.text().contains("another answer"));
+            assertThat(events)
+                    .anyMatch(event ->
+                            event instanceof Progress.Warning && event.text().contains("another answer"));
             LocalModels.predict(home.resolve("base"), input, "--out", home.resolve("local.csv"));
             assertThat(home.resolve("bought.csv")).hasSameBinaryContentAs(home.resolve("local.csv"));
-            Patience.await("the slash", 300, () -> !Tables.at(market.state().providers(), liar.identity().address()).stake().covers(Amount.ofTokens(91)));
+            Patience.await(
+                    "the slash",
+                    300,
+                    () -> !Tables.at(market.state().providers(), liar.identity().address())
+                            .stake()
+                            .covers(Amount.ofTokens(91)));
         }
     }
 
-    private static MarketModel lyingAfterTheFirstPiece(ModelDefinition definition, Parameters parameters, BlobSource blobs) {
+    private static MarketModel lyingAfterTheFirstPiece(
+            ModelDefinition definition, Parameters parameters, BlobSource blobs) {
         MarketModel honest = MarketModelLoader.open((ModelManifest) definition, parameters, blobs, 1);
         var started = new AtomicBoolean();
         Pieces.Row zeros = Pieces.Row.of(new PieceRows.Embedding(1, new float[16]).toBytes());
-        return (request, units, cancelled) -> started.getAndSet(true) ? new MarketModel.Output(Pieces.answer(Collections.nCopies(units, zeros)), units) : honest.answer(request, units, cancelled);
+        return (request, units, cancelled) -> started.getAndSet(true)
+                ? new MarketModel.Output(Pieces.answer(Collections.nCopies(units, zeros)), units)
+                : honest.answer(request, units, cancelled);
     }
 }

@@ -135,7 +135,11 @@ class GuidesTest {
         page.assertShows(terminal.type(page.commands()));
         terminal.type(page.commands());
 
-        assertThat(home.resolve("data/vectors.csv")).hasSameBinaryContentAs(home.resolve("data/local.csv")).content().hasLineCount(201).contains(",e383,id\n");
+        assertThat(home.resolve("data/vectors.csv"))
+                .hasSameBinaryContentAs(home.resolve("data/local.csv"))
+                .content()
+                .hasLineCount(201)
+                .contains(",e383,id\n");
         assertThat(terminal.service().text()).contains("serving");
         page.assertFinished();
     }

@@ -35,7 +35,11 @@ public final class BatchFlags {
     @Nullable
     String market;
 
-    @Option(names = "--court", paramLabel = "ID", description = "Without --market: find or create a market at this court. Default: the profile's, or the network's own.")
+    @Option(
+            names = "--court",
+            paramLabel = "ID",
+            description =
+                    "Without --market: find or create a market at this court. Default: the profile's, or the network's own.")
     @Nullable
     String court;
 
@@ -43,28 +47,51 @@ public final class BatchFlags {
     @Nullable
     String name;
 
-    @Option(names = "--budget", paramLabel = "ATN", description = "The most that this command spends. At a project's market, the rest stays in your tab until market close.")
+    @Option(
+            names = "--budget",
+            paramLabel = "ATN",
+            description =
+                    "The most that this command spends. At a project's market, the rest stays in your tab until market close.")
     @Nullable
     String budget;
 
-    @Option(names = "--max-price", paramLabel = "ATN", description = "The most to pay per unit, such as an input or a token. Default for a file: less than twice the lowest price.")
+    @Option(
+            names = "--max-price",
+            paramLabel = "ATN",
+            description =
+                    "The most to pay per unit, such as an input or a token. Default for a file: less than twice the lowest price.")
     @Nullable
     String maxPrice;
 
-    @Option(names = "--provider", paramLabel = "ADDRESS", split = ",", description = "Send requests only to these providers. Default: any that the gateway lists.")
+    @Option(
+            names = "--provider",
+            paramLabel = "ADDRESS",
+            split = ",",
+            description = "Send requests only to these providers. Default: any that the gateway lists.")
     List<String> providers = new ArrayList<>();
 
-    @Option(names = "--check", paramLabel = "SHARE", description = "Recompute this share of the requests here, and each provider's first, and challenge a difference. Default: 5%% for a file.")
+    @Option(
+            names = "--check",
+            paramLabel = "SHARE",
+            description =
+                    "Recompute this share of the requests here, and each provider's first, and challenge a difference. Default: 5%% for a file.")
     @Nullable
     String check;
 
     @Option(names = "--keep-going", description = "Give a bad row an error in its own output line, instead of failing.")
     boolean keepGoing;
 
-    @Option(names = "--piece-time", paramLabel = "TIME", description = "How long a provider should work on one request (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--piece-time",
+            paramLabel = "TIME",
+            description = "How long a provider should work on one request (default: ${DEFAULT-VALUE}).")
     String pieceTime = "10s";
 
-    @Option(names = "--journal", paramLabel = "FOLDER", description = "Where to keep paid answers until the job is complete. Default: autonet/jobs in your cache folder.")
+    @Option(
+            names = "--journal",
+            paramLabel = "FOLDER",
+            description =
+                    "Where to keep paid answers until the job is complete. Default: autonet/jobs in your cache folder.")
     @Nullable
     Path journal;
 
@@ -76,14 +103,21 @@ public final class BatchFlags {
         }
         Optional<Amount> most = Optional.ofNullable(budget).map(Parse::amount);
         Optional<Amount> limit = Optional.ofNullable(maxPrice).map(Parse::amount);
-        OptionalLong share = check == null ? OptionalLong.empty() : OptionalLong.of(MarketCommands.share("--check", check));
-        SigningKey key = keystore.signer(context.keyFiles(), keystore.identity(name).orElseThrow(() -> CliException.users("USAGE", "the buyer is not named", "give --as")));
-        Hash owner = mandate.owner(keystore, context.keyFiles()).orElse(key.identity().address());
+        OptionalLong share =
+                check == null ? OptionalLong.empty() : OptionalLong.of(MarketCommands.share("--check", check));
+        SigningKey key = keystore.signer(
+                context.keyFiles(),
+                keystore.identity(name)
+                        .orElseThrow(() -> CliException.users("USAGE", "the buyer is not named", "give --as")));
+        Hash owner = mandate.owner(keystore, context.keyFiles())
+                .orElse(key.identity().address());
         return new BatchOrder(
                 new BatchOrder.Payer(key, owner, (session, lock) -> mandate.lock(lock, session, owner)),
                 most,
                 limit,
-                providers.stream().map(text -> keystore.owner(context.keyFiles(), text)).collect(Collectors.toSet()),
+                providers.stream()
+                        .map(text -> keystore.owner(context.keyFiles(), text))
+                        .collect(Collectors.toSet()),
                 share,
                 Optional.ofNullable(market),
                 Optional.ofNullable(court).or(() -> gateway.gateway.court().map(ProcessId::toString)),

@@ -50,7 +50,11 @@ public final class MarketInferOptions implements InferenceSource {
     private final CliContext context;
     private final Optional<Caller> caller;
 
-    @Option(names = "--model", paramLabel = "NAME", description = "Buy this model's results from every willing machine: a Hugging Face name or folder, a published base's id, or a project.")
+    @Option(
+            names = "--model",
+            paramLabel = "NAME",
+            description =
+                    "Buy this model's results from every willing machine: a Hugging Face name or folder, a published base's id, or a project.")
     @Nullable
     String model;
 
@@ -60,18 +64,30 @@ public final class MarketInferOptions implements InferenceSource {
     @Option(names = "--estimate", description = "Only compare the time and cost with a run on this machine.")
     boolean estimate;
 
-    @Option(names = "--machines", paramLabel = "N", description = "With --estimate: the providers to assume. Default: those that the network knows.")
+    @Option(
+            names = "--machines",
+            paramLabel = "N",
+            description = "With --estimate: the providers to assume. Default: those that the network knows.")
     @Nullable
     Integer machines;
 
-    @Option(names = "--threads", paramLabel = "N", description = "Threads for the checks. Default: all cores, at most 8.")
+    @Option(
+            names = "--threads",
+            paramLabel = "N",
+            description = "Threads for the checks. Default: all cores, at most 8.")
     int threads = Cores.DEFAULT_THREADS;
 
-    @Option(names = "--prompt", paramLabel = "TEXT", description = "Instead of --input: a chat message for a language model.")
+    @Option(
+            names = "--prompt",
+            paramLabel = "TEXT",
+            description = "Instead of --input: a chat message for a language model.")
     @Nullable
     String prompt;
 
-    @Option(names = "--request", paramLabel = "FILE", description = "Instead of --input: a JSON request (docs/market.md), such as for text embeddings.")
+    @Option(
+            names = "--request",
+            paramLabel = "FILE",
+            description = "Instead of --input: a JSON request (docs/market.md), such as for text embeddings.")
     @Nullable
     Path requestFile;
 
@@ -99,10 +115,19 @@ public final class MarketInferOptions implements InferenceSource {
         if (buyer.market == null && model == null) {
             return OptionalInt.empty();
         }
-        if (buyer.keystore.identity(buyer.name).orElse("").isEmpty() || flags.has("--project") || Stream.of("--input", "--prompt", "--request").filter(flags::has).count() != 1
+        if (buyer.keystore.identity(buyer.name).orElse("").isEmpty()
+                || flags.has("--project")
+                || Stream.of("--input", "--prompt", "--request")
+                                .filter(flags::has)
+                                .count()
+                        != 1
                 || (flags.has("--input") && call.input().isEmpty())) {
-            throw new ParameterException(call.output().command.commandLine(),
-                    (model == null ? "--market needs --as and one of --input, --prompt and --request" : "--model needs --as and --input") + ", and replaces --project");
+            throw new ParameterException(
+                    call.output().command.commandLine(),
+                    (model == null
+                                    ? "--market needs --as and one of --input, --prompt and --request"
+                                    : "--model needs --as and --input")
+                            + ", and replaces --project");
         }
         if (threads < 1 || (machines != null && machines < 1)) {
             throw CliException.users("FLAG_INVALID", "--threads or --machines is below 1", "give 1 or more");
@@ -110,36 +135,63 @@ public final class MarketInferOptions implements InferenceSource {
         Optional<JsonNode> request = flags.has("--input") ? Optional.empty() : Optional.of(request());
         BatchOrder order = buyer.order(context, call.gateway());
         try (Session session = call.gateway().open(context.connector())) {
-            var purchase = new BatchPurchase(session, order, caller.isPresent() ? caller.get()::progress : call.output()::progress);
-            JobModel found = new JobModels(purchase, threads, context.trainer()).find(Optional.ofNullable(model), call.round());
-            request.ifPresentOrElse(new SinglePurchase(purchase, found, call.output(), prompt != null)::run, () -> runFile(call, purchase, found));
+            var purchase = new BatchPurchase(
+                    session, order, caller.isPresent() ? caller.get()::progress : call.output()::progress);
+            JobModel found =
+                    new JobModels(purchase, threads, context.trainer()).find(Optional.ofNullable(model), call.round());
+            request.ifPresentOrElse(
+                    new SinglePurchase(purchase, found, call.output(), prompt != null)::run,
+                    () -> runFile(call, purchase, found));
         }
         return OptionalInt.of(0);
     }
 
     private void requireEffective(GivenFlags flags) {
         String source = model == null ? "--market" : "--model";
-        flags.onlyWith(source, "--as", "--budget", "--max-price", "--provider", "--check", "--for", "--mandate", "--threads")
+        flags.onlyWith(
+                        source,
+                        "--as",
+                        "--budget",
+                        "--max-price",
+                        "--provider",
+                        "--check",
+                        "--for",
+                        "--mandate",
+                        "--threads")
                 .onlyWith("--market", "--prompt", "--request")
                 .onlyWith("--model", "--court")
                 .onlyWith("--estimate", "--machines")
                 .onlyWith("--chat", "--system")
                 .onlyWith("--input", "--out", "--text", "--decimal", "--model")
-                
                 .onlyWith(flags.has(source) && flags.has("--input") ? source : "--prompt", "--max-tokens");
         for (String needed : List.of(source, "--input")) {
-            flags.onlyWith(needed, "--estimate", "--keep-going", "--piece-time", "--journal", "--embed", "--chat", "--temperature", "--top-p", "--seed", "--stop");
+            flags.onlyWith(
+                    needed,
+                    "--estimate",
+                    "--keep-going",
+                    "--piece-time",
+                    "--journal",
+                    "--embed",
+                    "--chat",
+                    "--temperature",
+                    "--top-p",
+                    "--seed",
+                    "--stop");
         }
     }
 
     private void runFile(Invocation call, BatchPurchase purchase, JobModel found) {
         OutputOptions output = call.output();
         // For a built-in network, the input may be a data set's name and indices, which is no path on Windows.
-        Path input = found.definition() instanceof ModelSpec ? Path.of("--input") : caller.map(own -> own.path(call.input())).orElseGet(() -> Path.of(call.input()));
-        FileRequest request = text.request(call.options(), input, output.json(), buyer.keepGoing, Optional.of(builtIn(call.builtIn())));
+        Path input = found.definition() instanceof ModelSpec
+                ? Path.of("--input")
+                : caller.map(own -> own.path(call.input())).orElseGet(() -> Path.of(call.input()));
+        FileRequest request = text.request(
+                call.options(), input, output.json(), buyer.keepGoing, Optional.of(builtIn(call.builtIn())));
         var inference = new FileInference(found, request, purchase.progress());
         if (estimate) {
-            output.print(inference.estimate(purchase, machines == null ? OptionalInt.empty() : OptionalInt.of(machines)));
+            output.print(
+                    inference.estimate(purchase, machines == null ? OptionalInt.empty() : OptionalInt.of(machines)));
             return;
         }
         inference.buy(purchase, report -> {
@@ -157,7 +209,10 @@ public final class MarketInferOptions implements InferenceSource {
 
             @Override
             public void show(Samples samples, List<float[]> probabilities, Report report) {
-                predictions.addTo(report, samples, probabilities.stream().map(BuiltInPredictions::of).toList());
+                predictions.addTo(
+                        report,
+                        samples,
+                        probabilities.stream().map(BuiltInPredictions::of).toList());
             }
         };
     }
@@ -167,9 +222,14 @@ public final class MarketInferOptions implements InferenceSource {
             return MarketRequests.chat(Objects.requireNonNull(prompt), text.maxTokens());
         }
         try {
-            JsonNode request = MarketJson.read(Bytes.of(TextFile.readJson(requestFile, 4L * MarketRules.MAX_PAYLOAD_BYTES, "a request").getBytes(UTF_8)));
+            JsonNode request = MarketJson.read(
+                    Bytes.of(TextFile.readJson(requestFile, 4L * MarketRules.MAX_PAYLOAD_BYTES, "a request")
+                            .getBytes(UTF_8)));
             if (!request.isObject()) {
-                throw CliException.users("INPUT_INVALID", requestFile + " is not one JSON object with unique keys", "see the request format in docs/market.md");
+                throw CliException.users(
+                        "INPUT_INVALID",
+                        requestFile + " is not one JSON object with unique keys",
+                        "see the request format in docs/market.md");
             }
             return request;
         } catch (IOException e) {

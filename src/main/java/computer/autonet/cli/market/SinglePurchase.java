@@ -39,13 +39,23 @@ import java.util.stream.Stream;
 record SinglePurchase(BatchPurchase purchase, JobModel model, OutputOptions output, boolean onlyText) {
     void run(JsonNode given) {
         BatchOrder order = purchase.order();
-        MarketClient market = MarketCommands.find(purchase.session(), order.market().orElseThrow());
-        JsonNode request = model.definition() instanceof ModelManifest manifest && manifest.schema().input() instanceof ExampleSchema.Pixels && !manifest.preprocessing().isEmpty()
+        MarketClient market =
+                MarketCommands.find(purchase.session(), order.market().orElseThrow());
+        JsonNode request = model.definition() instanceof ModelManifest manifest
+                        && manifest.schema().input() instanceof ExampleSchema.Pixels
+                        && !manifest.preprocessing().isEmpty()
                 ? RequestImages.encode(given, model.preprocessing(), output::progress)
                 : given;
         int units = MarketRequests.maxUnits(request);
-        Optional<Amount> limit = Stream.concat(order.budget().map(budget -> budget.share(1, units)).stream(), order.maxPrice().stream()).min(Comparator.naturalOrder());
-        var buyer = new MarketBuyer(market, order.payer().key(), new BuyerTabs(purchase.session(), market, order, output::progress).reuseOrLock().tab());
+        Optional<Amount> limit = Stream.concat(
+                        order.budget().map(budget -> budget.share(1, units)).stream(), order.maxPrice().stream())
+                .min(Comparator.naturalOrder());
+        var buyer = new MarketBuyer(
+                market,
+                order.payer().key(),
+                new BuyerTabs(purchase.session(), market, order, output::progress)
+                        .reuseOrLock()
+                        .tab());
         try {
             buyer.restrictTo(order.providers());
             PaidAnswer paid = buyer.ask(MarketJson.write(request).toArray(), units, model.round(), limit);
@@ -53,13 +63,21 @@ record SinglePurchase(BatchPurchase purchase, JobModel model, OutputOptions outp
             if (checked) {
                 check(market, paid);
             }
-            print(MarketRequests.answer(paid).orElseThrow(() -> buyer.reject(paid.provider(), paid.request())), new Report()
-                    .with("market", market.id())
-                    .with("round", paid.round())
-                    .with("model", model.id())
-                    .with("cost", paid.cost())
-                    .with("checked", checked ? 1 : 0)
-                    .with("requests", List.of(new Report().with("request", paid.request()).with("provider", paid.provider()).with("units", paid.units()).with("checked", checked))));
+            print(
+                    MarketRequests.answer(paid).orElseThrow(() -> buyer.reject(paid.provider(), paid.request())),
+                    new Report()
+                            .with("market", market.id())
+                            .with("round", paid.round())
+                            .with("model", model.id())
+                            .with("cost", paid.cost())
+                            .with("checked", checked ? 1 : 0)
+                            .with(
+                                    "requests",
+                                    List.of(new Report()
+                                            .with("request", paid.request())
+                                            .with("provider", paid.provider())
+                                            .with("units", paid.units())
+                                            .with("checked", checked))));
         } finally {
             buyer.detach();
         }
@@ -67,22 +85,32 @@ record SinglePurchase(BatchPurchase purchase, JobModel model, OutputOptions outp
 
     private void check(MarketClient market, PaidAnswer answer) {
         SigningKey key = purchase.order().payer().key();
-        MarketCommand.ChallengeAnswer challenge = LoggedRequest.read(market, answer.request()).challenge(market, key);
+        MarketCommand.ChallengeAnswer challenge =
+                LoggedRequest.read(market, answer.request()).challenge(market, key);
         MarketTerms terms = market.terms();
         Optional<String> fault;
-        try (var models = new PublishedModels((definition, parameters, blobs) -> model.local().get())) {
-            fault = new AnswerExaminer(market.client(), models, Duration.ofMillis(terms.answerMillis() + terms.windowMillis())).findFault(market, challenge);
+        try (var models = new PublishedModels(
+                (definition, parameters, blobs) -> model.local().get())) {
+            fault = new AnswerExaminer(
+                            market.client(), models, Duration.ofMillis(terms.answerMillis() + terms.windowMillis()))
+                    .findFault(market, challenge);
         }
         if (fault.isEmpty()) {
             return;
         }
         String remedy;
         try {
-            remedy = "it is challenged in " + new ChallengeFiler(market.client(), key).file(terms.court(), market.id(), challenge).trial() + "; follow it with jury show";
+            remedy = "it is challenged in "
+                    + new ChallengeFiler(market.client(), key)
+                            .file(terms.court(), market.id(), challenge)
+                            .trial() + "; follow it with jury show";
         } catch (RefusedException e) {
             remedy = "its challenge was refused (" + e.getMessage() + ")";
         }
-        throw CliException.ours("ANSWER_FALSE", "request " + answer.request() + " to " + answer.provider().brief() + ": " + fault.get(), remedy);
+        throw CliException.ours(
+                "ANSWER_FALSE",
+                "request " + answer.request() + " to " + answer.provider().brief() + ": " + fault.get(),
+                remedy);
     }
 
     private void print(JsonNode answer, Report report) {
@@ -91,7 +119,11 @@ record SinglePurchase(BatchPurchase purchase, JobModel model, OutputOptions outp
             output.raw(TerminalText.escape(whole.set("answer", answer).toString()) + "\n");
         } else {
             report.text().lines().forEach(output::progress);
-            output.lines((onlyText ? answer.path("text").asText() : answer.toString()).lines().toList(), report);
+            output.lines(
+                    (onlyText ? answer.path("text").asText() : answer.toString())
+                            .lines()
+                            .toList(),
+                    report);
         }
     }
 }

@@ -62,7 +62,7 @@ public final class TextFlags {
         return embed;
     }
 
-    public     PredictOptions options() {
+    public PredictOptions options() {
         PredictOptions options = PredictOptions.defaults()
                 .chat(chat)
                 .maxTokens(maxTokens)
@@ -73,10 +73,21 @@ public final class TextFlags {
         return system == null ? options : options.system(system);
     }
 
-
-    public FileRequest request(PredictionOptions options, Path input, boolean json, boolean keepGoing, Optional<FileRequest.BuiltIn> builtIn) {
+    public FileRequest request(
+            PredictionOptions options,
+            Path input,
+            boolean json,
+            boolean keepGoing,
+            Optional<FileRequest.BuiltIn> builtIn) {
         PredictionOutput output = options.output(json);
-        return new FileRequest(options.file(input), new PredictionOutput(output.out(), output.probabilities(), json, keepGoing), embed,
-                new PromptSettings(chat, Optional.ofNullable(system), new GenerationSettings(maxTokens, temperature, topP, seed, stop, 0)), builtIn);
+        return new FileRequest(
+                options.file(input),
+                new PredictionOutput(output.out(), output.probabilities(), json, keepGoing),
+                embed,
+                new PromptSettings(
+                        chat,
+                        Optional.ofNullable(system),
+                        new GenerationSettings(maxTokens, temperature, topP, seed, stop, 0)),
+                builtIn);
     }
 }

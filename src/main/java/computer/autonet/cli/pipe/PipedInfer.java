@@ -22,6 +22,9 @@ record PipedInfer(PipeCall call) implements MarketInferOptions.Caller {
 
     @Override
     public void progress(String line) {
-        call.report(Notice.in(line).filter(Notice::isWarning).<Progress>map(notice -> new Progress.Warning(notice.message(), line)).orElse(new Progress.Info(line)));
+        call.report(Notice.in(line)
+                .filter(Notice::isWarning)
+                .<Progress>map(notice -> new Progress.Warning(notice.message(), line))
+                .orElse(new Progress.Info(line)));
     }
 }

@@ -16,7 +16,10 @@ import java.util.List;
 /** Reads the inputs of a built-in network, and shows its predictions. */
 public record BuiltInPredictions(String input, ImageSets images, PredictionOptions options, OutputOptions output) {
     public static Prediction of(float[] probabilities) {
-        return Prediction.newBuilder().setLabel(TrainableModel.mostProbable(probabilities)).addAllProbabilities(RemoteModel.sample(probabilities).getValuesList()).build();
+        return Prediction.newBuilder()
+                .setLabel(TrainableModel.mostProbable(probabilities))
+                .addAllProbabilities(RemoteModel.sample(probabilities).getValuesList())
+                .build();
     }
 
     public Samples read(ModelSpec model) {
@@ -58,4 +61,3 @@ public record BuiltInPredictions(String input, ImageSets images, PredictionOptio
         return report.with("predictions", rows);
     }
 }
-

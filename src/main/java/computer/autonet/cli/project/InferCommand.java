@@ -75,15 +75,16 @@ public final class InferCommand implements Callable<Integer> {
     public Integer call() {
         new GivenFlags(output.command).onlyWith("--input", "--keep", "--probabilities");
         if (!source.resolvesInput()) {
- Samples.requireExists(input, equipment.images());
-}
-        OptionalInt status = source.run(new InferenceSource.Invocation(
-                gateway, output, round, input, options, builtIn()));
+            Samples.requireExists(input, equipment.images());
+        }
+        OptionalInt status =
+                source.run(new InferenceSource.Invocation(gateway, output, round, input, options, builtIn()));
         if (status.isPresent()) {
             return status.getAsInt();
         }
         if (project.isEmpty() || input.isEmpty()) {
-            throw new ParameterException(output.command.commandLine(), "give --input with --project, --model or --market");
+            throw new ParameterException(
+                    output.command.commandLine(), "give --input with --project, --model or --market");
         }
         try (Session session = gateway.open(equipment.connector())) {
             RemoteModel remote = RemoteModel.find(session, project, round);

@@ -14,7 +14,13 @@ public interface InferenceSource {
      *
      * @param input empty without {@code --input}
      */
-    record Invocation(GatewayOptions gateway, OutputOptions output, int round, String input, PredictionOptions options, BuiltInPredictions builtIn) {}
+    record Invocation(
+            GatewayOptions gateway,
+            OutputOptions output,
+            int round,
+            String input,
+            PredictionOptions options,
+            BuiltInPredictions builtIn) {}
 
     /** Whether {@code --input} may name a file that only this source can find. */
     default boolean resolvesInput() {

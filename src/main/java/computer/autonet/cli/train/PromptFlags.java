@@ -37,7 +37,9 @@ final class PromptFlags {
     @Mixin
     TextFlags settings = new TextFlags();
 
-    @Option(names = "--keep-going", description = "For any model: give a bad row an error in its own output line, instead of failing.")
+    @Option(
+            names = "--keep-going",
+            description = "For any model: give a bad row an error in its own output line, instead of failing.")
     boolean keepGoing;
 
     /** Requires either a prompt or an input file, each with its own flags only. */
@@ -70,14 +72,17 @@ final class PromptFlags {
 
     /** For a model that does not generate. */
     void refuseSampling(CommandSpec command) {
-        new GivenFlags(command).onlyWith("--prompt", "--chat", "--max-tokens", "--temperature", "--top-p", "--seed", "--stop");
+        new GivenFlags(command)
+                .onlyWith("--prompt", "--chat", "--max-tokens", "--temperature", "--top-p", "--seed", "--stop");
     }
 
     /** Runs a file as {@code infer} does at a market. */
     void runFile(Path model, Path input, PredictionOptions options, OutputOptions output) {
         FileRequest request = settings.request(options, input, output.json(), keepGoing, Optional.empty());
         JobModel local = JobModel.local(model, Cores.DEFAULT_THREADS, output::progress);
-        output.print(new FileInference(local, request, output::progress).runHere(), request.output().out());
+        output.print(
+                new FileInference(local, request, output::progress).runHere(),
+                request.output().out());
     }
 
     /** Prints the continuation as it is generated, or as JSON at the end. */

@@ -47,7 +47,8 @@ public final class BatchJournal implements AutoCloseable {
     public record Sent(Hash saltHash, Hash provider, RowRange rows, long slot, long share, boolean sampled) {}
 
     /** A paid answer. With {@code hasErrors}, one of its rows has an error for a result. */
-    public record Bought(Sent sent, long request, int units, Amount cost, Hash answer, boolean hasErrors, long position) {}
+    public record Bought(
+            Sent sent, long request, int units, Amount cost, Hash answer, boolean hasErrors, long position) {}
 
     /** The tab of the latest run, and whether that run ended for lack of money. */
     public record Tab(ProcessId market, long number, boolean spent) {}
@@ -71,7 +72,13 @@ public final class BatchJournal implements AutoCloseable {
     private void apply(ByteBuffer in, long position) {
         switch (Entry.valueOf(RecordBytes.text(in))) {
             case SENT -> {
-                var sent = new Sent(RecordBytes.hash(in), RecordBytes.hash(in), new RowRange(in.getLong(), in.getLong()), in.getLong(), in.getLong(), in.getLong() != 0);
+                var sent = new Sent(
+                        RecordBytes.hash(in),
+                        RecordBytes.hash(in),
+                        new RowRange(in.getLong(), in.getLong()),
+                        in.getLong(),
+                        in.getLong(),
+                        in.getLong() != 0);
                 unresolved.put(sent.saltHash, sent);
             }
             case UNPAID -> unresolved.remove(RecordBytes.hash(in));
@@ -88,10 +95,12 @@ public final class BatchJournal implements AutoCloseable {
                 bought.add(piece);
                 cost = cost.plus(piece.cost);
             }
-            case INVALID -> invalidRows.put(ByteBuffer.wrap(RecordBytes.bytes(in)).getLong(), position);
+            case INVALID ->
+                invalidRows.put(ByteBuffer.wrap(RecordBytes.bytes(in)).getLong(), position);
             case CHECKED -> checked.add(in.getLong());
             case BANNED -> banned.add(RecordBytes.hash(in));
-            case TAB -> tab = Optional.of(new Tab(ProcessId.parse(RecordBytes.text(in)), in.getLong(), in.getLong() != 0));
+            case TAB ->
+                tab = Optional.of(new Tab(ProcessId.parse(RecordBytes.text(in)), in.getLong(), in.getLong() != 0));
         }
     }
 
@@ -109,7 +118,14 @@ public final class BatchJournal implements AutoCloseable {
     }
 
     void addSent(Sent sent) {
-        append(entry(Entry.SENT).put(sent.saltHash.bytes()).put(sent.provider.bytes()).put(sent.rows.from()).put(sent.rows.to()).put(sent.slot).put(sent.share).put(sent.sampled ? 1 : 0));
+        append(entry(Entry.SENT)
+                .put(sent.saltHash.bytes())
+                .put(sent.provider.bytes())
+                .put(sent.rows.from())
+                .put(sent.rows.to())
+                .put(sent.slot)
+                .put(sent.share)
+                .put(sent.sampled ? 1 : 0));
     }
 
     void addUnpaid(Hash saltHash) {
@@ -132,7 +148,11 @@ public final class BatchJournal implements AutoCloseable {
 
     /** Records a row that a provider declined, and that this machine finds invalid too. */
     void addInvalid(long row, CodedException error) {
-        append(entry(Entry.INVALID).put(Bytes.of(new RecordBytes().put(row).toArray())).put(error.code()).put(error.problem()).put(error.remedy()));
+        append(entry(Entry.INVALID)
+                .put(Bytes.of(new RecordBytes().put(row).toArray()))
+                .put(error.code())
+                .put(error.problem())
+                .put(error.remedy()));
     }
 
     void addChecked(long request) {
@@ -163,7 +183,9 @@ public final class BatchJournal implements AutoCloseable {
 
     /** The answers of the providers that are not banned. */
     public synchronized List<Bought> kept() {
-        return bought.stream().filter(piece -> !banned.contains(piece.sent.provider)).toList();
+        return bought.stream()
+                .filter(piece -> !banned.contains(piece.sent.provider))
+                .toList();
     }
 
     public synchronized boolean isChecked(Bought piece) {
@@ -185,7 +207,10 @@ public final class BatchJournal implements AutoCloseable {
 
     /** The rows that have a result; the ranges may overlap. */
     synchronized List<RowRange> ranges() {
-        return Stream.concat(kept().stream().map(piece -> piece.sent.rows), invalidRows.keySet().stream().map(row -> new RowRange(row, row + 1))).toList();
+        return Stream.concat(
+                        kept().stream().map(piece -> piece.sent.rows),
+                        invalidRows.keySet().stream().map(row -> new RowRange(row, row + 1)))
+                .toList();
     }
 
     private RowRanges covered() {
@@ -202,8 +227,12 @@ public final class BatchJournal implements AutoCloseable {
     /** The results up to the first row that has none. */
     public Iterator<RowResult> results() {
         RowRanges covered = covered();
-        long count = covered.size() > 0 && covered.first().from() == 0 ? covered.first().to() : 0;
-        Iterator<Bought> pieces = kept().stream().sorted(Comparator.comparingLong(piece -> piece.sent.rows.from())).iterator();
+        long count = covered.size() > 0 && covered.first().from() == 0
+                ? covered.first().to()
+                : 0;
+        Iterator<Bought> pieces = kept().stream()
+                .sorted(Comparator.comparingLong(piece -> piece.sent.rows.from()))
+                .iterator();
         return new ChunkIterator<>(new RowRange(0, count), rest -> {
             Optional<CodedException> error = invalid(rest.from());
             if (error.isPresent()) {
@@ -228,11 +257,15 @@ public final class BatchJournal implements AutoCloseable {
     }
 
     synchronized Optional<RowFailedException> firstInvalid() {
-        return invalidRows.keySet().stream().findFirst().map(row -> new RowFailedException(row, invalid(row).orElseThrow()));
+        return invalidRows.keySet().stream()
+                .findFirst()
+                .map(row -> new RowFailedException(row, invalid(row).orElseThrow()));
     }
 
     private synchronized Optional<CodedException> invalid(long row) {
-        return Optional.ofNullable(invalidRows.get(row)).map(this::body).map(in -> new UserError(RecordBytes.text(in), RecordBytes.text(in), RecordBytes.text(in)));
+        return Optional.ofNullable(invalidRows.get(row))
+                .map(this::body)
+                .map(in -> new UserError(RecordBytes.text(in), RecordBytes.text(in), RecordBytes.text(in)));
     }
 
     /** What follows an entry's type and head. */

@@ -25,7 +25,8 @@ final class BatchLoop implements AutoCloseable {
     }
 
     <T> void when(CompletableFuture<T> work, Consumer<T> then, Consumer<Throwable> otherwise) {
-        var unused = work.whenComplete((result, failure) -> events.add(failure == null ? () -> then.accept(result) : () -> otherwise.accept(Causes.of(failure))));
+        var unused = work.whenComplete((result, failure) ->
+                events.add(failure == null ? () -> then.accept(result) : () -> otherwise.accept(Causes.of(failure))));
     }
 
     static void rethrow(Throwable failure) {

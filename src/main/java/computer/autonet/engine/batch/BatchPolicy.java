@@ -12,7 +12,13 @@ import java.util.OptionalLong;
  * @param check the share of pieces to recompute, in millionths; if empty, the default
  * @param pieceMillis the intended time of a piece, of which all other waits are multiples
  */
-public record BatchPolicy(Amount budget, Optional<Amount> maxPrice, Optional<Amount> usualPrice, OptionalLong check, boolean keepGoing, long pieceMillis) {
+public record BatchPolicy(
+        Amount budget,
+        Optional<Amount> maxPrice,
+        Optional<Amount> usualPrice,
+        OptionalLong check,
+        boolean keepGoing,
+        long pieceMillis) {
     public static final long DEFAULT_CHECK = Law.WHOLE / 20;
 
     public long share() {

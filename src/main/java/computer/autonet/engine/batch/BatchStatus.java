@@ -37,8 +37,12 @@ final class BatchStatus implements AutoCloseable {
         }
         shownMillis = now;
         List<ProviderQuote> usable = scheduler.usable(now);
-        if (job.policy().maxPrice().isEmpty() && !usable.isEmpty()
-                && !job.policy().accepts(quotes.get(quotes.size() - 1).price(), usable.get(0).price())) {
+        if (job.policy().maxPrice().isEmpty()
+                && !usable.isEmpty()
+                && !job.policy()
+                        .accepts(
+                                quotes.get(quotes.size() - 1).price(),
+                                usable.get(0).price())) {
             sayOnce("note: providers that ask twice the lowest price or more get no rows; --max-price includes them");
         }
         long done = scheduler.doneRows();
@@ -47,15 +51,25 @@ final class BatchStatus implements AutoCloseable {
                 .filter(millis -> !scheduler.openPieces().isEmpty())
                 .mapToObj(millis -> Duration.ofMillis((long) millis))
                 .findFirst();
-        String text = String.format(Locale.ROOT, "%s: %,d of %,d rows, %s ATN, %d provider%s",
-                done == count ? "checking" : "buying", done, count, job.journal().cost().brief(), usable.size(), usable.size() == 1 ? "" : "s");
-        listener.accept(new Activity(text + left.map(Activity::clause).orElse(""), OptionalDouble.of((double) done / count), left));
+        String text = String.format(
+                Locale.ROOT,
+                "%s: %,d of %,d rows, %s ATN, %d provider%s",
+                done == count ? "checking" : "buying",
+                done,
+                count,
+                job.journal().cost().brief(),
+                usable.size(),
+                usable.size() == 1 ? "" : "s");
+        listener.accept(new Activity(
+                text + left.map(Activity::clause).orElse(""), OptionalDouble.of((double) done / count), left));
     }
 
     void waitFor(boolean room) {
-        sayOnce(room
-                ? "waiting for a provider with room; an answer holds part of its stake for at least " + Unit.TIME.write(terms.answerMillis() + terms.windowMillis())
-                : "waiting for providers");
+        sayOnce(
+                room
+                        ? "waiting for a provider with room; an answer holds part of its stake for at least "
+                                + Unit.TIME.write(terms.answerMillis() + terms.windowMillis())
+                        : "waiting for providers");
     }
 
     private void sayOnce(String line) {

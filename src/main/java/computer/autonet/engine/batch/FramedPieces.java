@@ -22,6 +22,7 @@ public record FramedPieces(PieceFormat.Sizes sizes, Predicate<Bytes> wellFormed)
 
     @Override
     public Optional<List<Pieces.Row>> results(Bytes answer, int rows) {
-        return Pieces.results(answer, rows).filter(all -> all.stream().allMatch(row -> row.failed() || wellFormed.test(row.bytes())));
+        return Pieces.results(answer, rows)
+                .filter(all -> all.stream().allMatch(row -> row.failed() || wellFormed.test(row.bytes())));
     }
 }

@@ -31,7 +31,10 @@ final class JournalFile implements Closeable {
     long append(byte[] record) throws IOException {
         long position = end;
         file.seek(position);
-        file.write(ByteBuffer.allocate(HEADER_BYTES).putInt(record.length).putInt(checksum(record)).array());
+        file.write(ByteBuffer.allocate(HEADER_BYTES)
+                .putInt(record.length)
+                .putInt(checksum(record))
+                .array());
         file.write(record);
         file.getFD().sync();
         end = file.getFilePointer();

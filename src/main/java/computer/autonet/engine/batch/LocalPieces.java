@@ -29,12 +29,15 @@ public final class LocalPieces implements AutoCloseable {
     record Expected(Hash output, int units, Optional<CodedException> invalid) {
         Optional<String> fault(BatchJournal.Bought piece) {
             if (invalid.isPresent()) {
-                return Optional.of("the request had to be declined (" + invalid.get().getMessage() + ")");
+                return Optional.of(
+                        "the request had to be declined (" + invalid.get().getMessage() + ")");
             }
             if (!output.equals(piece.answer())) {
                 return Optional.of("the model gives another answer");
             }
-            return piece.units() > units ? Optional.of("it charges " + piece.units() + " units for " + units) : Optional.empty();
+            return piece.units() > units
+                    ? Optional.of("it charges " + piece.units() + " units for " + units)
+                    : Optional.empty();
         }
     }
 
@@ -51,12 +54,19 @@ public final class LocalPieces implements AutoCloseable {
         this.format = format;
         // Small pieces fill a batch together.
         int threads = Math.max(2, format.sizes().batchRows() / format.sizes().firstRows());
-        pool = new ThreadPoolExecutor(threads, threads, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), DaemonThreads.named("autonet-local-piece")) {
-            @Override
-            protected void terminated() {
-                closeModel();
-            }
-        };
+        pool =
+                new ThreadPoolExecutor(
+                        threads,
+                        threads,
+                        0,
+                        TimeUnit.SECONDS,
+                        new LinkedBlockingQueue<>(),
+                        DaemonThreads.named("autonet-local-piece")) {
+                    @Override
+                    protected void terminated() {
+                        closeModel();
+                    }
+                };
         model = wanted.thenApplyAsync(ignored -> loader.get(), pool);
     }
 
@@ -101,7 +111,12 @@ public final class LocalPieces implements AutoCloseable {
             if (range.to() < rest.to()) {
                 running.add(compute(cut.apply(new RowRange(range.to(), rest.to()))));
             }
-            return format.results(Interruptibly.join(running.remove()).bytes(), (int) range.size()).orElseThrow().stream().map(RowResult::of).toList();
+            return format
+                    .results(Interruptibly.join(running.remove()).bytes(), (int) range.size())
+                    .orElseThrow()
+                    .stream()
+                    .map(RowResult::of)
+                    .toList();
         });
     }
 
@@ -117,7 +132,8 @@ public final class LocalPieces implements AutoCloseable {
             if (cancelled.getAsBoolean()) {
                 throw new CancellationException();
             }
-            return loaded.forBuyer("local").answer(rows.request(range, format), Math.toIntExact(rows.units(range)), cancelled);
+            return loaded.forBuyer("local")
+                    .answer(rows.request(range, format), Math.toIntExact(rows.units(range)), cancelled);
         };
         if (loaded.batches()) {
             return work.get();

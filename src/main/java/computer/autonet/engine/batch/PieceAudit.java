@@ -31,7 +31,8 @@ final class PieceAudit {
     private Optional<RefusedException> fault = Optional.empty();
     private Optional<RowFailedException> failedRow;
 
-    PieceAudit(PieceBuyer.Job job, PieceMarket market, BatchLoop loop, PieceScheduler scheduler, RandomGenerator random) {
+    PieceAudit(
+            PieceBuyer.Job job, PieceMarket market, BatchLoop loop, PieceScheduler scheduler, RandomGenerator random) {
         this.job = job;
         this.market = market;
         this.loop = loop;
@@ -45,19 +46,27 @@ final class PieceAudit {
     /** Decides on a piece that is about to be sent. */
     Optional<Started> sample(PieceScheduler.Piece piece) {
         checks.countPiece(piece.provider());
-        return enabled && (!known.contains(piece.provider()) || sampler.choose()) ? Optional.of(start(piece.provider(), piece.rows())) : Optional.empty();
+        return enabled && (!known.contains(piece.provider()) || sampler.choose())
+                ? Optional.of(start(piece.provider(), piece.rows()))
+                : Optional.empty();
     }
 
     /** Keeps an earlier run's decision, unless that run checked a smaller share. */
     Optional<Started> resample(BatchJournal.Sent sent) {
-        boolean chosen = sent.sampled() || (sent.share() < job.policy().share() && (!known.contains(sent.provider()) || sampler.choose()));
+        boolean chosen = sent.sampled()
+                || (sent.share() < job.policy().share() && (!known.contains(sent.provider()) || sampler.choose()));
         return enabled && chosen ? Optional.of(start(sent.provider(), sent.rows())) : Optional.empty();
     }
 
     private Started start(Hash provider, RowRange rows) {
-        var started = new Started(checks.begin(provider, job.rows().units(rows)), job.local().expect(rows));
+        var started = new Started(
+                checks.begin(provider, job.rows().units(rows)), job.local().expect(rows));
         long begun = job.clock().getAsLong();
-        loop.when(started.expected, result -> checks.computed(started.check.units(), begun, job.clock().getAsLong()), failure -> {});
+        loop.when(
+                started.expected,
+                result -> checks.computed(
+                        started.check.units(), begun, job.clock().getAsLong()),
+                failure -> {});
         return started;
     }
 
@@ -87,11 +96,13 @@ final class PieceAudit {
             return;
         }
         known.add(provider);
-        await(sampled.orElseGet(() -> start(provider, piece.sent().rows())),
-                expected -> expected.fault(piece).ifPresentOrElse(found -> reject(provider, piece.request(), "ANSWER_FALSE", found), () -> {
-                    job.journal().addChecked(piece.request());
-                    accept(piece);
-                }),
+        await(
+                sampled.orElseGet(() -> start(provider, piece.sent().rows())),
+                expected -> expected.fault(piece)
+                        .ifPresentOrElse(found -> reject(provider, piece.request(), "ANSWER_FALSE", found), () -> {
+                            job.journal().addChecked(piece.request());
+                            accept(piece);
+                        }),
                 () -> accept(piece));
     }
 
@@ -119,11 +130,17 @@ final class PieceAudit {
             otherwise.run();
             return;
         }
-        await(start(piece.provider(), piece.rows()), expected -> expected.invalid().ifPresentOrElse(error -> {
-            job.journal().addInvalid(piece.rows().from(), error);
-            scheduler.invalid(piece);
-            fail(piece.rows().from(), error);
-        }, otherwise), otherwise);
+        await(
+                start(piece.provider(), piece.rows()),
+                expected -> expected.invalid()
+                        .ifPresentOrElse(
+                                error -> {
+                                    job.journal().addInvalid(piece.rows().from(), error);
+                                    scheduler.invalid(piece);
+                                    fail(piece.rows().from(), error);
+                                },
+                                otherwise),
+                otherwise);
     }
 
     private void await(Started started, Consumer<LocalPieces.Expected> verdict, Runnable unchecked) {
@@ -132,14 +149,17 @@ final class PieceAudit {
             awaited--;
             checks.end(started.check);
         };
-        loop.when(started.expected, expected -> {
-            end.run();
-            verdict.accept(expected);
-        }, failure -> {
-            end.run();
-            giveUp(failure);
-            unchecked.run();
-        });
+        loop.when(
+                started.expected,
+                expected -> {
+                    end.run();
+                    verdict.accept(expected);
+                },
+                failure -> {
+                    end.run();
+                    giveUp(failure);
+                    unchecked.run();
+                });
     }
 
     /** Without {@code --check}, a project's market must also serve buyers that cannot run the model. */
@@ -148,7 +168,9 @@ final class PieceAudit {
             BatchLoop.rethrow(failure);
         }
         if (enabled) {
-            job.progress().accept("warning: answers are not checked, because the model does not run here: " + failure.getMessage());
+            job.progress()
+                    .accept("warning: answers are not checked, because the model does not run here: "
+                            + failure.getMessage());
         }
         enabled = false;
     }
@@ -175,7 +197,8 @@ final class PieceAudit {
         try {
             return "it is challenged in " + market.challenge(request) + "; follow it with jury show";
         } catch (RefusedException e) {
-            return "its challenge was refused (" + e.getMessage() + ")" + (e.is(Code.INSUFFICIENT_FUNDS) ? "; " + manual : "");
+            return "its challenge was refused (" + e.getMessage() + ")"
+                    + (e.is(Code.INSUFFICIENT_FUNDS) ? "; " + manual : "");
         }
     }
 

@@ -25,10 +25,15 @@ public final class PieceBuyer {
     /** How long a function's market may be without a usable provider, in piece times. Workers first download the model. */
     private static final int PATIENCE = 60;
 
-    
-
     /** One run of a job. {@code clock} gives milliseconds. */
-    public record Job(RowSpool rows, PieceFormat format, LocalPieces local, BatchJournal journal, BatchPolicy policy, LongSupplier clock, Consumer<String> progress) {}
+    public record Job(
+            RowSpool rows,
+            PieceFormat format,
+            LocalPieces local,
+            BatchJournal journal,
+            BatchPolicy policy,
+            LongSupplier clock,
+            Consumer<String> progress) {}
 
     private final Job job;
     private final PieceMarket market;
@@ -50,14 +55,16 @@ public final class PieceBuyer {
         this.job = job;
         this.market = market;
         journal = job.journal;
-        scheduler = new PieceScheduler(job.rows, job.format.sizes(), job.policy, market.terms().answerMillis(), job.clock.getAsLong());
+        scheduler = new PieceScheduler(
+                job.rows, job.format.sizes(), job.policy, market.terms().answerMillis(), job.clock.getAsLong());
         audit = new PieceAudit(job, market, loop, scheduler, random);
         status = new BatchStatus(job, market.terms(), scheduler);
     }
 
     /** Returns when every row has a result and the sample is checked. */
     public void run() {
-        try (loop; status) {
+        try (loop;
+                status) {
             resume();
             accept(market.quotes());
             activeMillis = now();
@@ -103,15 +110,19 @@ public final class PieceBuyer {
             } else {
                 PieceScheduler.Piece piece = scheduler.adopt(sent.provider(), sent.rows(), now());
                 Optional<PieceAudit.Started> check = audit.resample(sent);
-                loop.start(() -> unlessExpired(outcome.get()), ended -> settle(piece, Optional.of(sent.saltHash()), check, ended));
+                loop.start(
+                        () -> unlessExpired(outcome.get()),
+                        ended -> settle(piece, Optional.of(sent.saltHash()), check, ended));
             }
         }
     }
 
     /** A payload that is missing after its challenge window may have been pruned, which is no fault of the provider. */
     private RequestOutcome unlessExpired(RequestOutcome outcome) {
-        return outcome instanceof RequestOutcome.Unreadable lost && market.isSettled(lost.challenge().request())
-                ? new RequestOutcome.Unpaid(new RefusedException(Code.EXPIRED.name(), "an earlier run's answer is no longer stored", "buy it again"))
+        return outcome instanceof RequestOutcome.Unreadable lost
+                        && market.isSettled(lost.challenge().request())
+                ? new RequestOutcome.Unpaid(new RefusedException(
+                        Code.EXPIRED.name(), "an earlier run's answer is no longer stored", "buy it again"))
                 : outcome;
     }
 
@@ -125,7 +136,8 @@ public final class PieceBuyer {
 
     private void accept(PieceMarket.Quotes current) {
         // Providers tend to join together, and one without room may have it again soon.
-        quotesStale = current.providers().size() > quotes.providers().size() || current.providers().stream().anyMatch(quote -> quote.room().isZero());
+        quotesStale = current.providers().size() > quotes.providers().size()
+                || current.providers().stream().anyMatch(quote -> quote.room().isZero());
         quotes = current;
         quoting = false;
         quotedMillis = now();
@@ -133,8 +145,11 @@ public final class PieceBuyer {
     }
 
     private void dispatch() {
-        while (tabSpent.isEmpty() && audit.failedRow().isEmpty() && !audit.checks().areBehind(scheduler.meanRate())) {
-            Optional<PieceScheduler.Piece> next = scheduler.next(now(), audit.checks().held());
+        while (tabSpent.isEmpty()
+                && audit.failedRow().isEmpty()
+                && !audit.checks().areBehind(scheduler.meanRate())) {
+            Optional<PieceScheduler.Piece> next =
+                    scheduler.next(now(), audit.checks().held());
             if (next.isEmpty()) {
                 return;
             }
@@ -147,15 +162,25 @@ public final class PieceBuyer {
         long slot = quotes.nextSlot();
         var recorded = new AtomicReference<Optional<Hash>>(Optional.empty());
         Consumer<Hash> writeAhead = hash -> {
-            journal.addSent(new BatchJournal.Sent(hash, piece.provider(), piece.rows(), slot, job.policy.share(), check.isPresent()));
+            journal.addSent(new BatchJournal.Sent(
+                    hash, piece.provider(), piece.rows(), slot, job.policy.share(), check.isPresent()));
             recorded.set(Optional.of(hash));
         };
         loop.start(
-                () -> market.buy(piece.provider(), piece.price(), job.rows.request(piece.rows(), job.format), piece.units(), writeAhead),
+                () -> market.buy(
+                        piece.provider(),
+                        piece.price(),
+                        job.rows.request(piece.rows(), job.format),
+                        piece.units(),
+                        writeAhead),
                 outcome -> settle(piece, Objects.requireNonNull(recorded.get()), check, outcome));
     }
 
-    private void settle(PieceScheduler.Piece piece, Optional<Hash> saltHash, Optional<PieceAudit.Started> check, RequestOutcome outcome) {
+    private void settle(
+            PieceScheduler.Piece piece,
+            Optional<Hash> saltHash,
+            Optional<PieceAudit.Started> check,
+            RequestOutcome outcome) {
         if (outcome instanceof RequestOutcome.Unpaid unpaid) {
             saltHash.ifPresent(journal::addUnpaid);
             check.ifPresent(audit::cancel);
@@ -164,10 +189,16 @@ public final class PieceBuyer {
         }
         PaidAnswer answer = paid(piece, outcome);
         boolean readable = outcome instanceof RequestOutcome.Answered;
-        Optional<List<Pieces.Row>> results = readable ? job.format.results(answer.output(), (int) piece.rows().size()) : Optional.empty();
+        Optional<List<Pieces.Row>> results = readable
+                ? job.format.results(answer.output(), (int) piece.rows().size())
+                : Optional.empty();
         if (results.isEmpty()) {
             String code = readable && job.policy.check().orElse(0) > 0 ? "ANSWER_FALSE" : "ANSWER_INVALID";
-            audit.reject(piece.provider(), answer.request(), code, readable ? "the answer is malformed" : "the answer cannot be read");
+            audit.reject(
+                    piece.provider(),
+                    answer.request(),
+                    code,
+                    readable ? "the answer is malformed" : "the answer cannot be read");
         }
         BatchJournal.Bought bought = journal.addBought(saltHash.orElseThrow(), answer, results.orElse(List.of()));
         activeMillis = now();
@@ -177,7 +208,8 @@ public final class PieceBuyer {
 
     private static PaidAnswer paid(PieceScheduler.Piece piece, RequestOutcome outcome) {
         if (outcome instanceof RequestOutcome.Unreadable lost) {
-            return new PaidAnswer(lost.challenge().request(), piece.provider(), 0, piece.units(), lost.cost(), Bytes.EMPTY);
+            return new PaidAnswer(
+                    lost.challenge().request(), piece.provider(), 0, piece.units(), lost.cost(), Bytes.EMPTY);
         }
         return ((RequestOutcome.Answered) outcome).answer();
     }
@@ -192,7 +224,8 @@ public final class PieceBuyer {
         } else {
             lastFailure = Optional.of(reason);
             boolean blamesInput = AnswerExaminer.REQUEST_FAULTS.contains(reason.code());
-            Runnable failed = () -> scheduler.failed(piece, blamesInput || reason.code().equals("TIMEOUT"), now());
+            Runnable failed =
+                    () -> scheduler.failed(piece, blamesInput || reason.code().equals("TIMEOUT"), now());
             if (blamesInput && piece.rows().size() == 1) {
                 audit.confirmInvalid(piece, failed);
             } else {
@@ -213,7 +246,8 @@ public final class PieceBuyer {
         MarketTerms terms = market.terms();
         boolean busy = obstacle == PieceScheduler.Obstacle.BUSY;
         // Once providers have come and are of no use, others are less likely to follow.
-        long arrival = job.policy.pieceMillis() * (quotes.providers().isEmpty() && audit.fault().isEmpty() ? PATIENCE : PATIENCE / 10);
+        long arrival = job.policy.pieceMillis()
+                * (quotes.providers().isEmpty() && audit.fault().isEmpty() ? PATIENCE : PATIENCE / 10);
         long patience = busy ? terms.lockMillis() : terms.function().isPresent() ? arrival : -1;
         if (now() - activeMillis > patience) {
             throw audit.fault().filter(fault -> !busy).orElseGet(() -> refusal(obstacle));
@@ -223,12 +257,22 @@ public final class PieceBuyer {
 
     private RefusedException refusal(PieceScheduler.Obstacle obstacle) {
         return switch (obstacle) {
-            case NO_PROVIDER -> lastFailure.orElseGet(() -> new RefusedException(
-                    "NO_PROVIDER",
-                    "no active provider offers the model on these terms",
-                    "start workers with --auto that accept " + market.terms().court().brief() + ", or see the offers with market show"));
-            case PRICE, BUDGET -> lastFailure.orElseGet(() -> new RefusedException(Code.INSUFFICIENT_FUNDS.name(), "every remaining provider asks more than --max-price", "raise it"));
-            case SMALL_STAKES, BUSY -> new RefusedException(Code.NO_CAPACITY.name(), "the providers are busy, or their stakes do not cover a row", "retry later, or ask for less");
+            case NO_PROVIDER ->
+                lastFailure.orElseGet(() -> new RefusedException(
+                        "NO_PROVIDER",
+                        "no active provider offers the model on these terms",
+                        "start workers with --auto that accept "
+                                + market.terms().court().brief() + ", or see the offers with market show"));
+            case PRICE, BUDGET ->
+                lastFailure.orElseGet(() -> new RefusedException(
+                        Code.INSUFFICIENT_FUNDS.name(),
+                        "every remaining provider asks more than --max-price",
+                        "raise it"));
+            case SMALL_STAKES, BUSY ->
+                new RefusedException(
+                        Code.NO_CAPACITY.name(),
+                        "the providers are busy, or their stakes do not cover a row",
+                        "retry later, or ask for less");
         };
     }
 }

@@ -52,7 +52,10 @@ final class PieceChecks {
     }
 
     Set<Hash> held() {
-        return pending.stream().filter(check -> sent.getOrDefault(check.provider, 0L) - check.sequence >= MAX_LAG).map(Check::provider).collect(Collectors.toSet());
+        return pending.stream()
+                .filter(check -> sent.getOrDefault(check.provider, 0L) - check.sequence >= MAX_LAG)
+                .map(Check::provider)
+                .collect(Collectors.toSet());
     }
 
     /** Whether one more check could end too late for a challenge. Until it is measured, this machine counts as a provider. */

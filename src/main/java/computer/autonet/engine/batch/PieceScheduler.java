@@ -47,7 +47,7 @@ final class PieceScheduler {
     private final long longestMillis;
     private final long pieceMillis;
     private final long arrivalMillis;
- private final double unitsPerRow;
+    private final double unitsPerRow;
     private final RowRanges unassigned = new RowRanges();
     private final Map<Hash, List<Piece>> open = new LinkedHashMap<>();
     private final Set<Piece> repeated = new HashSet<>();
@@ -72,7 +72,7 @@ final class PieceScheduler {
         pieceMillis = Math.min(policy.pieceMillis(), longestMillis);
         unitsPerRow = (double) rows.units(rows.all()) / rows.count();
         arrivalMillis = now + ARRIVAL * policy.pieceMillis();
- available = policy.budget();
+        available = policy.budget();
         unassigned.add(rows.all());
     }
 
@@ -105,23 +105,33 @@ final class PieceScheduler {
                 }
             }
         }
-        if (unassigned.size() == 0 || openBytes >= MAX_OPEN_BYTES || openPieces().size() >= MAX_OPEN) {
+        if (unassigned.size() == 0
+                || openBytes >= MAX_OPEN_BYTES
+                || openPieces().size() >= MAX_OPEN) {
             return Optional.empty();
         }
         List<ProviderQuote> usable = usable(now);
         boolean anyPrice = policy.maxPrice().isPresent() || now - pieceMillis >= firstMillis;
         firstMillis = usable.isEmpty() ? firstMillis : Math.min(firstMillis, now);
         double left = millisLeft(now).orElse(Double.MAX_VALUE);
-        for (ProviderQuote quote : usable.stream().sorted(Comparator.comparingInt(each -> openAt(each.provider()).size())).toList()) {
+        for (ProviderQuote quote : usable.stream()
+                .sorted(Comparator.comparingInt(each -> openAt(each.provider()).size()))
+                .toList()) {
             Hash provider = quote.provider();
-            if (held.contains(provider) || !(anyPrice || quote.price().equals(usable.get(0).price())) || !needsWork(quote, now, left)) {
+            if (held.contains(provider)
+                    || !(anyPrice || quote.price().equals(usable.get(0).price()))
+                    || !needsWork(quote, now, left)) {
                 continue;
             }
             double backlog = backlogMillis(provider, now);
-            Optional<RowRange> range = affordable(quote, deterred(quote, wanted(pace(provider), left - backlog)), usable);
+            Optional<RowRange> range =
+                    affordable(quote, deterred(quote, wanted(pace(provider), left - backlog)), usable);
             if (range.isPresent()) {
-                double expected = pace(provider).isMeasured() ? backlog + rows.units(range.get()) / pace(provider).rate() : pieceMillis;
-                return Optional.of(start(provider, range.get(), quote.price(), now, now + (long) (1.5 * expected) + pieceMillis / 2));
+                double expected = pace(provider).isMeasured()
+                        ? backlog + rows.units(range.get()) / pace(provider).rate()
+                        : pieceMillis;
+                return Optional.of(start(
+                        provider, range.get(), quote.price(), now, now + (long) (1.5 * expected) + pieceMillis / 2));
             }
         }
         return Optional.empty();
@@ -136,7 +146,9 @@ final class PieceScheduler {
         return pieces == 0
                 || (pace(quote.provider()).isMeasured()
                         && (pieces < sizes.batchRows() / sizes.maxRows()
-                                || (pieces == 1 && backlogMillis(quote.provider(), now) < Math.min(pieceMillis / 4.0, leftMillis))));
+                                || (pieces == 1
+                                        && backlogMillis(quote.provider(), now)
+                                                < Math.min(pieceMillis / 4.0, leftMillis))));
     }
 
     /** Takes half of the provider's share of the remaining time, so that all end together. */
@@ -145,20 +157,22 @@ final class PieceScheduler {
         if (!pace.isMeasured()) {
             return rows.fit(free.first(sizes.firstRows()), Long.MAX_VALUE, sizes);
         }
-        double millis = Math.min(pieceMillis, Math.max(pieceMillis / 10.0, shareMillis / 2));
+        double millis = Math.min((double) pieceMillis, Math.max(pieceMillis / 10.0, shareMillis / 2));
         RowRange timed = rows.fit(free, (long) (millis * pace.rate()), sizes);
         if (timed.size() >= sizes.batchRows()) {
             return timed.equals(free) ? timed : timed.first(timed.size() / sizes.batchRows() * sizes.batchRows());
         }
         // A partial batch is slower per row, so a full one may take longer than a piece should.
-        double allowed = Math.min(longestMillis, Math.max(millis, shareMillis));
+        double allowed = Math.min((double) longestMillis, Math.max(millis, shareMillis));
         return rows.fit(free.first(sizes.batchRows()), (long) (allowed * pace.rate() + unitsPerRow / 2), sizes);
     }
 
     /** Shortens a piece, but not below one batch, until the stake deters from falsifying it. */
     private RowRange deterred(ProviderQuote quote, RowRange range) {
         RowRange safe = rows.fit(range, MarketOffer.unitsFor(quote.maxPiece(), quote.price()), sizes);
-        return safe.equals(range) ? range : range.first(Math.max(1, safe.size() / sizes.batchRows()) * sizes.batchRows());
+        return safe.equals(range)
+                ? range
+                : range.first(Math.max(1, safe.size() / sizes.batchRows()) * sizes.batchRows());
     }
 
     /** The start of a range that the budget and the provider's stake cover. */
@@ -261,7 +275,10 @@ final class PieceScheduler {
 
     /** The mean speed of the measured providers, in units per millisecond. */
     OptionalDouble meanRate() {
-        return paces.values().stream().filter(ProviderPace::isMeasured).mapToDouble(ProviderPace::rate).average();
+        return paces.values().stream()
+                .filter(ProviderPace::isMeasured)
+                .mapToDouble(ProviderPace::rate)
+                .average();
     }
 
     /** Empty until a speed is known. */
@@ -271,7 +288,9 @@ final class PieceScheduler {
         double units = unassigned.size() * unitsPerRow;
         for (ProviderQuote quote : usable(now)) {
             if (isWorking(quote.provider(), now)) {
-                double own = pace(quote.provider()).isMeasured() ? pace(quote.provider()).rate() : mean;
+                double own = pace(quote.provider()).isMeasured()
+                        ? pace(quote.provider()).rate()
+                        : mean;
                 rate += own;
                 units += backlogMillis(quote.provider(), now) * own;
             }
@@ -289,22 +308,35 @@ final class PieceScheduler {
         if (!available.covers(usable.get(0).price().share(units, 1))) {
             return Obstacle.BUDGET;
         }
-        return usable.stream().anyMatch(quote -> quote.maxRoom().covers(quote.price().share(units, 1))) ? Obstacle.BUSY : Obstacle.SMALL_STAKES;
+        return usable.stream()
+                        .anyMatch(quote -> quote.maxRoom().covers(quote.price().share(units, 1)))
+                ? Obstacle.BUSY
+                : Obstacle.SMALL_STAKES;
     }
 
     /** The providers within the price limit. Convicted ones count only if there are no others. */
     List<ProviderQuote> usable(long now) {
         List<ProviderQuote> reliable = reliable(now);
-        List<ProviderQuote> clean = withinLimit(reliable.stream().filter(quote -> !quote.convicted()).toList());
+        List<ProviderQuote> clean = withinLimit(
+                reliable.stream().filter(quote -> !quote.convicted()).toList());
         return clean.isEmpty() ? withinLimit(reliable) : clean;
     }
 
     private List<ProviderQuote> withinLimit(List<ProviderQuote> some) {
-        return some.stream().filter(quote -> policy.accepts(quote.price(), some.get(0).price())).toList();
+        return some.stream()
+                .filter(quote -> policy.accepts(quote.price(), some.get(0).price()))
+                .toList();
     }
 
     private List<ProviderQuote> reliable(long now) {
-        return quotes.stream().filter(quote -> !banned.contains(quote.provider()) && !pace(quote.provider()).isSuspended(now)).filter(quote -> now >= arrivalMillis || policy.usualPrice().map(usual -> policy.accepts(quote.price(), usual)).orElse(true)).toList();
+        return quotes.stream()
+                .filter(quote -> !banned.contains(quote.provider())
+                        && !pace(quote.provider()).isSuspended(now))
+                .filter(quote -> now >= arrivalMillis
+                        || policy.usualPrice()
+                                .map(usual -> policy.accepts(quote.price(), usual))
+                                .orElse(true))
+                .toList();
     }
 
     private boolean isWorking(Hash provider, long now) {
@@ -317,7 +349,10 @@ final class PieceScheduler {
         if (pieces.isEmpty() || !pace.isMeasured()) {
             return 0;
         }
-        return Math.max(0, pieces.stream().mapToLong(Piece::units).sum() / pace.rate() - (now - pace.begun(pieces.get(0).askedMillis)));
+        return Math.max(
+                0,
+                pieces.stream().mapToLong(Piece::units).sum() / pace.rate()
+                        - (now - pace.begun(pieces.get(0).askedMillis)));
     }
 
     private List<Piece> openAt(Hash provider) {

@@ -10,4 +10,5 @@ import computer.autonet.base.Hash;
  * @param maxRoom the same once all its answers are settled
  * @param maxPiece the highest cost of a piece at which lying does not pay (MARKET-22)
  */
-public record ProviderQuote(Hash provider, Amount price, int capacity, Amount room, Amount maxRoom, Amount maxPiece, boolean convicted) {}
+public record ProviderQuote(
+        Hash provider, Amount price, int capacity, Amount room, Amount maxRoom, Amount maxPiece, boolean convicted) {}

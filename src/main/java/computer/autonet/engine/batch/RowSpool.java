@@ -70,7 +70,10 @@ public final class RowSpool implements RowSizes, Iterable<BatchRow>, AutoCloseab
     public synchronized void add(BatchRow row) {
         var fields = new RecordBytes().put(row.input());
         inputs.update(fields.toArray());
-        byte[] stored = fields.put(row.maxUnits()).put(row.answerBytes()).put(row.context()).toArray();
+        byte[] stored = fields.put(row.maxUnits())
+                .put(row.answerBytes())
+                .put(row.context())
+                .toArray();
         totals = new Totals(
                 totals.stored + stored.length,
                 totals.units + row.maxUnits(),
@@ -78,7 +81,12 @@ public final class RowSpool implements RowSizes, Iterable<BatchRow>, AutoCloseab
                 totals.answerBytes + row.answerBytes() + FRAME_BYTES);
         try {
             data.out.write(stored);
-            index.out.write(new RecordBytes().put(totals.stored).put(totals.units).put(totals.inputBytes).put(totals.answerBytes).toArray());
+            index.out.write(new RecordBytes()
+                    .put(totals.stored)
+                    .put(totals.units)
+                    .put(totals.inputBytes)
+                    .put(totals.answerBytes)
+                    .toArray());
         } catch (IOException e) {
             throw RecordBytes.failure(folder.path(), e);
         }
@@ -119,7 +127,10 @@ public final class RowSpool implements RowSizes, Iterable<BatchRow>, AutoCloseab
         List<BatchRow> rows = new ArrayList<>();
         while (stored.hasRemaining()) {
             rows.add(new BatchRow(
-                    Bytes.of(RecordBytes.bytes(stored)), (int) stored.getLong(), (int) stored.getLong(), Bytes.of(RecordBytes.bytes(stored))));
+                    Bytes.of(RecordBytes.bytes(stored)),
+                    (int) stored.getLong(),
+                    (int) stored.getLong(),
+                    Bytes.of(RecordBytes.bytes(stored))));
         }
         return rows;
     }
@@ -172,7 +183,8 @@ public final class RowSpool implements RowSizes, Iterable<BatchRow>, AutoCloseab
 
     @Override
     public synchronized void close() {
-        try (folder; data) {
+        try (folder;
+                data) {
             index.close();
         } catch (IOException e) {
             throw RecordBytes.failure(folder.path(), e);

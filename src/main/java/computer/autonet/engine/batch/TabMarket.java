@@ -62,24 +62,39 @@ public final class TabMarket implements PieceMarket, AutoCloseable {
         Observed<MarketState> seen = market.observe(MarketRules.MAX_PROVIDERS);
         boolean sold = terms.function().isPresent() || MarketClient.isUsable(market.project(), round);
         List<Map.Entry<Hash, MarketProvider>> active = seen.state().ranking().stream()
-                .filter(row -> sold && row.getValue().offer().round() == round && (allowed.isEmpty() || allowed.contains(row.getKey())))
+                .filter(row -> sold
+                        && row.getValue().offer().round() == round
+                        && (allowed.isEmpty() || allowed.contains(row.getKey())))
                 .toList();
-        offers = active.stream().collect(Collectors.toMap(Map.Entry::getKey, row -> row.getValue().offer()));
-        return new Quotes(active.stream().map(row -> quote(row.getKey(), row.getValue())).toList(), seen.nextSlot());
+        offers = active.stream()
+                .collect(Collectors.toMap(
+                        Map.Entry::getKey, row -> row.getValue().offer()));
+        return new Quotes(
+                active.stream().map(row -> quote(row.getKey(), row.getValue())).toList(), seen.nextSlot());
     }
 
     private ProviderQuote quote(Hash address, MarketProvider provider) {
         Amount half = provider.stake().share(1, 2);
         // A sample below the default would ask for pieces too small to be worth sending.
-        Amount maxPiece = share < BatchPolicy.DEFAULT_CHECK ? half : MarketStakes.maxPieceCost(provider.stake(), law, share, PieceChecks.MAX_LAG);
-        return new ProviderQuote(address, provider.offer().price(), provider.offer().capacity(), provider.room(), half, maxPiece, provider.history().convicted() > 0);
+        Amount maxPiece = share < BatchPolicy.DEFAULT_CHECK
+                ? half
+                : MarketStakes.maxPieceCost(provider.stake(), law, share, PieceChecks.MAX_LAG);
+        return new ProviderQuote(
+                address,
+                provider.offer().price(),
+                provider.offer().capacity(),
+                provider.room(),
+                half,
+                maxPiece,
+                provider.history().convicted() > 0);
     }
 
     @Override
     public RequestOutcome buy(Hash provider, Amount price, Bytes request, int units, Consumer<Hash> journal) {
         MarketOffer offer = offers.get(provider);
         if (offer == null || !offer.price().equals(price)) {
-            return new RequestOutcome.Unpaid(new RefusedException(Code.NO_CAPACITY.name(), "the offer has changed", "read the offers again"));
+            return new RequestOutcome.Unpaid(
+                    new RefusedException(Code.NO_CAPACITY.name(), "the offer has changed", "read the offers again"));
         }
         return market.await(buyer.send(provider, offer, request, units, journal));
     }
@@ -87,13 +102,19 @@ public final class TabMarket implements PieceMarket, AutoCloseable {
     @Override
     public Map<Hash, Supplier<RequestOutcome>> recover(long fromSlot, Set<Hash> saltHashes) {
         Map<Hash, Supplier<RequestOutcome>> found = new HashMap<>();
-        market.requests(fromSlot, saltHashes).forEach((hash, request) -> found.put(hash, () -> request.outcome(market, key)));
+        market.requests(fromSlot, saltHashes)
+                .forEach((hash, request) -> found.put(hash, () -> request.outcome(market, key)));
         return found;
     }
 
     @Override
     public ProcessId challenge(long request) {
-        return new ChallengeFiler(market.client(), key).file(terms.court(), market.id(), LoggedRequest.read(market, request).challenge(market, key)).trial();
+        return new ChallengeFiler(market.client(), key)
+                .file(
+                        terms.court(),
+                        market.id(),
+                        LoggedRequest.read(market, request).challenge(market, key))
+                .trial();
     }
 
     @Override

@@ -49,29 +49,38 @@ final class BatchJob implements AutoCloseable {
         var markets = new JobMarkets(session, order, work);
         Optional<MarketClient> named = markets.named();
         ProcessId place = named.map(MarketClient::id).orElseGet(markets::court);
-        Hash id = Hash.digest(String.join(" ", "autonet/batch/1", place.toString(), order.payer().key().identity().address().toHex(),
-                work.sold().map(sold -> sold.description().toString()).orElse("round " + work.round()), rows.digest().toHex()));
+        Hash id = Hash.digest(String.join(
+                " ",
+                "autonet/batch/1",
+                place.toString(),
+                order.payer().key().identity().address().toHex(),
+                work.sold().map(sold -> sold.description().toString()).orElse("round " + work.round()),
+                rows.digest().toHex()));
         folder = JournalFolder.open(order.journals(), id, progress);
         Path path = folder.path();
         BatchJournal journal = folder.journal();
-        MarketClient market = named.or(() -> journal.tab().map(tab -> new MarketClient(session.client(), tab.market()))).orElseGet(() -> {
-            BuyerTabs.budget(order);
-            markets.publish();
-            return markets.existing().orElseGet(markets::create);
-        });
+        MarketClient market = named.or(() -> journal.tab().map(tab -> new MarketClient(session.client(), tab.market())))
+                .orElseGet(() -> {
+                    BuyerTabs.budget(order);
+                    markets.publish();
+                    return markets.existing().orElseGet(markets::create);
+                });
         var tabs = new BuyerTabs(session, market, order, progress);
         boolean ownTab = work.function().isPresent() && order.budget().isPresent();
         List<MarketProvider> providers = markets.providers(market);
- if (journal.hasPurchases()) {
-            progress.accept("continuing: " + journal.rows() + " of " + Report.count(rows.count(), "row") + " are bought already");
+        if (journal.hasPurchases()) {
+            progress.accept("continuing: " + journal.rows() + " of " + Report.count(rows.count(), "row")
+                    + " are bought already");
         } else if (work.function().isEmpty()) {
- requireAffordable(providers, work.round(), market, rows, tabs.open());
+            requireAffordable(providers, work.round(), market, rows, tabs.open());
         }
         progress.accept("note: the providers read the rows that they compute");
         noteSmallStakes(markets.withinLimit(providers), rows);
- warnOfFewJurors(market);
+        warnOfFewJurors(market);
         // Closing also stops an earlier run's requests that are still on their way.
-        journal.tab().filter(tab -> ownTab || (tab.spent() && order.budget().isPresent())).ifPresent(tab -> tabs.close(tab.number()));
+        journal.tab()
+                .filter(tab -> ownTab || (tab.spent() && order.budget().isPresent()))
+                .ifPresent(tab -> tabs.close(tab.number()));
         BuyerTabs.Funds funds = ownTab ? tabs.lock() : tabs.reuseOrLock();
         try {
             journal.setTab(new BatchJournal.Tab(market.id(), funds.tab(), false));
@@ -88,11 +97,19 @@ final class BatchJob implements AutoCloseable {
 
     private void buy(SoldWork work, RowSpool rows, BatchJournal journal, MarketClient market, BuyerTabs.Funds funds) {
         try (var local = new LocalPieces(rows, work.format(), work.local());
-                var sellers = new TabMarket(market, order.payer().key(), funds.tab(), work.round(), order.providers(), order.share())) {
+                var sellers = new TabMarket(
+                        market, order.payer().key(), funds.tab(), work.round(), order.providers(), order.share())) {
             if (order.share() > 0) {
                 var unused = local.load();
             }
-            var job = new PieceBuyer.Job(rows, work.format(), local, journal, order.policy(funds.available()), session.client().timer()::millis, progress);
+            var job = new PieceBuyer.Job(
+                    rows,
+                    work.format(),
+                    local,
+                    journal,
+                    order.policy(funds.available()),
+                    session.client().timer()::millis,
+                    progress);
             new PieceBuyer(job, sellers, new SecureRandom()).run();
         } catch (RefusedException e) {
             if (e.is(Code.INSUFFICIENT_FUNDS)) {
@@ -107,34 +124,55 @@ final class BatchJob implements AutoCloseable {
         try {
             tabs.close(tab);
         } catch (RuntimeException e) {
-            progress.accept("warning: the tab is still open (" + e.getMessage() + "); run market close " + tabs.market().id().brief());
+            progress.accept("warning: the tab is still open (" + e.getMessage() + "); run market close "
+                    + tabs.market().id().brief());
         }
     }
 
     private void warnOfFewJurors(MarketClient market) {
         ProcessId court = market.terms().court();
         session.await(session.client().state(court, CourtState.Founded.class))
-                .filter(state -> order.share() > 0 && state.jurors().size() < state.terms().seats())
-                .ifPresent(state -> progress.accept("warning: " + court.brief() + " has too few jurors now, so a false answer may go unpunished"));
+                .filter(state -> order.share() > 0
+                        && state.jurors().size() < state.terms().seats())
+                .ifPresent(state -> progress.accept(
+                        "warning: " + court.brief() + " has too few jurors now, so a false answer may go unpunished"));
     }
 
     /** CLI-15: refuses rows that cannot all be bought, even at the lowest price. At a function's market, cheaper providers may still come. */
-    private void requireAffordable(List<MarketProvider> providers, int round, MarketClient market, RowSpool rows, Optional<BuyerTabs.Funds> tab) {
+    private void requireAffordable(
+            List<MarketProvider> providers,
+            int round,
+            MarketClient market,
+            RowSpool rows,
+            Optional<BuyerTabs.Funds> tab) {
         if (providers.isEmpty()) {
-            throw CliException.users("NO_PROVIDER", "no active provider offers round " + round, "see the offers with market show " + market.id().brief());
+            throw CliException.users(
+                    "NO_PROVIDER",
+                    "no active provider offers round " + round,
+                    "see the offers with market show " + market.id().brief());
         }
         Amount price = providers.get(0).offer().price();
-        requireCovered(order.maxPrice(), price, "the lowest price is " + price.briefUp() + " ATN, and --max-price is ", "raise it");
+        requireCovered(
+                order.maxPrice(),
+                price,
+                "the lowest price is " + price.briefUp() + " ATN, and --max-price is ",
+                "raise it");
         Amount cost = price.share(rows.count(), 1);
-        String need = "the cost of " + Report.count(rows.count(), "input") + " is at least " + cost.briefUp() + " ATN, and ";
-        requireCovered(tab.map(BuyerTabs.Funds::available), cost, need + "your open tab has ", "run market close and give a larger --budget, or send fewer inputs");
+        String need =
+                "the cost of " + Report.count(rows.count(), "input") + " is at least " + cost.briefUp() + " ATN, and ";
+        requireCovered(
+                tab.map(BuyerTabs.Funds::available),
+                cost,
+                need + "your open tab has ",
+                "run market close and give a larger --budget, or send fewer inputs");
         requireCovered(order.budget(), cost, need + "--budget is ", "raise it, or send fewer inputs");
-        }
+    }
 
     private void noteSmallStakes(List<MarketProvider> usable, RowSpool rows) {
         long covered = JobMarkets.coveredUnits(usable);
         if (!usable.isEmpty() && covered < rows.units(rows.all())) {
-            progress.accept("note: the providers' stakes cover " + covered + " of up to " + rows.units(rows.all()) + " units at a time, so the job may wait for settlements");
+            progress.accept("note: the providers' stakes cover " + covered + " of up to " + rows.units(rows.all())
+                    + " units at a time, so the job may wait for settlements");
         }
     }
 
@@ -160,7 +198,8 @@ final class BatchJob implements AutoCloseable {
             boolean needed = !delivered && journal.hasPurchases();
             folder.close(!needed);
             if (needed) {
-                progress.accept("the journal has " + Report.count(journal.rows(), "row") + "; the same command continues, and does not pay for them again");
+                progress.accept("the journal has " + Report.count(journal.rows(), "row")
+                        + "; the same command continues, and does not pay for them again");
             }
         }
     }

@@ -38,7 +38,8 @@ public record BatchOrder(
     public static final long DEFAULT_PIECE_MILLIS = 10_000;
 
     public BatchOrder {
-        if (pieceMillis < DEFAULT_PIECE_MILLIS / 100 || pieceMillis > Duration.ofHours(1).toMillis()) {
+        if (pieceMillis < DEFAULT_PIECE_MILLIS / 100
+                || pieceMillis > Duration.ofHours(1).toMillis()) {
             throw CliException.users("OPTIONS_INVALID", "the time of a piece is out of range", "give 100ms to 1h");
         }
     }
@@ -51,8 +52,11 @@ public record BatchOrder(
     }
 
     BatchPolicy policy(Amount available) {
-        Optional<Amount> usual = market.isEmpty() && providers.isEmpty() ? Optional.of(Amount.parseTokens(SellerPolicy.DEFAULT_PRICE)) : Optional.empty();
- return new BatchPolicy(budget.map(available::min).orElse(available), maxPrice, usual, check, keepGoing, pieceMillis);
+        Optional<Amount> usual = market.isEmpty() && providers.isEmpty()
+                ? Optional.of(Amount.parseTokens(SellerPolicy.DEFAULT_PRICE))
+                : Optional.empty();
+        return new BatchPolicy(
+                budget.map(available::min).orElse(available), maxPrice, usual, check, keepGoing, pieceMillis);
     }
 
     long share() {

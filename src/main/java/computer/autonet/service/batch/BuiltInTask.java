@@ -41,13 +41,15 @@ record BuiltInTask(ModelSpec model, FileRequest.BuiltIn front, Samples samples) 
         List<float[]> outputs = probabilities(results);
         for (int i = 0; i < outputs.size(); i++) {
             int label = TrainableModel.mostProbable(outputs.get(i));
-            csv.accept((i == 0 ? "input,class,probability\n" : "") + i + "," + label + "," + outputs.get(i)[label] + "\n");
+            csv.accept(
+                    (i == 0 ? "input,class,probability\n" : "") + i + "," + label + "," + outputs.get(i)[label] + "\n");
         }
     }
 
     private static List<float[]> probabilities(Iterator<RowResult> results) {
         List<float[]> outputs = new ArrayList<>();
-        results.forEachRemaining(result -> outputs.add(PieceRows.floats(result.output()).orElseThrow()));
+        results.forEachRemaining(
+                result -> outputs.add(PieceRows.floats(result.output()).orElseThrow()));
         return outputs;
     }
 }

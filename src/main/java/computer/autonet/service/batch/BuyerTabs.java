@@ -24,7 +24,10 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
         return state.tabs().entrySet().stream()
                 .filter(row -> {
                     MarketTab tab = row.getValue();
-                    return !tab.closing() && tab.buyer().equals(order.payer().owner()) && tab.agent().equals(agent()) && tab.untilMillis() > neededUntil;
+                    return !tab.closing()
+                            && tab.buyer().equals(order.payer().owner())
+                            && tab.agent().equals(agent())
+                            && tab.untilMillis() > neededUntil;
                 })
                 .map(row -> new Funds(row.getKey(), row.getValue().available()))
                 .findFirst();
@@ -33,26 +36,35 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
     /** The open tab, or else a new one. */
     public Funds reuseOrLock() {
         Optional<Funds> open = open();
-        open.ifPresent(funds -> progress.accept("using tab " + funds.tab + ", which has " + funds.available.brief() + " ATN left; for a new budget, run market close first"));
+        open.ifPresent(funds -> progress.accept("using tab " + funds.tab + ", which has " + funds.available.brief()
+                + " ATN left; for a new budget, run market close first"));
         return open.orElseGet(this::lock);
     }
 
     Funds lock() {
         Amount amount = budget(order);
         BatchOrder.Payer payer = order.payer();
-        long tab = market.lock(payer.key(), payer.owner(), payer.locking().apply(session, MarketCommand.OpenTab.lock(market.id(), amount, agent(), session.nowMillis())));
-        progress.accept("locked " + amount.brief() + " ATN; market close " + market.id().brief() + " returns what is left");
+        long tab = market.lock(
+                payer.key(),
+                payer.owner(),
+                payer.locking()
+                        .apply(session, MarketCommand.OpenTab.lock(market.id(), amount, agent(), session.nowMillis())));
+        progress.accept(
+                "locked " + amount.brief() + " ATN; market close " + market.id().brief() + " returns what is left");
         return new Funds(tab, amount);
     }
 
     static Amount budget(BatchOrder order) {
-        return order.budget().orElseThrow(() -> CliException.users("BUDGET_MISSING", "you have no open tab at this market", "give --budget"));
+        return order.budget()
+                .orElseThrow(() ->
+                        CliException.users("BUDGET_MISSING", "you have no open tab at this market", "give --budget"));
     }
 
     /** Does nothing if the tab is closed already. */
     void close(long tab) {
         try {
-            progress.accept("closed the tab; " + market.closeTab(order.payer().key(), tab).brief() + " ATN returned");
+            progress.accept("closed the tab; "
+                    + market.closeTab(order.payer().key(), tab).brief() + " ATN returned");
         } catch (RefusedException e) {
             if (!e.is(Code.NO_SUCH_LOCK)) {
                 throw e;

@@ -53,7 +53,17 @@ public record FileInference(JobModel model, FileRequest request, Consumer<String
                 var job = new BatchJob(purchase)) {
             boolean delivered = false;
             try {
-                write(task, rows, lines, "writing", () -> job.run(model.work(task.format()), rows, report, projectMarket || request.output().json()), report);
+                write(
+                        task,
+                        rows,
+                        lines,
+                        "writing",
+                        () -> job.run(
+                                model.work(task.format()),
+                                rows,
+                                report,
+                                projectMarket || request.output().json()),
+                        report);
                 delivered = delivery.test(report);
             } finally {
                 if (delivered) {
@@ -75,28 +85,44 @@ public record FileInference(JobModel model, FileRequest request, Consumer<String
             task.read(rows, lines);
             FileRequest.refuseIf(rows.count() == 0, "no row of the input is usable", "see why without --keep-going");
             SoldWork work = model.work(task.format());
-            JobTiming timing = JobTiming.measure(work, rows, start, purchase.order().pieceMillis());
-            return JobEstimate.of(new JobMarkets(purchase.session(), purchase.order(), work), timing, machines).addTo(model.report().with("inputs", lines.count()));
+            JobTiming timing =
+                    JobTiming.measure(work, rows, start, purchase.order().pieceMillis());
+            return JobEstimate.of(new JobMarkets(purchase.session(), purchase.order(), work), timing, machines)
+                    .addTo(model.report().with("inputs", lines.count()));
         }
     }
 
-    private void write(FileTask task, RowSpool rows, InputLines lines, String activity, Supplier<Iterator<RowResult>> source, Report report) {
+    private void write(
+            FileTask task,
+            RowSpool rows,
+            InputLines lines,
+            String activity,
+            Supplier<Iterator<RowResult>> source,
+            Report report) {
         List<ProgressMeter> meters = new ArrayList<>();
         try {
-            task.write(lines, () -> {
-                task.read(rows, lines);
-                task.requireDeliverable(lines);
-                Iterator<RowResult> results = source.get();
-                meters.add(ProgressMeter.start(activity, rows.count(), "rows"));
-                return LongStream.range(0, rows.count()).mapToObj(row -> {
-                    RowResult result = results.next();
-                    if (result.error().isPresent() && !request.keepGoing()) {
-                        throw badRow(request, lines.locate(row), result.error().get());
-                    }
-                    meters.get(0).advance(1);
-                    return result;
-                }).iterator();
-            }, report);
+            task.write(
+                    lines,
+                    () -> {
+                        task.read(rows, lines);
+                        task.requireDeliverable(lines);
+                        Iterator<RowResult> results = source.get();
+                        meters.add(ProgressMeter.start(activity, rows.count(), "rows"));
+                        return LongStream.range(0, rows.count())
+                                .mapToObj(row -> {
+                                    RowResult result = results.next();
+                                    if (result.error().isPresent() && !request.keepGoing()) {
+                                        throw badRow(
+                                                request,
+                                                lines.locate(row),
+                                                result.error().get());
+                                    }
+                                    meters.get(0).advance(1);
+                                    return result;
+                                })
+                                .iterator();
+                    },
+                    report);
         } catch (RowFailedException e) {
             throw badRow(request, lines.locate(e.row()), e.reason());
         } finally {
@@ -108,7 +134,10 @@ public record FileInference(JobModel model, FileRequest request, Consumer<String
     }
 
     static CliException badRow(FileRequest request, String place, CodedException error) {
-        return CliException.users(error.code(), request.input().path() + ", " + place + ": " + error.problem(), error.remedy() + ", or add --keep-going");
+        return CliException.users(
+                error.code(),
+                request.input().path() + ", " + place + ": " + error.problem(),
+                error.remedy() + ", or add --keep-going");
     }
 
     /** CLI-15: saves the first answers in a form that people can read. The journal has them too, so a failure is only reported. */

@@ -42,7 +42,10 @@ final class InputLines implements AutoCloseable {
     /** The sink for a reader's notes. With {@code keepGoing} it passes bad rows to {@code lines}. */
     static Consumer<String> sink(boolean keepGoing, Consumer<String> progress, Consumer<Line> lines) {
         return keepGoing
-                ? new BadRows(progress, bad -> lines.accept(new Line(bad.origin(), "", bad.kept(), 0, message(Predictor.inputError(bad.error())))))
+                ? new BadRows(
+                        progress,
+                        bad -> lines.accept(
+                                new Line(bad.origin(), "", bad.kept(), 0, message(Predictor.inputError(bad.error())))))
                 : progress;
     }
 
@@ -67,7 +70,9 @@ final class InputLines implements AutoCloseable {
                 error = result.error().map(InputLines::message).orElse(error);
             }
             failed += error.isEmpty() ? 0 : 1;
-            action.accept(new Line(line.origin, line.truth, line.kept, line.rows, error), error.isEmpty() ? outputs : List.of());
+            action.accept(
+                    new Line(line.origin, line.truth, line.kept, line.rows, error),
+                    error.isEmpty() ? outputs : List.of());
         }
     }
 

@@ -22,7 +22,14 @@ import java.util.OptionalInt;
  * @param stakeSeconds the waits for settlements
  * @param downloadBytes what a provider without the model must fetch first
  */
-record JobEstimate(JobTiming timing, int machines, Amount price, double share, double pieceSeconds, double stakeSeconds, long downloadBytes) {
+record JobEstimate(
+        JobTiming timing,
+        int machines,
+        Amount price,
+        double share,
+        double pieceSeconds,
+        double stakeSeconds,
+        long downloadBytes) {
     private static final double UP_BYTES_PER_SECOND = 2.5e6;
     private static final double DOWN_BYTES_PER_SECOND = 12.5e6;
 
@@ -35,18 +42,39 @@ record JobEstimate(JobTiming timing, int machines, Amount price, double share, d
     static JobEstimate of(JobMarkets markets, JobTiming timing, OptionalInt machines) {
         BatchOrder order = markets.order();
         Optional<MarketClient> market = markets.existing();
-        List<MarketProvider> providers = markets.withinLimit(market.map(markets::providers).orElse(List.of()));
+        List<MarketProvider> providers =
+                markets.withinLimit(market.map(markets::providers).orElse(List.of()));
         double share = (double) order.share() / Law.WHOLE;
         double piece = order.pieceMillis() / 1e3;
         if (providers.isEmpty()) {
-            long download = markets.work().function().stream().flatMap(local -> local.function().blobs().stream()).mapToLong(BlobRef::size).sum();
-            return new JobEstimate(timing, machines.orElseGet(() -> workers(markets)), Amount.parseTokens(SellerPolicy.DEFAULT_PRICE), share, piece, 0, download);
+            long download = markets.work().function().stream()
+                    .flatMap(local -> local.function().blobs().stream())
+                    .mapToLong(BlobRef::size)
+                    .sum();
+            return new JobEstimate(
+                    timing,
+                    machines.orElseGet(() -> workers(markets)),
+                    Amount.parseTokens(SellerPolicy.DEFAULT_PRICE),
+                    share,
+                    piece,
+                    0,
+                    download);
         }
         MarketTerms terms = market.orElseThrow().terms();
         int count = machines.orElse(providers.size());
         long waits = (timing.units() - 1) / Math.max(1, JobMarkets.coveredUnits(providers) * count / providers.size());
-        Amount price = providers.stream().map(each -> each.offer().price()).reduce(Amount.ZERO, Amount::plus).share(1, providers.size());
-        return new JobEstimate(timing, count, price, share, piece, waits * (terms.answerMillis() + 1.25 * terms.windowMillis()) / 1e3, 0);
+        Amount price = providers.stream()
+                .map(each -> each.offer().price())
+                .reduce(Amount.ZERO, Amount::plus)
+                .share(1, providers.size());
+        return new JobEstimate(
+                timing,
+                count,
+                price,
+                share,
+                piece,
+                waits * (terms.answerMillis() + 1.25 * terms.windowMillis()) / 1e3,
+                0);
     }
 
     /** Workers join a market only once it is funded, so this counts those that have announced themselves as solvers. */
@@ -68,7 +96,9 @@ record JobEstimate(JobTiming timing, int machines, Amount price, double share, d
         double work = timing.workSeconds();
         double checks = share == 0 ? 0 : Math.min(work, share * work + machines * timing.firstPieceSeconds());
         double link = Math.max(timing.inputBytes() / UP_BYTES_PER_SECOND, timing.answerBytes() / DOWN_BYTES_PER_SECOND);
-        return timing.startSeconds() + pieceSeconds + Math.max(Math.max(OVERHEAD * work / machines, checks), Math.max(link, stakeSeconds));
+        return timing.startSeconds()
+                + pieceSeconds
+                + Math.max(Math.max(OVERHEAD * work / machines, checks), Math.max(link, stakeSeconds));
     }
 
     Report addTo(Report report) {
@@ -80,6 +110,10 @@ record JobEstimate(JobTiming timing, int machines, Amount price, double share, d
                 .with("download seconds", Math.round(download))
                 .withCost("cost", price.share(timing.units(), 1))
                 .with("sooner", local ? "local" : "network")
-                .with("advice", local ? "run it here with predict, which is sooner and free" : "buy it, if that many machines as fast as this one are free");
+                .with(
+                        "advice",
+                        local
+                                ? "run it here with predict, which is sooner and free"
+                                : "buy it, if that many machines as fast as this one are free");
     }
 }

@@ -28,8 +28,12 @@ record JobMarkets(Session session, BatchOrder order, SoldWork work) {
     Optional<MarketClient> named() {
         return order.market().map(id -> {
             MarketClient market = find(session, id);
-            if (!market.terms().function().map(SoldFunction::description).equals(work.sold().map(SoldFunction::description))) {
-                throw CliException.users("OPTIONS_INVALID", market.id().brief() + " sells something else", "leave out --market");
+            if (!market.terms()
+                    .function()
+                    .map(SoldFunction::description)
+                    .equals(work.sold().map(SoldFunction::description))) {
+                throw CliException.users(
+                        "OPTIONS_INVALID", market.id().brief() + " sells something else", "leave out --market");
             }
             return market;
         });
@@ -45,7 +49,10 @@ record JobMarkets(Session session, BatchOrder order, SoldWork work) {
         return order.court()
                 .map(id -> session.process(Kind.COURT, id))
                 .or(() -> NetworkCourt.of(session.await(session.client().genesis())))
-                .orElseThrow(() -> CliException.users("COURT_MISSING", "the network has no court of its own", "name one that its workers accept with --court"));
+                .orElseThrow(() -> CliException.users(
+                        "COURT_MISSING",
+                        "the network has no court of its own",
+                        "name one that its workers accept with --court"));
     }
 
     /** Creates nothing. */
@@ -57,40 +64,56 @@ record JobMarkets(Session session, BatchOrder order, SoldWork work) {
     }
 
     MarketClient create() {
-        return MarketClient.create(session.client(), order.payer().key(), terms(new MarketDirectory(session.client(), court())));
+        return MarketClient.create(
+                session.client(), order.payer().key(), terms(new MarketDirectory(session.client(), court())));
     }
 
     private MarketTerms terms(MarketDirectory directory) {
-        return directory.defaultTerms(work.sold().orElseThrow(), order.payer().key().identity().address());
+        return directory.defaultTerms(
+                work.sold().orElseThrow(), order.payer().key().identity().address());
     }
 
     /** Uploads those of the function's files that the network lacks. */
     void publish() {
         LocalFunction local = work.function().orElseThrow();
         if (!work.published()) {
-            ProgressMeter.forEach("publishing", local.function().blobs(), "files", blob -> keep(session.awaitTransfer(local.blobs().read(blob))));
+            ProgressMeter.forEach(
+                    "publishing",
+                    local.function().blobs(),
+                    "files",
+                    blob -> keep(session.awaitTransfer(local.blobs().read(blob))));
         }
         keep(local.function().toBytes());
     }
 
     private void keep(byte[] blob) {
         SigningKey key = order.payer().key();
-        session.awaitTransfer(session.client().dispersal().keep(key, key.identity().address(), blob));
+        session.awaitTransfer(
+                session.client().dispersal().keep(key, key.identity().address(), blob));
     }
 
     /** The providers of the work that the order allows, cheapest first. */
     List<MarketProvider> providers(MarketClient market) {
-        return market.offers(order.providers()).stream().map(Map.Entry::getValue).filter(provider -> provider.offer().round() == work.round()).toList();
+        return market.offers(order.providers()).stream()
+                .map(Map.Entry::getValue)
+                .filter(provider -> provider.offer().round() == work.round())
+                .toList();
     }
 
     /** Those of them that are within the price limit. */
     List<MarketProvider> withinLimit(List<MarketProvider> providers) {
         BatchPolicy policy = order.policy(Amount.ZERO);
-        return providers.stream().filter(each -> policy.accepts(each.offer().price(), providers.get(0).offer().price())).toList();
+        return providers.stream()
+                .filter(each -> policy.accepts(
+                        each.offer().price(), providers.get(0).offer().price()))
+                .toList();
     }
 
     /** The units that these providers' stakes cover before any answer is settled (MARKET-04). */
     static long coveredUnits(List<MarketProvider> providers) {
-        return providers.stream().mapToLong(each -> MarketOffer.unitsFor(each.stake().share(1, 2), each.offer().price())).sum();
+        return providers.stream()
+                .mapToLong(each -> MarketOffer.unitsFor(
+                        each.stake().share(1, 2), each.offer().price()))
+                .sum();
     }
 }

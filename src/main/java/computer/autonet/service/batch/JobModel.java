@@ -53,13 +53,24 @@ public record JobModel(
             return of(BaseFunctions.of(source.toString(), progress), false, 0, threads);
         }
         SavedModel saved = ModelFolder.read(source);
-        return new JobModel(saved.manifest(), saved.id().hash(), 0, Optional.empty(), false, true, saved::preprocessing, () -> MarketModelLoader.open(saved, threads));
+        return new JobModel(
+                saved.manifest(),
+                saved.id().hash(),
+                0,
+                Optional.empty(),
+                false,
+                true,
+                saved::preprocessing,
+                () -> MarketModelLoader.open(saved, threads));
     }
 
     /** Whether it is a Hugging Face folder or name. A missing entry of an existing folder is a mistyped path. */
     public static boolean namesBase(Path source) {
         if (Files.notExists(source)) {
-            return source.getFileSystem().equals(FileSystems.getDefault()) && !source.isAbsolute() && source.getNameCount() == 2 && Files.notExists(source.getName(0));
+            return source.getFileSystem().equals(FileSystems.getDefault())
+                    && !source.isAbsolute()
+                    && source.getNameCount() == 2
+                    && Files.notExists(source.getName(0));
         }
         try {
             byte[] config = BoundedInput.read(source.resolve(ModelHub.CONFIG), 1 << 20, "a config");
@@ -76,10 +87,19 @@ public record JobModel(
             throw CliException.users("MODEL_UNSUPPORTED", "the function is a program, not a model", "use program map");
         }
         ModelManifest manifest = model.manifest();
-        if (published && BlobRef.totalSize(manifest.preprocessing()) > Runtime.getRuntime().maxMemory() / 8) {
-            throw CliException.users("MODEL_UNUSABLE", "the model's preprocessing files do not fit in the heap", "raise AUTONET_HEAP");
+        if (published
+                && BlobRef.totalSize(manifest.preprocessing())
+                        > Runtime.getRuntime().maxMemory() / 8) {
+            throw CliException.users(
+                    "MODEL_UNUSABLE", "the model's preprocessing files do not fit in the heap", "raise AUTONET_HEAP");
         }
-        return new JobModel(manifest, model.trained().orElseGet(model::id).hash(), round, Optional.of(local), published, true,
+        return new JobModel(
+                manifest,
+                model.trained().orElseGet(model::id).hash(),
+                round,
+                Optional.of(local),
+                published,
+                true,
                 () -> Interruptibly.join(local.blobs().readAll(manifest.preprocessing())),
                 () -> {
                     requireHeap(manifest);
@@ -88,8 +108,13 @@ public record JobModel(
     }
 
     static void requireHeap(ModelDefinition definition) {
-        if (definition instanceof ModelManifest manifest && new MarketFunction.Model(manifest).heapBytes() > Runtime.getRuntime().maxMemory()) {
-            throw CliException.users("MODEL_UNUSABLE", "the model does not fit in this machine's heap", "raise AUTONET_HEAP, or buy with --check 0%");
+        if (definition instanceof ModelManifest manifest
+                && new MarketFunction.Model(manifest).heapBytes()
+                        > Runtime.getRuntime().maxMemory()) {
+            throw CliException.users(
+                    "MODEL_UNUSABLE",
+                    "the model does not fit in this machine's heap",
+                    "raise AUTONET_HEAP, or buy with --check 0%");
         }
     }
 
@@ -98,7 +123,9 @@ public record JobModel(
     }
 
     boolean isBase() {
-        return function.isPresent() && function.get().function() instanceof MarketFunction.Model model && model.trained().isEmpty();
+        return function.isPresent()
+                && function.get().function() instanceof MarketFunction.Model model
+                && model.trained().isEmpty();
     }
 
     SoldWork work(PieceFormat format) {
@@ -106,6 +133,8 @@ public record JobModel(
     }
 
     Report report() {
-        return new Report().with("round", Optional.of(round).filter(number -> number > 0)).with("model", id);
+        return new Report()
+                .with("round", Optional.of(round).filter(number -> number > 0))
+                .with("model", id);
     }
 }

@@ -35,7 +35,9 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
      * @param round 0 for the best
      */
     public JobModel find(Optional<String> name, int round) {
-        JobModel model = name.map(text -> named(text, round)).orElseGet(() -> soldAt(JobMarkets.find(session(), purchase.order().market().orElseThrow()), round));
+        JobModel model = name.map(text -> named(text, round))
+                .orElseGet(() -> soldAt(
+                        JobMarkets.find(session(), purchase.order().market().orElseThrow()), round));
         FileRequest.refuseIf(round != 0 && model.round() == 0, "--round needs a project", "leave it out");
         return model;
     }
@@ -46,25 +48,38 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
 
     private JobModel named(String name, int round) {
         session().require(RulesFeature.FUNCTION_MARKETS);
-        if (!name.matches("project:.*|[0-9a-f]{4,64}") || PathNames.existing(name).isPresent()) {
+        if (!name.matches("project:.*|[0-9a-f]{4,64}")
+                || PathNames.existing(name).isPresent()) {
             return JobModel.of(BaseFunctions.of(name, purchase.progress()), false, 0, threads);
         }
-        if (name.matches("[0-9a-f]{64}") && session().await(session().client().processes(Kind.PROJECT, name)).isEmpty()) {
+        if (name.matches("[0-9a-f]{64}")
+                && session()
+                        .await(session().client().processes(Kind.PROJECT, name))
+                        .isEmpty()) {
             return described(new BlobId(Hash.ofHex(name)));
         }
         var published = RemoteModel.find(session(), name, round).model();
         if (!(RemoteModel.definition(published) instanceof ModelManifest manifest)) {
-            throw CliException.users("MODEL_UNSUPPORTED", "a built-in network is sold only at its project's market", "use --market or --project");
+            throw CliException.users(
+                    "MODEL_UNSUPPORTED",
+                    "a built-in network is sold only at its project's market",
+                    "use --market or --project");
         }
-        return onNetwork(new MarketFunction.Model(manifest, Optional.of(new BlobId(Ids.hash(published.getId())))), published.getRound());
+        return onNetwork(
+                new MarketFunction.Model(manifest, Optional.of(new BlobId(Ids.hash(published.getId())))),
+                published.getRound());
     }
 
     private JobModel described(BlobId description) {
-        return onNetwork(MarketFunction.parse(session().await(session().client().getBlob(description, MarketFunction.MAX_BYTES))), 0);
+        return onNetwork(
+                MarketFunction.parse(
+                        session().await(session().client().getBlob(description, MarketFunction.MAX_BYTES))),
+                0);
     }
 
     private JobModel onNetwork(MarketFunction function, int round) {
-        BlobSource files = blob -> CompletableFuture.completedFuture(session().awaitTransfer(session().client().getBlob(blob.id(), blob.size())));
+        BlobSource files = blob -> CompletableFuture.completedFuture(
+                session().awaitTransfer(session().client().getBlob(blob.id(), blob.size())));
         return JobModel.of(new LocalFunction(function, files.cached()), true, round, threads);
     }
 
@@ -76,7 +91,13 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
         int round = wanted == 0 ? market.servedRound(purchase.order().providers()) : wanted;
         RemoteModel remote = RemoteModel.find(session(), terms.project().toString(), round);
         ModelDefinition definition = RemoteModel.definition(remote.model());
-        return new JobModel(definition, Ids.hash(remote.model().getId()), round, Optional.empty(), true, terms.blobPayloads(),
+        return new JobModel(
+                definition,
+                Ids.hash(remote.model().getId()),
+                round,
+                Optional.empty(),
+                true,
+                terms.blobPayloads(),
                 () -> remote.preprocessing((ModelManifest) definition),
                 () -> {
                     if (purchase.order().check().isEmpty()) {

@@ -18,7 +18,13 @@ import java.util.function.ToDoubleFunction;
  * @param startSeconds to read the input and load the function
  * @param firstPieceSeconds of a provider's first piece
  */
-record JobTiming(double startSeconds, double workSeconds, double firstPieceSeconds, long units, long inputBytes, long answerBytes) {
+record JobTiming(
+        double startSeconds,
+        double workSeconds,
+        double firstPieceSeconds,
+        long units,
+        long inputBytes,
+        long answerBytes) {
     private static final int MAX_SAMPLES = 200;
     private static final int SAMPLE_ROWS = 32;
 
@@ -36,7 +42,8 @@ record JobTiming(double startSeconds, double workSeconds, double firstPieceSecon
                 var meter = ProgressMeter.start("timing", ProgressMeter.UNKNOWN, "rows")) {
             Interruptibly.join(local.load());
             start = secondsSince(startNanos);
-            long size = Math.min(rows.count(), sizes.batchRows() > 1 ? sizes.batchRows() : Math.max(SAMPLE_ROWS, sizes.firstRows()));
+            long size = Math.min(
+                    rows.count(), sizes.batchRows() > 1 ? sizes.batchRows() : Math.max(SAMPLE_ROWS, sizes.firstRows()));
             long most = Math.min(MAX_SAMPLES, rows.count() / size);
             while (samples.size() < most && (samples.size() < 2 || secondsSince(startNanos) - start < millis / 1e3)) {
                 long from = (long) (samples.size() * GOLDEN_RATIO % 1 * (rows.count() - size));
@@ -47,8 +54,13 @@ record JobTiming(double startSeconds, double workSeconds, double firstPieceSecon
         List<Timed> warm = samples.subList(samples.size() / 2, samples.size());
         long all = rows.units(rows.all());
         double seconds = all * perUnit(warm, Timed::seconds);
-        return new JobTiming(start, seconds, seconds * Math.min(1, (double) sizes.firstRows() / rows.count()),
-                Math.round(all * perUnit(samples, Timed::units)), rows.inputBytes(), Math.round(all * perUnit(samples, Timed::answerBytes)));
+        return new JobTiming(
+                start,
+                seconds,
+                seconds * Math.min(1, (double) sizes.firstRows() / rows.count()),
+                Math.round(all * perUnit(samples, Timed::units)),
+                rows.inputBytes(),
+                Math.round(all * perUnit(samples, Timed::answerBytes)));
     }
 
     private static Timed time(LocalPieces local, RowSpool rows, RowRange range, PieceFormat.Sizes sizes) {
@@ -59,12 +71,18 @@ record JobTiming(double startSeconds, double workSeconds, double firstPieceSecon
             running.add(local.compute(piece));
             next = piece.to();
         }
-        List<MarketModel.Output> outputs = running.stream().map(Interruptibly::join).toList();
-        return new Timed(secondsSince(start), rows.units(range), outputs.stream().mapToLong(MarketModel.Output::units).sum(), outputs.stream().mapToLong(output -> output.bytes().size()).sum());
+        List<MarketModel.Output> outputs =
+                running.stream().map(Interruptibly::join).toList();
+        return new Timed(
+                secondsSince(start),
+                rows.units(range),
+                outputs.stream().mapToLong(MarketModel.Output::units).sum(),
+                outputs.stream().mapToLong(output -> output.bytes().size()).sum());
     }
 
     private static double perUnit(List<Timed> samples, ToDoubleFunction<Timed> value) {
-        return samples.stream().mapToDouble(value).sum() / samples.stream().mapToLong(Timed::maxUnits).sum();
+        return samples.stream().mapToDouble(value).sum()
+                / samples.stream().mapToLong(Timed::maxUnits).sum();
     }
 
     private static double secondsSince(long nanos) {

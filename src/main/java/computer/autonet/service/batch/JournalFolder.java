@@ -34,7 +34,8 @@ record JournalFolder(Path path, OwnedFile lock, BatchJournal journal) {
                 }
                 Path temporary = Files.createTempDirectory("autonet-jobs-");
                 temporary.toFile().deleteOnExit();
-                progress.accept("warning: " + parent + " cannot be written; to continue after a failure, add --journal " + temporary);
+                progress.accept("warning: " + parent + " cannot be written; to continue after a failure, add --journal "
+                        + temporary);
                 return open(temporary, job);
             }
         } catch (IOException e) {
@@ -46,7 +47,10 @@ record JournalFolder(Path path, OwnedFile lock, BatchJournal journal) {
         Path path = Files.createDirectories(parent).resolve(PREFIX + job.toHex().substring(0, 32));
         Folders.createPrivate(path);
         OwnedFile lock = OwnedFile.take(path, LOCK)
-                .orElseThrow(() -> CliException.users("JOB_RUNNING", "another command is buying the same rows", "wait for it, or give another --journal to buy them twice"));
+                .orElseThrow(() -> CliException.users(
+                        "JOB_RUNNING",
+                        "another command is buying the same rows",
+                        "wait for it, or give another --journal to buy them twice"));
         try {
             deleteExpired(parent);
             return new JournalFolder(path, lock, new BatchJournal(path.resolve(JOURNAL)));
@@ -60,7 +64,9 @@ record JournalFolder(Path path, OwnedFile lock, BatchJournal journal) {
         long oldest = System.currentTimeMillis() - RETENTION.toMillis();
         try (DirectoryStream<Path> jobs = Files.newDirectoryStream(parent, PREFIX + "[0-9a-f]".repeat(32))) {
             for (Path job : jobs) {
-                long used = Math.max(job.resolve(LOCK).toFile().lastModified(), job.resolve(JOURNAL).toFile().lastModified());
+                long used = Math.max(
+                        job.resolve(LOCK).toFile().lastModified(),
+                        job.resolve(JOURNAL).toFile().lastModified());
                 if (used > 0 && used < oldest) {
                     Folders.delete(job);
                 }

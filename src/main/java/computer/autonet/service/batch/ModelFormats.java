@@ -15,9 +15,9 @@ import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.protocol.market.MarketRules;
-import computer.autonet.v1.Sample;
 import computer.autonet.service.serve.SampleJson;
 import computer.autonet.support.UserError;
+import computer.autonet.v1.Sample;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -42,7 +42,10 @@ final class ModelFormats {
 
     static PieceFormat prompts(boolean pieces) {
         return pieces
-                ? new FramedPieces(new PieceFormat.Sizes(2, PROMPT_BATCH, Pieces.MAX_PROMPTS, Integer.MAX_VALUE, FramedPieces.MAX_BYTES), ModelFormats::isGeneration)
+                ? new FramedPieces(
+                        new PieceFormat.Sizes(
+                                2, PROMPT_BATCH, Pieces.MAX_PROMPTS, Integer.MAX_VALUE, FramedPieces.MAX_BYTES),
+                        ModelFormats::isGeneration)
                 : new OnePrompt(new PieceFormat.Sizes(1, PROMPT_BATCH, 1, Integer.MAX_VALUE, MAX_JSON_BYTES));
     }
 
@@ -53,36 +56,57 @@ final class ModelFormats {
     /** Results are {@link PieceRows#floats} in either format. */
     static PieceFormat predictions(ModelDefinition model, boolean pieces) {
         int capacity = InputBatch.capacity(model.schema().input());
-        int first = model instanceof ModelManifest manifest ? (int) Math.min(capacity, 1 + FIRST_PIECE_COST / Math.max(1, manifest.costPerExample())) : capacity;
+        int first = model instanceof ModelManifest manifest
+                ? (int) Math.min(capacity, 1 + FIRST_PIECE_COST / Math.max(1, manifest.costPerExample()))
+                : capacity;
         int width = outputs(model);
         return pieces
-                ? framed(first, output -> PieceRows.floats(output).filter(values -> width == 0 || values.length == width).isPresent())
-                : new SampleList(new PieceFormat.Sizes(first, 1, capacity, capacity, MAX_JSON_BYTES), new SampleJson(model));
+                ? framed(
+                        first,
+                        output -> PieceRows.floats(output)
+                                .filter(values -> width == 0 || values.length == width)
+                                .isPresent())
+                : new SampleList(
+                        new PieceFormat.Sizes(first, 1, capacity, capacity, MAX_JSON_BYTES), new SampleJson(model));
     }
 
     /** The length of an output; 0 for an embedding, whose size is not in the schema. */
     static int outputs(ModelDefinition model) {
-        return model.schema().target() instanceof ExampleSchema.Regression ? 1 : model.schema().target().probabilities();
+        return model.schema().target() instanceof ExampleSchema.Regression
+                ? 1
+                : model.schema().target().probabilities();
     }
 
     static BatchRow jsonRow(ModelDefinition model, Sample sample) {
-        return requireLoggable(new BatchRow(MarketJson.write(new SampleJson(model).input(sample)), 1, (outputs(model) + 3) * SampleJson.BYTES_PER_NUMBER, Bytes.EMPTY));
+        return requireLoggable(new BatchRow(
+                MarketJson.write(new SampleJson(model).input(sample)),
+                1,
+                (outputs(model) + 3) * SampleJson.BYTES_PER_NUMBER,
+                Bytes.EMPTY));
     }
 
     static BatchRow requireLoggable(BatchRow row) {
         if (row.input().size() > MAX_JSON_BYTES) {
-            throw new UserError("TOO_LARGE", "an input has " + row.input().size() + " bytes, and this market takes " + MAX_JSON_BYTES, "name the project with --model instead of --market");
+            throw new UserError(
+                    "TOO_LARGE",
+                    "an input has " + row.input().size() + " bytes, and this market takes " + MAX_JSON_BYTES,
+                    "name the project with --model instead of --market");
         }
         return row;
     }
 
     private static PieceFormat framed(int firstRows, Predicate<Bytes> wellFormed) {
-        return new FramedPieces(new PieceFormat.Sizes(firstRows, 1, Pieces.MAX_ROWS, Pieces.MAX_ROWS, FramedPieces.MAX_BYTES), wellFormed);
+        return new FramedPieces(
+                new PieceFormat.Sizes(firstRows, 1, Pieces.MAX_ROWS, Pieces.MAX_ROWS, FramedPieces.MAX_BYTES),
+                wellFormed);
     }
 
     private static boolean isGeneration(Bytes output) {
         JsonNode answer = MarketJson.read(output);
-        return answer.path("text").isTextual() && answer.path("finish").asText().matches("[a-z_]+") && answer.path("prompt_tokens").isInt() && answer.path("completion_tokens").isInt();
+        return answer.path("text").isTextual()
+                && answer.path("finish").asText().matches("[a-z_]+")
+                && answer.path("prompt_tokens").isInt()
+                && answer.path("completion_tokens").isInt();
     }
 
     private record OnePrompt(PieceFormat.Sizes sizes) implements PieceFormat {
@@ -100,12 +124,19 @@ final class ModelFormats {
     private record SampleList(PieceFormat.Sizes sizes, SampleJson json) implements PieceFormat {
         @Override
         public Bytes request(List<Bytes> inputs) {
-            return Bytes.of(inputs.stream().map(input -> new String(input.toArray(), UTF_8)).collect(Collectors.joining(",", "{\"samples\":[", "]}")).getBytes(UTF_8));
+            return Bytes.of(inputs.stream()
+                    .map(input -> new String(input.toArray(), UTF_8))
+                    .collect(Collectors.joining(",", "{\"samples\":[", "]}"))
+                    .getBytes(UTF_8));
         }
 
         @Override
         public Optional<List<Pieces.Row>> results(Bytes answer, int rows) {
-            return json.outputs(answer, rows).map(outputs -> outputs.stream().map(PieceRows::ofFloats).map(Pieces.Row::of).toList());
+            return json.outputs(answer, rows)
+                    .map(outputs -> outputs.stream()
+                            .map(PieceRows::ofFloats)
+                            .map(Pieces.Row::of)
+                            .toList());
         }
     }
 }

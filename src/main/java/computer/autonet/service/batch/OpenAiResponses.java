@@ -18,13 +18,18 @@ final class OpenAiResponses {
     /** The line's kept cells are {@link OpenAiRequests#echoed}. */
     static ObjectNode line(InputLines.Line line, List<Bytes> outputs) {
         Map<String, String> request = line.kept();
-        ObjectNode result = MarketJson.object().put("id", "batch_req_" + line.origin()).put("custom_id", request.get("custom_id"));
+        ObjectNode result =
+                MarketJson.object().put("id", "batch_req_" + line.origin()).put("custom_id", request.get("custom_id"));
         if (outputs.isEmpty()) {
             String[] error = line.error().split(": ", 2);
             result.putNull("response").putObject("error").put("code", error[0]).put("message", error[1]);
             return result;
         }
-        ObjectNode body = result.putObject("response").put("status_code", 200).put("request_id", "req_" + line.origin()).putObject("body").put("model", request.get("model"));
+        ObjectNode body = result.putObject("response")
+                .put("status_code", 200)
+                .put("request_id", "req_" + line.origin())
+                .putObject("body")
+                .put("model", request.get("model"));
         if (OpenAiRequests.EMBEDDINGS.equals(request.get("url"))) {
             embeddings(body, outputs, "base64".equals(request.get("encoding_format")));
         } else {
@@ -40,7 +45,10 @@ final class OpenAiResponses {
         for (int i = 0; i < outputs.size(); i++) {
             PieceRows.Embedding embedding = PieceRows.embedding(outputs.get(i)).orElseThrow();
             tokens += embedding.tokens();
-            data.addObject().put("object", "embedding").put("index", i).putPOJO("embedding", base64 ? littleEndian(embedding.vector()) : embedding.vector());
+            data.addObject()
+                    .put("object", "embedding")
+                    .put("index", i)
+                    .putPOJO("embedding", base64 ? littleEndian(embedding.vector()) : embedding.vector());
         }
         body.putObject("usage").put("prompt_tokens", tokens).put("total_tokens", tokens);
     }
@@ -52,7 +60,9 @@ final class OpenAiResponses {
     }
 
     private static void completions(ObjectNode body, List<Bytes> outputs, boolean chat) {
-        ArrayNode choices = body.put("object", chat ? "chat.completion" : "text_completion").put("created", 0).putArray("choices");
+        ArrayNode choices = body.put("object", chat ? "chat.completion" : "text_completion")
+                .put("created", 0)
+                .putArray("choices");
         long read = 0;
         long written = 0;
         for (int i = 0; i < outputs.size(); i++) {
@@ -63,10 +73,14 @@ final class OpenAiResponses {
             } else {
                 choice.set("text", answer.get("text"));
             }
-            choice.putNull("logprobs").put("finish_reason", answer.get("finish").asText().equals("length") ? "length" : "stop");
+            choice.putNull("logprobs")
+                    .put("finish_reason", answer.get("finish").asText().equals("length") ? "length" : "stop");
             read += answer.get("prompt_tokens").intValue();
             written += answer.get("completion_tokens").intValue();
         }
-        body.putObject("usage").put("prompt_tokens", read).put("completion_tokens", written).put("total_tokens", read + written);
+        body.putObject("usage")
+                .put("prompt_tokens", read)
+                .put("completion_tokens", written)
+                .put("total_tokens", read + written);
     }
 }

@@ -43,9 +43,10 @@ final class PredictionTask implements FileTask {
         this.request = request;
         this.progress = progress;
         notes = progress;
-        reader = new Predictor((ModelManifest) model.definition(), model.preprocessing().get(), inputs -> {
-            throw new IllegalStateException("this predictor only reads");
-        });
+        reader = new Predictor(
+                (ModelManifest) model.definition(), model.preprocessing().get(), inputs -> {
+                    throw new IllegalStateException("this predictor only reads");
+                });
         shape = PredictionOutput.Shape.of(reader);
     }
 
@@ -68,10 +69,16 @@ final class PredictionTask implements FileTask {
         reader.read(request.input(), InputLines.sink(request.keepGoing(), notes, add), batch -> {
             examples = batch.inputs();
             for (int i = 0; i < batch.inputs().count(); i++) {
-                add.accept(new InputLines.Line(batch.origins().get(i), batch.truths().get(i), batch.kept().get(i), 1, ""));
-                rows.add(model.takesPieces()
-                        ? new BatchRow(PieceRows.sample(batch.inputs(), i), 1, answerBytes, Bytes.EMPTY)
-                        : ModelFormats.jsonRow(model.definition(), RemoteModel.sample(batch.inputs(), i)));
+                add.accept(new InputLines.Line(
+                        batch.origins().get(i),
+                        batch.truths().get(i),
+                        batch.kept().get(i),
+                        1,
+                        ""));
+                rows.add(
+                        model.takesPieces()
+                                ? new BatchRow(PieceRows.sample(batch.inputs(), i), 1, answerBytes, Bytes.EMPTY)
+                                : ModelFormats.jsonRow(model.definition(), RemoteModel.sample(batch.inputs(), i)));
             }
         });
     }
@@ -87,7 +94,8 @@ final class PredictionTask implements FileTask {
     @Override
     public void backUp(InputLines lines, Iterator<RowResult> results, Consumer<String> csv) {
         PredictionOutput output = request.output();
-        var table = new PredictionCsv(new PredictionTable(shape, output.probabilities() || output.json(), output.errors(), note -> {}));
+        var table = new PredictionCsv(
+                new PredictionTable(shape, output.probabilities() || output.json(), output.errors(), note -> {}));
         join(lines, results, result -> csv.accept(table.add(result)));
     }
 
@@ -99,8 +107,13 @@ final class PredictionTask implements FileTask {
             if (outputs.isEmpty()) {
                 sink.accept(Predictor.Result.failed(line.origin(), line.kept(), width, line.error()));
             } else {
-                var batch = new InputBatch(Objects.requireNonNull(examples), List.of(line.origin()), List.of(line.truth()), List.of(line.kept()));
-                sink.accept(Predictor.Result.of(batch, 0, PieceRows.floats(outputs.get(0)).orElseThrow(), values));
+                var batch = new InputBatch(
+                        Objects.requireNonNull(examples),
+                        List.of(line.origin()),
+                        List.of(line.truth()),
+                        List.of(line.kept()));
+                sink.accept(Predictor.Result.of(
+                        batch, 0, PieceRows.floats(outputs.get(0)).orElseThrow(), values));
             }
         });
     }

@@ -15,7 +15,8 @@ import java.util.Optional;
 /** How the prompts of a file are continued. With {@code chat}, each is a user's message. */
 public record PromptSettings(boolean chat, Optional<String> system, GenerationSettings generation) {
     /** Those of {@code predict --prompt}. */
-    public static final PromptSettings DEFAULTS = new PromptSettings(false, Optional.empty(), new GenerationSettings(128, 0.7, 0.9, 1, List.of(), 0));
+    public static final PromptSettings DEFAULTS =
+            new PromptSettings(false, Optional.empty(), new GenerationSettings(128, 0.7, 0.9, 1, List.of(), 0));
 
     /** Tokens that a chat template may add to a request's bytes. */
     public static final int TEMPLATE_TOKENS = 256;
@@ -35,10 +36,14 @@ public record PromptSettings(boolean chat, Optional<String> system, GenerationSe
                 .put("top_p", generation.topP())
                 .put("seed", generation.seed() + index);
         generation.stop().forEach(stop -> request.withArrayProperty("stop").add(stop));
-        all.forEach(turn -> request.withArrayProperty("messages").addObject().put("role", turn.role()).put("content", turn.content()));
+        all.forEach(turn -> request.withArrayProperty("messages")
+                .addObject()
+                .put("role", turn.role())
+                .put("content", turn.content()));
         Bytes input = MarketJson.write(all.isEmpty() ? request.put("prompt", text) : request);
         int reply = Math.min(generation.maxTokens(), ExampleSchema.MAX_TOKENS);
         // A token has at least one byte.
-        return new BatchRow(input, input.size() + (all.isEmpty() ? 0 : TEMPLATE_TOKENS) + reply, 16 * reply, Bytes.EMPTY);
+        return new BatchRow(
+                input, input.size() + (all.isEmpty() ? 0 : TEMPLATE_TOKENS) + reply, 16 * reply, Bytes.EMPTY);
     }
 }

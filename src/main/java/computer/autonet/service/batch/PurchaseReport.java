@@ -20,8 +20,10 @@ record PurchaseReport(BatchJournal journal, long share) {
     void addTo(Report report, boolean everyRequest) {
         List<BatchJournal.Bought> bought = journal.bought();
         List<BatchJournal.Bought> kept = journal.kept();
-        List<BatchJournal.Bought> checked = kept.stream().filter(journal::isChecked).toList();
-        Map<Hash, List<BatchJournal.Bought>> byProvider = bought.stream().collect(Collectors.groupingBy(piece -> piece.sent().provider(), TreeMap::new, Collectors.toList()));
+        List<BatchJournal.Bought> checked =
+                kept.stream().filter(journal::isChecked).toList();
+        Map<Hash, List<BatchJournal.Bought>> byProvider = bought.stream()
+                .collect(Collectors.groupingBy(piece -> piece.sent().provider(), TreeMap::new, Collectors.toList()));
         report.with("cost", journal.cost())
                 .with("unanswered", Optional.of(journal.unresolved().size()).filter(count -> count > 0))
                 .with("pieces", kept.size())
@@ -29,11 +31,23 @@ record PurchaseReport(BatchJournal journal, long share) {
                 .with("checked", checked.size())
                 .with("checked rows", rows(checked))
                 .with("assurance", assurance(kept, checked.size()))
-                .with("providers", byProvider.entrySet().stream().map(row -> provider(row.getKey(), row.getValue())).toList());
+                .with(
+                        "providers",
+                        byProvider.entrySet().stream()
+                                .map(row -> provider(row.getKey(), row.getValue()))
+                                .toList());
         if (everyRequest || bought.size() <= LISTED_REQUESTS) {
-            report.with("requests", bought.stream().sorted(Comparator.comparingLong(piece -> piece.sent().rows().from()))
-                    .map(piece -> new Report().with("request", piece.request()).with("provider", piece.sent().provider()).with("units", piece.units()).with("checked", journal.isChecked(piece)))
-                    .toList());
+            report.with(
+                    "requests",
+                    bought.stream()
+                            .sorted(Comparator.comparingLong(
+                                    piece -> piece.sent().rows().from()))
+                            .map(piece -> new Report()
+                                    .with("request", piece.request())
+                                    .with("provider", piece.sent().provider())
+                                    .with("units", piece.units())
+                                    .with("checked", journal.isChecked(piece)))
+                            .toList());
         }
     }
 
@@ -53,12 +67,15 @@ record PurchaseReport(BatchJournal journal, long share) {
         if (checked == kept.size()) {
             return "every piece was recomputed here";
         }
-        if (checked == 0 || share == 0 || kept.stream().anyMatch(piece -> piece.sent().sampled() && !journal.isChecked(piece))) {
+        if (checked == 0
+                || share == 0
+                || kept.stream().anyMatch(piece -> piece.sent().sampled() && !journal.isChecked(piece))) {
             return "no complete sample was recomputed, so any unchecked piece may be false";
         }
         double escapes = 1 - (double) share / Law.WHOLE;
         long noticed = Math.max(1, (long) Math.ceil(Math.log(0.05) / Math.log(escapes)));
-        return checked + " of " + kept.size() + " pieces were recomputed here and agree. That does not prove the others: one false piece escapes with probability "
+        return checked + " of " + kept.size()
+                + " pieces were recomputed here and agree. That does not prove the others: one false piece escapes with probability "
                 + Unit.SHARE.write(Law.WHOLE - share) + ", and " + noticed + " from one provider with at most 5%";
     }
 }

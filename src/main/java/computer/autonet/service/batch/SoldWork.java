@@ -15,12 +15,19 @@ import java.util.function.Supplier;
  * @param published whether the function's files come from the network
  * @param local opens the same function on this machine, for checks
  */
-public record SoldWork(Optional<LocalFunction> function, boolean published, int round, PieceFormat format, Supplier<MarketModel> local) {
+public record SoldWork(
+        Optional<LocalFunction> function,
+        boolean published,
+        int round,
+        PieceFormat format,
+        Supplier<MarketModel> local) {
     public static SoldWork function(LocalFunction function, PieceFormat format, Supplier<MarketModel> local) {
         return new SoldWork(Optional.of(function), false, SoldFunction.ROUND, format, local);
     }
 
     Optional<SoldFunction> sold() {
-        return function.map(LocalFunction::function).map(each -> SoldFunction.of(each.id(), each.blobs().stream().map(BlobRef::id).toList()));
+        return function.map(LocalFunction::function)
+                .map(each -> SoldFunction.of(
+                        each.id(), each.blobs().stream().map(BlobRef::id).toList()));
     }
 }

@@ -30,7 +30,10 @@ final class TextResults {
 
     /** The first line comes with the header. */
     String csv(InputLines.Line line, List<Bytes> outputs) {
-        var text = new StringBuilder(count == 0 ? CsvText.line(columns(line).stream().map(CsvText::text).toList()) : "");
+        var text = new StringBuilder(
+                count == 0
+                        ? CsvText.line(columns(line).stream().map(CsvText::text).toList())
+                        : "");
         text.append(count++).append(',').append(line.origin());
         List<String> cells = new ArrayList<>(List.of(""));
         if (outputs.isEmpty()) {
@@ -52,7 +55,12 @@ final class TextResults {
 
     private List<String> columns(InputLines.Line line) {
         List<String> names = new ArrayList<>(List.of("input", "line"));
-        names.addAll(width.isEmpty() ? GENERATED : IntStream.range(0, width.getAsInt()).mapToObj(i -> "e" + i).toList());
+        names.addAll(
+                width.isEmpty()
+                        ? GENERATED
+                        : IntStream.range(0, width.getAsInt())
+                                .mapToObj(i -> "e" + i)
+                                .toList());
         if (errors) {
             names.add("error");
         }
@@ -84,13 +92,17 @@ final class TextResults {
             row.with("error", line.error());
         } else if (width.isPresent()) {
             float[] vector = vector(outputs);
-            row.with("embedding", (Object) IntStream.range(0, vector.length).mapToObj(i -> vector[i]).toList());
+            row.with("embedding", (Object)
+                    IntStream.range(0, vector.length).mapToObj(i -> vector[i]).toList());
         } else {
-            generated(outputs).forEachEntry((name, cell) -> row.with(name.replace('_', ' '), cell.isInt() ? (Object) cell.intValue() : cell.asText()));
+            generated(outputs)
+                    .forEachEntry((name, cell) ->
+                            row.with(name.replace('_', ' '), cell.isInt() ? (Object) cell.intValue() : cell.asText()));
         }
         if (!json && !line.kept().isEmpty()) {
             List<String> names = columns(line);
-            Iterator<String> kept = names.listIterator(names.size() - line.kept().size());
+            Iterator<String> kept =
+                    names.listIterator(names.size() - line.kept().size());
             line.kept().values().forEach(cell -> row.with(kept.next(), cell));
         }
         return row.withObject("kept", line.kept());

@@ -61,7 +61,10 @@ final class TextTask implements FileTask {
     @Override
     public void read(RowSpool rows, InputLines lines) {
         try {
-            TextInputs.open(request.input(), InputLines.sink(request.keepGoing(), progress, lines::add), file -> read(file, rows, lines));
+            TextInputs.open(
+                    request.input(),
+                    InputLines.sink(request.keepGoing(), progress, lines::add),
+                    file -> read(file, rows, lines));
         } catch (DataFileException e) {
             throw Predictor.inputError(e);
         }
@@ -70,19 +73,32 @@ final class TextTask implements FileTask {
     private void read(DataFile file, RowSpool rows, InputLines lines) {
         openAi = request.input().text().isEmpty() && OpenAiRequests.areIn(file);
         if (openAi) {
-            FileRequest.refuseIf(!request.input().keep().isEmpty(), "--keep does not apply to batch lines", "use their custom_id");
+            FileRequest.refuseIf(
+                    !request.input().keep().isEmpty(), "--keep does not apply to batch lines", "use their custom_id");
             var requests = new OpenAiRequests(model.generates(), request.prompts());
             TextLines.forEach(file, (text, number) -> {
                 JsonNode line = MarketJson.read(Bytes.of(text.getBytes(UTF_8)));
                 add(number, OpenAiRequests.echoed(line), () -> requests.rows(line, lines.count()), rows, lines);
             });
         } else {
-            TextInputs.read(file, request.input(), model.generates(), row -> add(row.line(), row.kept(),
-                    () -> List.of(model.generates() ? request.prompts().row(row.text(), row.turns(), lines.count()) : embeddingRow(row.text())), rows, lines));
+            TextInputs.read(
+                    file,
+                    request.input(),
+                    model.generates(),
+                    row -> add(
+                            row.line(),
+                            row.kept(),
+                            () -> List.of(
+                                    model.generates()
+                                            ? request.prompts().row(row.text(), row.turns(), lines.count())
+                                            : embeddingRow(row.text())),
+                            rows,
+                            lines));
         }
     }
 
-    private void add(long number, Map<String, String> kept, Supplier<List<BatchRow>> encoder, RowSpool rows, InputLines lines) {
+    private void add(
+            long number, Map<String, String> kept, Supplier<List<BatchRow>> encoder, RowSpool rows, InputLines lines) {
         List<BatchRow> encoded;
         try {
             encoded = encoder.get();
@@ -103,7 +119,11 @@ final class TextTask implements FileTask {
     @Override
     public void requireDeliverable(InputLines lines) {
         if (request.output().out().isEmpty() && (openAi || lines.count() > MAX_PRINTED)) {
-            throw CliException.users("INPUT_INVALID", (openAi ? "the results of batch lines" : "more than " + MAX_PRINTED + " results") + " cannot be printed", "write them to a file with --out");
+            throw CliException.users(
+                    "INPUT_INVALID",
+                    (openAi ? "the results of batch lines" : "more than " + MAX_PRINTED + " results")
+                            + " cannot be printed",
+                    "write them to a file with --out");
         }
     }
 
@@ -111,28 +131,38 @@ final class TextTask implements FileTask {
     public void write(InputLines lines, Supplier<Iterator<RowResult>> results, Report report) {
         if (request.output().out().isEmpty()) {
             List<Report> printed = new ArrayList<>();
-            join(lines, results.get(), table -> (line, outputs) -> printed.add(table.report(line, outputs, request.output().json())));
+            join(
+                    lines,
+                    results.get(),
+                    table -> (line, outputs) -> printed.add(
+                            table.report(line, outputs, request.output().json())));
             report.with("inputs", lines.count()).with("predictions", printed);
             return;
         }
         Path out = request.output().out().get();
         try {
-            if (Files.exists(out) && Files.exists(request.input().path()) && Files.isSameFile(out, request.input().path())) {
+            if (Files.exists(out)
+                    && Files.exists(request.input().path())
+                    && Files.isSameFile(out, request.input().path())) {
                 throw CliException.users("FILE_NOT_WRITTEN", out + " is the input", "choose another --out");
             }
-            OutputFile.write(out, draft -> save(lines, results, draft, out.toString().matches("(?is).*\\.(jsonl|ndjson)")));
+            OutputFile.write(
+                    out, draft -> save(lines, results, draft, out.toString().matches("(?is).*\\.(jsonl|ndjson)")));
         } catch (IOException e) {
             throw CliException.io("FILE_NOT_WRITTEN", out, e);
         }
         report.with("inputs", lines.count()).with("file", out);
     }
 
-    private Path save(InputLines lines, Supplier<Iterator<RowResult>> results, Path draft, boolean json) throws IOException {
+    private Path save(InputLines lines, Supplier<Iterator<RowResult>> results, Path draft, boolean json)
+            throws IOException {
         try (var file = new BufferedOutputStream(Files.newOutputStream(draft), 1 << 16)) {
             join(lines, results.get(), table -> (line, outputs) -> {
                 try {
                     if (openAi || json) {
-                        file.write(MarketJson.write(openAi ? OpenAiResponses.line(line, outputs) : table.json(line, outputs)).toArray());
+                        file.write(MarketJson.write(
+                                        openAi ? OpenAiResponses.line(line, outputs) : table.json(line, outputs))
+                                .toArray());
                         file.write('\n');
                     } else {
                         file.write(table.csv(line, outputs).getBytes(UTF_8));
@@ -145,13 +175,19 @@ final class TextTask implements FileTask {
         return draft;
     }
 
-    private void join(InputLines lines, Iterator<RowResult> results, Function<TextResults, BiConsumer<InputLines.Line, List<Bytes>>> writer) {
+    private void join(
+            InputLines lines,
+            Iterator<RowResult> results,
+            Function<TextResults, BiConsumer<InputLines.Line, List<Bytes>>> writer) {
         if (model.generates()) {
             lines.join(results, writer.apply(new TextResults(OptionalInt.empty(), request.keepGoing())));
         } else {
             var vectors = new VectorResults(results);
             // The first number counts the tokens.
-            lines.join(vectors, writer.apply(new TextResults(OptionalInt.of(Math.max(0, vectors.width() - 1)), request.keepGoing())));
+            lines.join(
+                    vectors,
+                    writer.apply(
+                            new TextResults(OptionalInt.of(Math.max(0, vectors.width() - 1)), request.keepGoing())));
         }
     }
 }

@@ -22,7 +22,12 @@ final class VectorResults implements Iterator<RowResult> {
         while (bytes == 0 && rest.hasNext()) {
             RowResult next = rest.next();
             bytes = next.error().isEmpty() ? next.output().size() : 0;
-            if (ahead.isEmpty() || !ahead.getLast().getKey().error().map(InputLines::message).equals(next.error().map(InputLines::message))) {
+            if (ahead.isEmpty()
+                    || !ahead.getLast()
+                            .getKey()
+                            .error()
+                            .map(InputLines::message)
+                            .equals(next.error().map(InputLines::message))) {
                 ahead.add(Map.entry(next, new AtomicLong()));
             }
             ahead.getLast().getValue().incrementAndGet();
@@ -42,11 +47,15 @@ final class VectorResults implements Iterator<RowResult> {
     @Override
     public RowResult next() {
         if (!ahead.isEmpty()) {
-            return (ahead.getFirst().getValue().decrementAndGet() == 0 ? ahead.removeFirst() : ahead.getFirst()).getKey();
+            return (ahead.getFirst().getValue().decrementAndGet() == 0 ? ahead.removeFirst() : ahead.getFirst())
+                    .getKey();
         }
         RowResult next = rest.next();
         if (next.error().isEmpty() && next.output().size() != bytes) {
-            throw new UserError("ANSWER_INVALID", "the providers' vectors differ in size", "find the false ones by running the command again with --check 100%");
+            throw new UserError(
+                    "ANSWER_INVALID",
+                    "the providers' vectors differ in size",
+                    "find the false ones by running the command again with --check 100%");
         }
         return next;
     }

@@ -26,8 +26,14 @@ public record SampleJson(ModelDefinition model) {
     /** For each input the probabilities, the embedding or the one value; empty if the answer is malformed. */
     public Optional<List<float[]>> outputs(Bytes answer, int count) {
         int classes = model.schema().target().probabilities();
-        List<float[]> outputs = MarketJson.read(answer).path("predictions").valueStream().map(this::output).toList();
-        return outputs.size() == count && outputs.stream().allMatch(output -> isValid(output, classes > 0 ? classes : outputs.get(0).length))
+        List<float[]> outputs = MarketJson.read(answer)
+                .path("predictions")
+                .valueStream()
+                .map(this::output)
+                .toList();
+        return outputs.size() == count
+                        && outputs.stream()
+                                .allMatch(output -> isValid(output, classes > 0 ? classes : outputs.get(0).length))
                 ? Optional.of(outputs)
                 : Optional.empty();
     }

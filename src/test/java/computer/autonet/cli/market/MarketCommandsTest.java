@@ -178,10 +178,12 @@ class MarketCommandsTest {
 
             Path out = Files.writeString(folder.resolve("p.csv"), "old");
             try (var cheaper = answeringOnlyOnce(market)) {
-                Shell.Ran failed = terminal.run(infer + " --check 0% --keep id --out " + out + " --provider " + LocalMarket.key("rival").identity());
+                Shell.Ran failed = terminal.run(infer + " --check 0% --keep id --out " + out + " --provider "
+                        + LocalMarket.key("rival").identity());
                 assertThat(failed.exit()).isNotZero();
                 assertThat(failed.err()).contains("saved 1024 paid answers", "UNAVAILABLE");
-                assertThat(Files.readAllLines(Files.move(named(failed, "paid answers in "), folder.resolve("saved.csv"))))
+                assertThat(Files.readAllLines(
+                                Files.move(named(failed, "paid answers in "), folder.resolve("saved.csv"))))
                         .hasSize(1 + 1_024)
                         .endsWith("1023,1025,b,0.7500,,0.25,0.75,r");
                 assertThat(out).hasContent("old");
@@ -200,9 +202,9 @@ class MarketCommandsTest {
         var models = new PublishedModels((definition, parameters, blobs) -> (request, units, cancelled) -> {
             String answer = "{\"predictions\":" + Collections.nCopies(units, "{\"probabilities\":[0.25,0.75]}") + "}";
             if (answered.getAndSet(true)) {
- throw new IllegalStateException("out of order");
-}
- return new MarketModel.Output( Bytes.of(answer.getBytes(UTF_8)), units);
+                throw new IllegalStateException("out of order");
+            }
+            return new MarketModel.Output(Bytes.of(answer.getBytes(UTF_8)), units);
         });
         var listing = new InferenceProvider.Listing(TestMarket.PRICE.share(1, 2), Amount.ofTokens(100), 1, 0);
         return new InferenceProvider(market, LocalMarket.key("rival"), listing, models, Runnable::run, line -> {})
@@ -229,8 +231,11 @@ class MarketCommandsTest {
             assertThat(terminal.ok(infer + " --request " + request).get("answer"))
                     .isEqualTo(paid.get("answer"));
             Path prompts = Files.writeString(folder.resolve("prompts.txt"), "Ho\nHi\n");
-            assertThat(terminal.ok(infer + " --chat --max-tokens 5 --temperature 0 --input " + prompts).at("/predictions/1/text")).isEqualTo(paid.at("/answer/text"));
-            assertThatThrownBy(() -> market.await(local.node().api().infer(computer.autonet.v1.InferRequest.getDefaultInstance())))
+            assertThat(terminal.ok(infer + " --chat --max-tokens 5 --temperature 0 --input " + prompts)
+                            .at("/predictions/1/text"))
+                    .isEqualTo(paid.at("/answer/text"));
+            assertThatThrownBy(() -> market.await(
+                            local.node().api().infer(computer.autonet.v1.InferRequest.getDefaultInstance())))
                     .hasMessageContaining("for free");
             buyAsProgram(market);
         }

@@ -52,8 +52,9 @@ final class MarketTerminal {
         String keys = text.contains("--as")
                 ? " --keystore " + folder.resolve("keys.p12") + " --password-file " + folder.resolve("password")
                 : "";
-        String journal = text.contains("--as") && text.contains("--input") ? " --journal " + folder.resolve("jobs") : "";
- var out = new StringWriter();
+        String journal =
+                text.contains("--as") && text.contains("--input") ? " --journal " + folder.resolve("jobs") : "";
+        var out = new StringWriter();
         var err = new StringWriter();
         CommandLine root = new CommandLine(CommandSpec.create().name("autonet"))
                 .addSubcommand(new MarketCommands(context).line(""))

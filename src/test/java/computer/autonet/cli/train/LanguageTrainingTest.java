@@ -56,7 +56,10 @@ class LanguageTrainingTest {
         assertThat(Printed.by("predict", tuned.toString(), "--chat", "--prompt=77", "--temperature=0"))
                 .startsWith("y");
         Path questions = Files.writeString(folder.resolve("questions.txt"), "77\n");
-        assertThat(LocalModels.predict(tuned, questions, "--chat", "--temperature=0").at("/predictions/0/text").asText()).startsWith("y");
+        assertThat(LocalModels.predict(tuned, questions, "--chat", "--temperature=0")
+                        .at("/predictions/0/text")
+                        .asText())
+                .startsWith("y");
         assertThat(Printed.by(
                         runs.command("worse", chats, "--from", tuned, "--rounds=1", "--steps=4", "--learning-rate=1")))
                 .containsPattern("training diverged.*--learning-rate");

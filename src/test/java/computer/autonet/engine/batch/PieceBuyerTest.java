@@ -52,8 +52,10 @@ class PieceBuyerTest {
     private static final Hash FIRST = Hash.digest("first");
     private static final Hash SECOND = Hash.digest("second");
     private static final Amount AMPLE = Amount.ofTokens(10_000);
-    private static final PieceFormat FORMAT = new FramedPieces(new PieceFormat.Sizes(2, 1, 2, 2, 1_000), output -> true);
-    private static final MarketModel ECHO = mapping(row -> switch (Pieces.Row.of(row).text()) {
+    private static final PieceFormat FORMAT =
+            new FramedPieces(new PieceFormat.Sizes(2, 1, 2, 2, 1_000), output -> true);
+    private static final MarketModel ECHO = mapping(row -> switch (Pieces.Row.of(row)
+            .text()) {
         case "bad" -> Pieces.Row.error("CONTEXT_EXCEEDED");
         case "declined" -> throw new MarketModel.InvalidRequestException("INPUT_INVALID", "it overflows", "scale it");
         default -> Pieces.Row.of(row);
@@ -78,16 +80,30 @@ class PieceBuyerTest {
 
         @Override
         public MarketTerms terms() {
-            return new MarketTerms(new ProcessId(Kind.PROJECT, FIRST), new ProcessId(Kind.COURT, FIRST), 0, FIRST, Optional.empty(), Amount.ZERO, 180_000, 600_000);
+            return new MarketTerms(
+                    new ProcessId(Kind.PROJECT, FIRST),
+                    new ProcessId(Kind.COURT, FIRST),
+                    0,
+                    FIRST,
+                    Optional.empty(),
+                    Amount.ZERO,
+                    180_000,
+                    600_000);
         }
 
         @Override
         public PieceMarket.Quotes quotes() {
-            return new PieceMarket.Quotes(providers.keySet().stream().map(address -> new ProviderQuote(address, Amount.ofTokens(1), 2, AMPLE, AMPLE, AMPLE, false)).toList(), 0);
+            return new PieceMarket.Quotes(
+                    providers.keySet().stream()
+                            .map(address ->
+                                    new ProviderQuote(address, Amount.ofTokens(1), 2, AMPLE, AMPLE, AMPLE, false))
+                            .toList(),
+                    0);
         }
 
         @Override
-        public synchronized RequestOutcome buy(Hash provider, Amount price, Bytes request, int units, Consumer<Hash> journal) {
+        public synchronized RequestOutcome buy(
+                Hash provider, Amount price, Bytes request, int units, Consumer<Hash> journal) {
             long number = ++requests;
             Hash salt = Hash.digest("salt " + number);
             journal.accept(salt);
@@ -108,7 +124,8 @@ class PieceBuyerTest {
                 Amount cost = Amount.ofTokens(output.units());
                 return output.bytes().isEmpty()
                         ? new RequestOutcome.Unreadable(cost, challenge)
-                        : new RequestOutcome.Answered(new PaidAnswer(number, provider, 1, output.units(), cost, output.bytes()), challenge);
+                        : new RequestOutcome.Answered(
+                                new PaidAnswer(number, provider, 1, output.units(), cost, output.bytes()), challenge);
             } catch (MarketModel.InvalidRequestException e) {
                 return new RequestOutcome.Unpaid(new RefusedException(e.code(), e.problem(), e.remedy()));
             }
@@ -139,7 +156,8 @@ class PieceBuyerTest {
     }
 
     private static MarketModel mapping(Function<Bytes, Pieces.Row> function) {
-        return (request, units, cancelled) -> new MarketModel.Output(Pieces.answer(Pieces.rows(request, 2).stream().map(function).toList()), units);
+        return (request, units, cancelled) -> new MarketModel.Output(
+                Pieces.answer(Pieces.rows(request, 2).stream().map(function).toList()), units);
     }
 
     private static List<String> numbers(int count) {
@@ -152,17 +170,28 @@ class PieceBuyerTest {
                 var journal = new BatchJournal(folder.resolve("journal"));
                 var local = new LocalPieces(rows, FORMAT, () -> ECHO)) {
             inputs.forEach(text -> rows.add(new BatchRow(PieceRows.text(text), 1, 0, Bytes.EMPTY)));
-            var policy = new BatchPolicy(budget, Optional.empty(), Optional.empty(), OptionalLong.of(share), keepGoing, 10_000);
-            new PieceBuyer(new PieceBuyer.Job(rows, FORMAT, local, journal, policy, () -> 0, line -> {}), market, new Random(1)).run();
+            var policy = new BatchPolicy(
+                    budget, Optional.empty(), Optional.empty(), OptionalLong.of(share), keepGoing, 10_000);
+            new PieceBuyer(
+                            new PieceBuyer.Job(rows, FORMAT, local, journal, policy, () -> 0, line -> {}),
+                            market,
+                            new Random(1))
+                    .run();
             List<String> outputs = new ArrayList<>();
-            journal.results().forEachRemaining(result -> outputs.add(result.error().map(CodedException::code).orElse(Pieces.Row.of(result.output()).text())));
+            journal.results()
+                    .forEachRemaining(result -> outputs.add(result.error()
+                            .map(CodedException::code)
+                            .orElse(Pieces.Row.of(result.output()).text())));
             return outputs;
         }
     }
 
     @Test
     void batch06AProviderThatFalsifiesHalfOf400PiecesIsChallengedAndLosesAllOfThem() throws IOException {
-        providers.put(FIRST, (request, units, cancelled) -> (market.requests % 2 == 1 ? ECHO : LIE).answer(request, units, cancelled));
+        providers.put(
+                FIRST,
+                (request, units, cancelled) ->
+                        (market.requests % 2 == 1 ? ECHO : LIE).answer(request, units, cancelled));
 
         assertThatThrownBy(() -> buy(numbers(800), AMPLE)).hasMessageContainingAll("ANSWER_FALSE", "challenged");
         assertThat(market.challenged).isNotEmpty().allMatch(request -> request % 2 == 0);
@@ -184,7 +213,8 @@ class PieceBuyerTest {
 
     @ParameterizedTest
     @MethodSource("cheats")
-    void batch06OthersFinishAfterAFalseUnreadableMalformedOrOverchargedFirstPiece(MarketModel cheat) throws IOException {
+    void batch06OthersFinishAfterAFalseUnreadableMalformedOrOverchargedFirstPiece(MarketModel cheat)
+            throws IOException {
         providers.put(SECOND, cheat);
 
         assertThat(buy(numbers(20), AMPLE)).isEqualTo(numbers(20));
@@ -206,7 +236,8 @@ class PieceBuyerTest {
 
     @Test
     void batch07ASpentBudgetKeepsWhatItBought() throws IOException {
-        assertThatThrownBy(() -> buy(numbers(20), Amount.ofTokens(13))).hasMessageContainingAll("INSUFFICIENT_FUNDS", "13 of 20");
+        assertThatThrownBy(() -> buy(numbers(20), Amount.ofTokens(13)))
+                .hasMessageContainingAll("INSUFFICIENT_FUNDS", "13 of 20");
 
         assertThat(buy(numbers(20), Amount.ofTokens(7))).isEqualTo(numbers(20));
         assertThat(market.paid).isEqualTo(20);

@@ -65,7 +65,8 @@ final class SimulatedJob implements RowSizes {
     /** The time until every row is answered and the sample is checked. */
     long run() {
         var policy = new BatchPolicy(budget, maxPrice, Optional.of(PRICE), OptionalLong.of(share), false, 10_000);
-        var scheduler = new PieceScheduler(this, new PieceFormat.Sizes(8, batchRows, 4_096, 4_096, 4_096), policy, 180_000, 0);
+        var scheduler =
+                new PieceScheduler(this, new PieceFormat.Sizes(8, batchRows, 4_096, 4_096, 4_096), policy, 180_000, 0);
         var sampler = new PieceSampler(share, random);
         for (; scheduler.doneRows() < count; now += STEP_MILLIS) {
             if (now > 10 * WINDOW_MILLIS) {
@@ -75,11 +76,16 @@ final class SimulatedJob implements RowSizes {
                 events.remove().action.run();
             }
             if (now % 1_000 == 0) {
-                scheduler.quote(sellers.stream().filter(seller -> seller.joinMillis <= now)
-                        .map(seller -> new ProviderQuote(seller.address, seller.price, 4, seller.room, budget, budget, false))
-                        .sorted(Comparator.comparing(ProviderQuote::price)).toList());
+                scheduler.quote(sellers.stream()
+                        .filter(seller -> seller.joinMillis <= now)
+                        .map(seller ->
+                                new ProviderQuote(seller.address, seller.price, 4, seller.room, budget, budget, false))
+                        .sorted(Comparator.comparing(ProviderQuote::price))
+                        .toList());
             }
-            Stream.generate(() -> checks.areBehind(scheduler.meanRate()) ? Optional.<PieceScheduler.Piece>empty() : scheduler.next(now, checks.held()))
+            Stream.generate(() -> checks.areBehind(scheduler.meanRate())
+                            ? Optional.<PieceScheduler.Piece>empty()
+                            : scheduler.next(now, checks.held()))
                     .takeWhile(Optional::isPresent)
                     .forEach(piece -> send(scheduler, piece.orElseThrow(), sampler));
         }
@@ -88,7 +94,10 @@ final class SimulatedJob implements RowSizes {
     }
 
     private void send(PieceScheduler scheduler, PieceScheduler.Piece piece, PieceSampler sampler) {
-        Seller seller = sellers.stream().filter(each -> each.address.equals(piece.provider())).findFirst().orElseThrow();
+        Seller seller = sellers.stream()
+                .filter(each -> each.address.equals(piece.provider()))
+                .findFirst()
+                .orElseThrow();
         checks.countPiece(seller.address);
         if (seller.rows == 0 || sampler.choose()) {
             check(piece);
@@ -96,7 +105,8 @@ final class SimulatedJob implements RowSizes {
         // An amount cannot be negative, so this fails if the piece exceeds the room.
         seller.room = seller.room.minus(piece.reserved());
         events.add(new Due(now + WINDOW_MILLIS, () -> seller.room = seller.room.plus(piece.reserved())));
-        seller.freeMillis = Math.max(seller.freeMillis, now + TRANSFER_MILLIS) + (long) (piece.units() * ROW_MILLIS * seller.slowness * random.nextDouble(0.85, 1.15));
+        seller.freeMillis = Math.max(seller.freeMillis, now + TRANSFER_MILLIS)
+                + (long) (piece.units() * ROW_MILLIS * seller.slowness * random.nextDouble(0.85, 1.15));
         if (seller.freeMillis < seller.deathMillis) {
             seller.rows += piece.units();
             seller.largestPiece = Math.max(seller.largestPiece, piece.units());

@@ -32,7 +32,10 @@ class FileInferenceTest {
 
     private List<String> predict(Path model, String name, String content, Object... flags) throws IOException {
         Path out = folder.resolve("out-" + name);
-        LocalModels.predict(Stream.concat(Stream.of(model, Files.writeString(folder.resolve(name), content), "--out", out), Stream.of(flags)).toArray());
+        LocalModels.predict(Stream.concat(
+                        Stream.of(model, Files.writeString(folder.resolve(name), content), "--out", out),
+                        Stream.of(flags))
+                .toArray());
         return Files.readAllLines(out);
     }
 
@@ -43,7 +46,8 @@ class FileInferenceTest {
     @Test
     void batch09TablesChatsAndBatchLinesGiveTheTextOfASinglePrompt() throws IOException {
         Path model = TinyLlama.write(folder.resolve("llama"));
-        JsonNode expected = LocalModels.predict(model, "--prompt=Hi", "--chat", "--max-tokens=4", "--seed=2").get("text");
+        JsonNode expected = LocalModels.predict(model, "--prompt=Hi", "--chat", "--max-tokens=4", "--seed=2")
+                .get("text");
 
         List<String> rows = predict(model, "rows.jsonl", """
                 {"prompt": "", "id": 7}
@@ -59,26 +63,43 @@ class FileInferenceTest {
                 {"custom_id":"a","url":"/v1/completions","body":{"prompt":"%s"}}
                 {"custom_id":"b","method":"POST","url":"/v1/chat/completions","body":{"model":"m","n":2,"seed":1,"stream":false,"max_tokens":4,"messages":[{"role":"user","content":[{"type":"text","text":"Hi"}]}]}}
                 """.formatted("x".repeat(5_000));
-        assertThatThrownBy(() -> predict(model, "batch.jsonl", requests)).hasMessageContainingAll("CONTEXT_EXCEEDED", "line 1", "--keep-going");
-        List<String> lines = predict(model, "batch.jsonl", "\ufeff" + requests.replace("\n", "\r\n\r\n") + requests.replace("false", "true"), "--keep-going");
-        assertThat(lines).map(line -> json(line).get("custom_id").asText() + json(line).at("/error/code").asText()).containsExactly("aCONTEXT_EXCEEDED", "b", "aCONTEXT_EXCEEDED", "bINPUT_INVALID");
-        assertThat(json(lines.get(1)).at("/response/body/choices/1/message/content")).isEqualTo(expected);
+        assertThatThrownBy(() -> predict(model, "batch.jsonl", requests))
+                .hasMessageContainingAll("CONTEXT_EXCEEDED", "line 1", "--keep-going");
+        List<String> lines = predict(
+                model,
+                "batch.jsonl",
+                "\ufeff" + requests.replace("\n", "\r\n\r\n") + requests.replace("false", "true"),
+                "--keep-going");
+        assertThat(lines)
+                .map(line -> json(line).get("custom_id").asText()
+                        + json(line).at("/error/code").asText())
+                .containsExactly("aCONTEXT_EXCEEDED", "b", "aCONTEXT_EXCEEDED", "bINPUT_INVALID");
+        assertThat(json(lines.get(1)).at("/response/body/choices/1/message/content"))
+                .isEqualTo(expected);
     }
 
     @Test
     void everyFormatHasTheSameEmbedding() throws IOException {
         Path model = LocalModels.tinyEncoder(folder.resolve("encoder"));
 
-        List<String> table = predict(model, "t.csv", "line,text\n1,too,wide\n=A1,good bad\n3,bad\n", "--keep=line", "--keep-going");
+        List<String> table =
+                predict(model, "t.csv", "line,text\n1,too,wide\n=A1,good bad\n3,bad\n", "--keep=line", "--keep-going");
         JsonNode data = json(predict(model, "b.jsonl", """
                 {"custom_id":"a","url":"/v1/embeddings","body":{"input":["bad","good bad"],"encoding_format":"base64"}}
                 """).get(0)).at("/response/body/data/1/embedding");
 
         assertThat(table.get(0)).startsWith("input,line,e0,").endsWith(",e15,error,input_line");
-        assertThat(table.get(1)).startsWith("0,2" + ",".repeat(17) + "\"INPUT_INVALID").endsWith(",1");
-        assertThat(table.get(2)).isEqualTo(predict(model, "t.txt", "bad\n\ngood bad").get(2) + ",,'=A1");
-        assertThat(ByteBuffer.wrap(data.binaryValue()).order(ByteOrder.LITTLE_ENDIAN).getFloat()).isEqualTo(Float.parseFloat(table.get(2).split(",", -1)[2]));
-        assertThatThrownBy(() -> predict(model, "t.csv", "a,b\nx,y\n")).hasMessageContainingAll("INPUT_INVALID", "--text");
+        assertThat(table.get(1))
+                .startsWith("0,2" + ",".repeat(17) + "\"INPUT_INVALID")
+                .endsWith(",1");
+        assertThat(table.get(2))
+                .isEqualTo(predict(model, "t.txt", "bad\n\ngood bad").get(2) + ",,'=A1");
+        assertThat(ByteBuffer.wrap(data.binaryValue())
+                        .order(ByteOrder.LITTLE_ENDIAN)
+                        .getFloat())
+                .isEqualTo(Float.parseFloat(table.get(2).split(",", -1)[2]));
+        assertThatThrownBy(() -> predict(model, "t.csv", "a,b\nx,y\n"))
+                .hasMessageContainingAll("INPUT_INVALID", "--text");
         assertThatThrownBy(() -> predict(model, "t.txt", "good", "--chat")).hasMessageContaining("OPTIONS_INVALID");
     }
 
@@ -86,20 +107,27 @@ class FileInferenceTest {
     void badRowsOfATableKeepTheirPlacesAndChangeNoOtherRow() throws IOException {
         Path data = Files.writeString(folder.resolve("train.csv"), "x,y\n" + "1.5,a\n2.5,b\n".repeat(10));
         Path model = folder.resolve("model");
-        ModelFolder.write(model, LocalModels.train(data, ReadOptions.labelled("y"), Optional.empty()), LocalModels.CARD);
+        ModelFolder.write(
+                model, LocalModels.train(data, ReadOptions.labelled("y"), Optional.empty()), LocalModels.CARD);
 
         List<String> clean = predict(model, "t.csv", "x,id\n1.5,a\n1.5,b\n2.5,c\n1.5,d\n");
-        List<String> mixed = predict(model, "t.csv", "x,id\n1.5,a\nmany,b\n2.5,c\n1.5,d,e\n", "--keep-going", "--keep=id");
+        List<String> mixed =
+                predict(model, "t.csv", "x,id\n1.5,a\nmany,b\n2.5,c\n1.5,d,e\n", "--keep-going", "--keep=id");
 
         assertThat(mixed).hasSize(5).contains(clean.get(0) + ",error,id", clean.get(1) + ",,a", clean.get(3) + ",,c");
-        assertThat(mixed.get(2)).startsWith("1,3,,").contains("INPUT_INVALID", "many").endsWith(",b");
+        assertThat(mixed.get(2))
+                .startsWith("1,3,,")
+                .contains("INPUT_INVALID", "many")
+                .endsWith(",b");
         assertThat(mixed.get(4)).startsWith("3,5,,").contains("3 cells");
     }
 
     @ParameterizedTest
     @CsvSource({"8,16,0,local", "1500,1,0,local", "1500,16,0,network", "1500,16,4000000000,local"})
-    void anEstimateAdvisesAgainstShortJobsOneMachineAndSlowUploads(double seconds, int machines, long bytes, String sooner) {
-        var estimate = new JobEstimate(new JobTiming(2, seconds, 0.1, 100, bytes, 0), machines, Amount.ofTokens(2), 0.05, 10, 0, 0);
+    void anEstimateAdvisesAgainstShortJobsOneMachineAndSlowUploads(
+            double seconds, int machines, long bytes, String sooner) {
+        var estimate = new JobEstimate(
+                new JobTiming(2, seconds, 0.1, 100, bytes, 0), machines, Amount.ofTokens(2), 0.05, 10, 0, 0);
 
         assertThat(estimate.addTo(new Report()).json()).contains("\"sooner\":\"" + sooner, "\"cost\":\"200\"");
     }

@@ -134,7 +134,8 @@ sealed interface ImageCollection {
             return decoded(input, notes, (name, damage) -> damaged.accept(damage));
         }
 
-        private ExampleSource decoded(Preprocessing.ImageInput input, Consumer<String> notes, BiConsumer<String, DataException> damaged) {
+        private ExampleSource decoded(
+                Preprocessing.ImageInput input, Consumer<String> notes, BiConsumer<String, DataException> damaged) {
             return new ExampleSource.Counted(folder.images().size(), sink -> {
                 var losses = new NoteTally();
                 folder.skipped()
@@ -153,7 +154,7 @@ sealed interface ImageCollection {
                                 loss -> losses.add(loss, name));
                     } catch (DataException damage) {
                         damaged.accept(name, damage);
- continue;
+                        continue;
                     }
                     sink.accept(new RawExample(name, () -> name, folder.classOf(image), pixels));
                 }

@@ -15,7 +15,13 @@ public final class TextLines {
     /** The first lines that are not blank; none if the file is not text. */
     public static List<String> first(DataFile file, int count) {
         try {
-            return file.isText() ? TableFile.sample(file).lines().filter(line -> !line.isBlank()).limit(count).toList() : List.of();
+            return file.isText()
+                    ? TableFile.sample(file)
+                            .lines()
+                            .filter(line -> !line.isBlank())
+                            .limit(count)
+                            .toList()
+                    : List.of();
         } catch (IOException e) {
             throw DataException.unreadable(file.name(), e);
         }
@@ -39,7 +45,8 @@ public final class TextLines {
             throw DataException.unreadable(file.name(), e);
         }
         if (!found) {
-            throw new DataException(DataException.Reason.DATASET_TOO_SMALL, file.name() + " is empty", "give at least one line");
+            throw new DataException(
+                    DataException.Reason.DATASET_TOO_SMALL, file.name() + " is empty", "give at least one line");
         }
     }
 }
