@@ -1,6 +1,5 @@
 package computer.autonet.client;
 
-import computer.autonet.protocol.market.MarketRules;
 import com.google.protobuf.Message;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
@@ -27,6 +26,7 @@ import computer.autonet.protocol.coordinator.CoordinatorState;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.message.DataItem;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
@@ -486,7 +486,9 @@ public final class NetworkClient {
 
     /** The markets with a funded tab or a provider that is not away (MARKET-21). The answer may include others; that of an earlier gateway has all. */
     public CompletionStage<List<ProcessId>> openMarkets() {
-        return ids(ListProcessesRequest.newBuilder().addKinds(MarketRules.KIND.number()).setOpenMarkets(true));
+        return ids(ListProcessesRequest.newBuilder()
+                .addKinds(MarketRules.KIND.number())
+                .setOpenMarkets(true));
     }
 
     private CompletionStage<List<ProcessId>> ids(ListProcessesRequest.Builder request) {

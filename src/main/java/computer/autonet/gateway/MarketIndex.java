@@ -2,23 +2,23 @@ package computer.autonet.gateway;
 
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
+import computer.autonet.base.ProcessId;
+import computer.autonet.codec.KindCodec;
+import computer.autonet.codec.StateCodec;
+import computer.autonet.process.host.Question;
+import computer.autonet.protocol.market.MarketRules;
+import computer.autonet.protocol.market.MarketState;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.time.InstantSource;
-import computer.autonet.codec.KindCodec;
-import java.util.List;
-import java.util.Map;
-import computer.autonet.protocol.market.MarketRules;
-import computer.autonet.protocol.market.MarketState;
-import org.apache.pekko.stream.Materializer;
-import org.apache.pekko.NotUsed;
-import computer.autonet.base.ProcessId;
-import java.util.Set;
-import computer.autonet.codec.StateCodec;
 import java.util.stream.Stream;
-import computer.autonet.process.host.Question;
+import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.javadsl.Source;
 
 /** The open markets (MARKET-21). The first request reads every market, and later ones only those whose log has changed. */
@@ -48,13 +48,16 @@ final class MarketIndex {
 
     /** Includes the markets that could not be read. */
     Source<ProcessId, NotUsed> open() {
-        return Source.lazyCompletionStage(this::refreshed).mapError(CompletionException.class, Causes::of).mapConcat(ids -> ids);
+        return Source.lazyCompletionStage(this::refreshed)
+                .mapError(CompletionException.class, Causes::of)
+                .mapConcat(ids -> ids);
     }
 
     private synchronized CompletionStage<List<ProcessId>> refreshed() {
         if (lastHasStarted) {
             lastHasStarted = false;
-            last = last.exceptionally(failure -> List.of()).thenComposeAsync(before -> refresh(), materializer.executionContext());
+            last = last.exceptionally(failure -> List.of())
+                    .thenComposeAsync(before -> refresh(), materializer.executionContext());
         }
         return last.copy();
     }
@@ -64,19 +67,27 @@ final class MarketIndex {
             lastHasStarted = true;
         }
         return log.changedLogs(cursor, Set.of(MarketRules.KIND))
-                .thenCompose(changed -> changed.revisions().runForeach(row -> unread.add(row.getKey()), materializer).thenRun(() -> cursor = changed.cursor()))
-                .thenCompose(marked -> Source.from(List.copyOf(unread)).mapAsyncUnordered(PARALLEL_READS, this::read).run(materializer))
+                .thenCompose(changed -> changed.revisions()
+                        .runForeach(row -> unread.add(row.getKey()), materializer)
+                        .thenRun(() -> cursor = changed.cursor()))
+                .thenCompose(marked -> Source.from(List.copyOf(unread))
+                        .mapAsyncUnordered(PARALLEL_READS, this::read)
+                        .run(materializer))
                 .thenApply(done -> {
                     long now = clock.millis();
                     openUntil.values().removeIf(until -> until <= now);
-                    return Stream.concat(openUntil.keySet().stream(), unread.stream()).distinct().sorted().toList();
+                    return Stream.concat(openUntil.keySet().stream(), unread.stream())
+                            .distinct()
+                            .sorted()
+                            .toList();
                 });
     }
 
     private CompletionStage<Boolean> read(ProcessId market) {
         return log.query(market, Question.rows(0, PAGE_ROWS))
                 .thenApply(view -> {
-                    var state = (MarketState) KindCodec.of(MarketRules.KIND).stateFromProto(StateCodec.domain(MarketRules.KIND, view.domain()));
+                    var state = (MarketState) KindCodec.of(MarketRules.KIND)
+                            .stateFromProto(StateCodec.domain(MarketRules.KIND, view.domain()));
                     openUntil.put(market, state.openUntilMillis());
                     return unread.remove(market);
                 })

@@ -93,7 +93,9 @@ public record ProcessQuery(ListProcessesRequest request, Set<Kind> kinds, Set<Ha
     }
 
     Source<ListProcessesResponse, NotUsed> answer(ProcessAccess log, ConsoleApi indexes) {
-        Source<ListProcessesResponse, NotUsed> rows = request.getOpenMarkets() ? indexes.markets().open().filter(this::matches).map(id -> row(id, 0)) : unlimited(log, indexes.projects());
+        Source<ListProcessesResponse, NotUsed> rows = request.getOpenMarkets()
+                ? indexes.markets().open().filter(this::matches).map(id -> row(id, 0))
+                : unlimited(log, indexes.projects());
         return rows.take(limit());
     }
 

@@ -1,6 +1,5 @@
 package computer.autonet.codec;
 
-import computer.autonet.protocol.market.SoldFunction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
@@ -26,6 +25,7 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.market.ContestedAnswer;
 import computer.autonet.protocol.market.MarketDebts;
+import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.protocol.message.DataItem;
 import computer.autonet.protocol.message.Tag;
 import computer.autonet.protocol.process.Applied;

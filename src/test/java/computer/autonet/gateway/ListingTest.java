@@ -1,11 +1,5 @@
 package computer.autonet.gateway;
 
-import computer.autonet.base.BlobId;
-import computer.autonet.client.market.MarketBuyer;
-import computer.autonet.client.market.MarketClient;
-import computer.autonet.client.market.MarketDirectory;
-import computer.autonet.protocol.market.MarketTerms;
-import computer.autonet.protocol.market.SoldFunction;
 import static computer.autonet.gateway.Settlers.ADA;
 import static computer.autonet.gateway.Settlers.account;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +10,7 @@ import computer.autonet.adapter.journal.EmbeddedJournal;
 import computer.autonet.adapter.journal.EventLog;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Changes;
 import computer.autonet.base.Hash;
@@ -23,9 +18,14 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NodeGateway;
+import computer.autonet.client.market.MarketBuyer;
+import computer.autonet.client.market.MarketClient;
+import computer.autonet.client.market.MarketDirectory;
 import computer.autonet.codec.Ids;
 import computer.autonet.process.access.ChangedLogs;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
@@ -173,7 +173,13 @@ class ListingTest {
             NetworkClient client = client(node);
             var court = new ProcessId(Kind.COURT, Hash.digest("court"));
             BlobId description = BlobId.of(new byte[1]);
-            var terms = MarketTerms.ofFunction(SoldFunction.of(description, List.of()), court, ADA.identity().address(), Amount.ZERO, 1_000, 1_000);
+            var terms = MarketTerms.ofFunction(
+                    SoldFunction.of(description, List.of()),
+                    court,
+                    ADA.identity().address(),
+                    Amount.ZERO,
+                    1_000,
+                    1_000);
             MarketClient idle = MarketClient.create(client, ADA, terms);
             MarketClient funded = MarketClient.create(client, ADA, terms);
             var following = new MarketDirectory(client, court);
@@ -182,14 +188,19 @@ class ListingTest {
             assertThat(following.funded(Set.of())).hasSize(1);
 
             queried.clear();
-            assertThat(new MarketDirectory(client, court).findOrCreate(ADA, terms)).isEqualTo(funded);
+            assertThat(new MarketDirectory(client, court).findOrCreate(ADA, terms))
+                    .isEqualTo(funded);
             assertThat(queried).doesNotContain(idle.id());
             buyer.close();
             assertThat(done(client.openMarkets())).isEmpty();
 
             String gateway = "--gateway=127.0.0.1:" + node.binding.address().getPort();
-            assertThat(List.of(Printed.by("market", "list", gateway), Printed.by("market", "show", idle.id().toString(), gateway)))
-                    .allSatisfy(text -> assertThat(text).contains(description.hash().brief()).doesNotContain(MarketTerms.NO_PROJECT.brief()));
+            assertThat(List.of(
+                            Printed.by("market", "list", gateway),
+                            Printed.by("market", "show", idle.id().toString(), gateway)))
+                    .allSatisfy(text -> assertThat(text)
+                            .contains(description.hash().brief())
+                            .doesNotContain(MarketTerms.NO_PROJECT.brief()));
         }
     }
 

@@ -38,8 +38,7 @@ final class ContractOptions {
         }
         Bytes address = ChainOptions.address(contract);
         try (BridgeConnection link = chain.connect(bridge.find(session))) {
-            if (!new ProjectContracts(link)
-                    .isBound(address, market.projectId().hash())) {
+            if (!new ProjectContracts(link).isBound(address, market.projectId().hash())) {
                 throw CliException.users(
                         "CONTRACT_MISMATCH", contract + " belongs to another project or bridge", "check the address");
             }

@@ -49,7 +49,9 @@ public final class MarketReport {
                                         .findFirst()
                                         .map(row ->
                                                 row.getValue().offer().price().toString()))
-.with("function", terms.function().map(sold -> sold.description().hash())));
+                        .with(
+                                "function",
+                                terms.function().map(sold -> sold.description().hash())));
     }
 
     /** The terms and providers. */
@@ -63,11 +65,15 @@ public final class MarketReport {
                 .with("market", market.id())
                 .with("lua target", ProgramState.text(market.id().hash()))
                 .with("project", terms.soldProject())
-.with("function", terms.function().map(sold -> sold.description().hash()))
+                .with(
+                        "function",
+                        terms.function().map(sold -> sold.description().hash()))
                 .with("founder", state.founder())
                 .with(
                         "founder owns project",
-                        terms.soldProject().isPresent() && state.founder().equals(Optional.of(market.project().owner())))
+                        terms.soldProject().isPresent()
+                                && state.founder()
+                                        .equals(Optional.of(market.project().owner())))
                 .with("court", terms.court())
                 .with("royalty", Unit.SHARE.write(terms.royalty()))
                 .with(
@@ -88,7 +94,7 @@ public final class MarketReport {
                         terms.requiredStake(market.await(market.client().law())))
                 .with("answer time", Unit.TIME.write(terms.answerMillis()))
                 .with("window", Unit.TIME.write(terms.windowMillis()))
-.with("blob payloads", terms.blobPayloads())
+                .with("blob payloads", terms.blobPayloads())
                 .with("providers", rows(state.providers(), MarketReport::provider));
     }
 

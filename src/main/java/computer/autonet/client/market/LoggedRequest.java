@@ -81,7 +81,10 @@ public record LoggedRequest(
     /** Waits for what {@link MarketBuyer#send} returned, or would have returned, for this request. */
     public RequestOutcome outcome(MarketClient market, SigningKey key) {
         var secret = new RequestSecret(Salt.of(salt(market, key).toArray()));
-        Event end = lastEntry(market).events().stream().filter(event -> endedBy(event) == number).findFirst().orElseThrow();
+        Event end = lastEntry(market).events().stream()
+                .filter(event -> endedBy(event) == number)
+                .findFirst()
+                .orElseThrow();
         return market.await(new EndedRequest(state, end).open(market.client(), secret));
     }
 

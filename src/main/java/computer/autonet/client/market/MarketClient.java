@@ -1,9 +1,5 @@
 package computer.autonet.client.market;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.IntPredicate;
-import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
@@ -24,6 +20,7 @@ import computer.autonet.protocol.market.MarketProvider;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Input;
@@ -38,7 +35,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /** Reads one market and sends commands to it. Its methods block, and throw {@link RefusedException} for refusals. */
@@ -105,7 +105,11 @@ public record MarketClient(NetworkClient client, ProcessId id) {
 
     /** The id of {@link #project}. Both refuse with MODEL_UNSUPPORTED if the market sells a function. */
     public ProcessId projectId() {
-        return terms().soldProject().orElseThrow(() -> new RefusedException("MODEL_UNSUPPORTED", id.brief() + " sells a function, and this needs a project's model", "choose a market with a project from market list"));
+        return terms().soldProject()
+                .orElseThrow(() -> new RefusedException(
+                        "MODEL_UNSUPPORTED",
+                        id.brief() + " sells a function, and this needs a project's model",
+                        "choose a market with a project from market list"));
     }
 
     private ProjectState.Founded project(ProcessId project) {
@@ -136,10 +140,14 @@ public record MarketClient(NetworkClient client, ProcessId id) {
 
     Catalogue catalogue() {
         MarketState state = observe(MarketRules.MAX_PROVIDERS).state();
-        Optional<ProjectState.Founded> project = state.terms().flatMap(MarketTerms::soldProject).map(this::project);
-        IntPredicate usable = round -> project.map(sold -> isUsable(sold, round)).orElse(round == SoldFunction.ROUND);
+        Optional<ProjectState.Founded> project =
+                state.terms().flatMap(MarketTerms::soldProject).map(this::project);
+        IntPredicate usable =
+                round -> project.map(sold -> isUsable(sold, round)).orElse(round == SoldFunction.ROUND);
         return new Catalogue(
-                state.ranking().stream().filter(row -> usable.test(row.getValue().offer().round())).toList(),
+                state.ranking().stream()
+                        .filter(row -> usable.test(row.getValue().offer().round()))
+                        .toList(),
                 project.map(ProjectState.Founded::ranking));
     }
 
@@ -160,8 +168,12 @@ public record MarketClient(NetworkClient client, ProcessId id) {
     }
 
     int bestRound(Catalogue catalogue, List<Map.Entry<Hash, MarketProvider>> offers) {
-        IntPredicate offered = round -> offers.stream().anyMatch(row -> row.getValue().offer().round() == round);
-        int best = catalogue.ranking().map(ranking -> ranking.best(offered)).orElse(offers.isEmpty() ? 0 : SoldFunction.ROUND);
+        IntPredicate offered =
+                round -> offers.stream().anyMatch(row -> row.getValue().offer().round() == round);
+        int best = catalogue
+                .ranking()
+                .map(ranking -> ranking.best(offered))
+                .orElse(offers.isEmpty() ? 0 : SoldFunction.ROUND);
         if (best == 0) {
             throw noProvider();
         }
@@ -247,7 +259,11 @@ public record MarketClient(NetworkClient client, ProcessId id) {
         await(client.entries(id, next::get, entry -> {
             next.set(entry.draft().slot() + 1);
             // Anyone can copy a logged salt hash into a later request.
-            LoggedRequest.of(entry.draft()).ifPresent(request -> request.state().saltHash().filter(saltHashes::contains).ifPresent(hash -> found.putIfAbsent(hash, request)));
+            LoggedRequest.of(entry.draft())
+                    .ifPresent(request -> request.state()
+                            .saltHash()
+                            .filter(saltHashes::contains)
+                            .ifPresent(hash -> found.putIfAbsent(hash, request)));
         }));
         return found;
     }

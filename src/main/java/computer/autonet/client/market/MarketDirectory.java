@@ -1,30 +1,31 @@
 package computer.autonet.client.market;
 
-import computer.autonet.protocol.court.CourtState;
-import computer.autonet.protocol.trial.CourtTerms;
-import computer.autonet.base.Hash;
-import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.market.MarketStakes;
-import computer.autonet.protocol.process.RulesFeature;
-import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Changes;
+import computer.autonet.base.Hash;
+import computer.autonet.base.LruMap;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.RefusedException;
+import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.market.MarketRules;
+import computer.autonet.protocol.market.MarketStakes;
+import computer.autonet.protocol.market.MarketState;
+import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.trial.CourtTerms;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import computer.autonet.base.LruMap;
 import java.util.Map;
-import computer.autonet.protocol.market.MarketRules;
-import computer.autonet.protocol.market.MarketState;
-import computer.autonet.protocol.market.MarketTerms;
-import computer.autonet.client.NetworkClient;
-import computer.autonet.base.ProcessId;
-import computer.autonet.client.RefusedException;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+
 /** Follows the open markets of one court (MARKET-21). After its first call it reads only those that changed. It blocks; for one thread. */
 public final class MarketDirectory {
     /** By how much the times and the minimum stake of a market may exceed those that a buyer would choose. */
@@ -61,7 +62,10 @@ public final class MarketDirectory {
     /** The markets in which a tab can pay for requests. Those in {@code except} are neither read nor returned. */
     public List<Listed> funded(Set<ProcessId> except) {
         long now = refresh(except);
-        return open.values().stream().filter(listed -> !except.contains(listed.market().id()) && listed.state().fundedUntilMillis() > now).toList();
+        return open.values().stream()
+                .filter(listed ->
+                        !except.contains(listed.market().id()) && listed.state().fundedUntilMillis() > now)
+                .toList();
     }
 
     /**
@@ -73,17 +77,25 @@ public final class MarketDirectory {
         Law law = MarketClient.await(client, client.law());
         MarketClient.requireNone(RulesFeature.FUNCTION_MARKETS.unlessEnacted(law));
         CourtTerms jury = MarketClient.await(client, client.state(court, CourtState.Founded.class))
-                .orElseThrow(() -> new RefusedException(Code.NO_SUCH_PROCESS.name(), "there is no " + court, "see court list"))
+                .orElseThrow(() ->
+                        new RefusedException(Code.NO_SUCH_PROCESS.name(), "there is no " + court, "see court list"))
                 .terms();
         if (jury.models() > 0) {
-            throw new RefusedException("COURT_UNFIT", "language models judge at " + court.brief(), "choose a court created without --models");
+            throw new RefusedException(
+                    "COURT_UNFIT",
+                    "language models judge at " + court.brief(),
+                    "choose a court created without --models");
         }
-        return MarketTerms.ofFunction(function, court, founder, MarketStakes.deterrent(jury, law), ANSWER_MILLIS, WINDOW_MILLIS);
+        return MarketTerms.ofFunction(
+                function, court, founder, MarketStakes.deterrent(jury, law), ANSWER_MILLIS, WINDOW_MILLIS);
     }
 
     /** The first {@linkplain #matching matching} market, or else a new one. */
     public MarketClient findOrCreate(SigningKey founder, MarketTerms wanted) {
-        return matching(wanted).stream().findFirst().map(Listed::market).orElseGet(() -> MarketClient.create(client, founder, wanted));
+        return matching(wanted).stream()
+                .findFirst()
+                .map(Listed::market)
+                .orElseGet(() -> MarketClient.create(client, founder, wanted));
     }
 
     /** The open markets that a buyer can use instead of creating one with these terms; those with most active providers first. */
@@ -91,7 +103,8 @@ public final class MarketDirectory {
         refresh(Set.of());
         return open.values().stream()
                 .filter(listed -> isAcceptable(listed.terms(), wanted))
-                .sorted(Comparator.comparingInt(listed -> -listed.state().ranking().size()))
+                .sorted(Comparator.comparingInt(
+                        listed -> -listed.state().ranking().size()))
                 .toList();
     }
 

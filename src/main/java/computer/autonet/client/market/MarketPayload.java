@@ -3,17 +3,18 @@ package computer.autonet.client.market;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
-import computer.autonet.protocol.process.Code;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import computer.autonet.base.Hash;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.RefusedException;
+import computer.autonet.codec.StorageCodec;
+import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.market.MarketEvent;
 import computer.autonet.protocol.market.MarketRules;
-import computer.autonet.client.NetworkClient;
+import computer.autonet.protocol.process.Code;
 import java.util.Optional;
-import computer.autonet.client.RefusedException;
-import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.codec.StorageCodec;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
 /** An input or output as a market's log has it: its bytes, or the blob that holds them (MARKET-19). */
 public record MarketPayload(Bytes inline, Optional<BlobId> blob) {
     /** Keeps the two entries of a request below 4 kB. */
@@ -29,14 +30,23 @@ public record MarketPayload(Bytes inline, Optional<BlobId> blob) {
      * @param account whose quota the upload uses: the key's own, or one that gave it a mandate
      * @throws RefusedException if the payload is too large
      */
-    public static CompletionStage<MarketPayload> store(NetworkClient client, SigningKey key, Hash account, Bytes sealed, boolean blobs) {
+    public static CompletionStage<MarketPayload> store(
+            NetworkClient client, SigningKey key, Hash account, Bytes sealed, boolean blobs) {
         MarketClient.requireNone(MarketRules.oversized(sealed, blobs));
         if (!blobs || sealed.size() <= MAX_INLINE_BYTES) {
             return CompletableFuture.completedFuture(new MarketPayload(sealed, Optional.empty()));
         }
         byte[] content = sealed.toArray();
         StorageCodec.Wish own = StorageCodec.Wish.of(content);
-        var wish = new StorageCodec.Wish(Optional.of(account).filter(owner -> !owner.equals(key.identity().address())), own.blob(), own.size(), own.policy(), own.untilMillis(), own.agreement(), own.cuts());
+        var wish = new StorageCodec.Wish(
+                Optional.of(account)
+                        .filter(owner -> !owner.equals(key.identity().address())),
+                own.blob(),
+                own.size(),
+                own.policy(),
+                own.untilMillis(),
+                own.agreement(),
+                own.cuts());
         return client.putBlob(key, wish, content).thenApply(id -> new MarketPayload(Bytes.EMPTY, Optional.of(id)));
     }
 
@@ -50,8 +60,10 @@ public record MarketPayload(Bytes inline, Optional<BlobId> blob) {
         }
         return client.getBlob(blob.get(), MarketRules.MAX_BLOB_BYTES)
                 .thenApply(content -> Optional.of(Bytes.of(content)))
-                .exceptionallyCompose(failure -> Causes.of(failure) instanceof RefusedException refused && !refused.is(Code.FULL)
-                        ? CompletableFuture.completedFuture(refused.is(Code.TOO_LARGE) ? Optional.of(Bytes.EMPTY) : Optional.empty())
-                        : CompletableFuture.failedFuture(failure));
+                .exceptionallyCompose(
+                        failure -> Causes.of(failure) instanceof RefusedException refused && !refused.is(Code.FULL)
+                                ? CompletableFuture.completedFuture(
+                                        refused.is(Code.TOO_LARGE) ? Optional.of(Bytes.EMPTY) : Optional.empty())
+                                : CompletableFuture.failedFuture(failure));
     }
 }

@@ -1,8 +1,9 @@
 package computer.autonet.client.market;
 
 import computer.autonet.base.Amount;
-import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.client.RefusedException;
+import computer.autonet.protocol.market.MarketCommand;
+
 /** How a request to one provider ended. */
 public sealed interface RequestOutcome {
     /** The answer is paid. File {@code challenge} if it proves false. */

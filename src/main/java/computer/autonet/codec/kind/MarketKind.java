@@ -1,8 +1,6 @@
 package computer.autonet.codec.kind;
 
 import computer.autonet.base.BlobId;
-import java.util.List;
-import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.base.Kind;
 import computer.autonet.codec.KindDefinition;
 import computer.autonet.codec.StateForm;
@@ -11,9 +9,11 @@ import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.MarketEvent;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketState;
+import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.protocol.process.ByVersion;
 import computer.autonet.protocol.process.Existence;
 import computer.autonet.protocol.process.Rules;
+import java.util.List;
 
 /** Inference markets. */
 public final class MarketKind implements KindDefinition<MarketState, MarketCommand, MarketEvent> {
@@ -49,6 +49,8 @@ public final class MarketKind implements KindDefinition<MarketState, MarketComma
 
     @Override
     public List<BlobId> blobs(MarketEvent event) {
-        return event instanceof MarketEvent.Founded founded ? founded.terms().function().map(SoldFunction::blobs).orElse(List.of()) : List.of();
+        return event instanceof MarketEvent.Founded founded
+                ? founded.terms().function().map(SoldFunction::blobs).orElse(List.of())
+                : List.of();
     }
 }

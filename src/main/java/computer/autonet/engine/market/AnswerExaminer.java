@@ -1,11 +1,11 @@
 package computer.autonet.engine.market;
 
-import computer.autonet.client.market.MarketPayload;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.client.market.MarketClient;
+import computer.autonet.client.market.MarketPayload;
 import computer.autonet.engine.challenge.ChallengeExaminer;
 import computer.autonet.engine.challenge.Examination;
 import computer.autonet.port.market.MarketModel;
@@ -45,7 +45,9 @@ public record AnswerExaminer(NetworkClient client, PublishedModels models, Durat
      * @throws MarketModel.InvalidRequestException if this release cannot compute the answer, which another one might
      */
     public Optional<String> findFault(MarketClient market, MarketCommand.ChallengeAnswer challenge) {
-        return Optional.of(judge(market, challenge)).filter(found -> found.outcome().upholds()).map(Examination::reason);
+        return Optional.of(judge(market, challenge))
+                .filter(found -> found.outcome().upholds())
+                .map(Examination::reason);
     }
 
     private Examination judge(MarketClient market, MarketCommand.ChallengeAnswer challenge) {
@@ -62,12 +64,18 @@ public record AnswerExaminer(NetworkClient client, PublishedModels models, Durat
         if (output.isEmpty()) {
             return Examination.missing(ChallengeOutcome.UNAVAILABLE, "the answer is missing");
         }
-        return recompute(market, request, answer.units(), open(challenge.salt(), RequestSecret.Part.INPUT, input.get()), open(challenge.salt(), RequestSecret.Part.OUTPUT, output.get()))
+        return recompute(
+                        market,
+                        request,
+                        answer.units(),
+                        open(challenge.salt(), RequestSecret.Part.INPUT, input.get()),
+                        open(challenge.salt(), RequestSecret.Part.OUTPUT, output.get()))
                 .map(fault -> Examination.of(ChallengeOutcome.FALSE, fault))
                 .orElseGet(() -> Examination.of(ChallengeOutcome.STANDS, "the model gives the same answer"));
     }
 
-    private Optional<String> recompute(MarketClient market, LoggedRequest request, int charged, Optional<Bytes> input, Optional<Bytes> output) {
+    private Optional<String> recompute(
+            MarketClient market, LoggedRequest request, int charged, Optional<Bytes> input, Optional<Bytes> output) {
         if (input.isEmpty() || output.isEmpty()) {
             return Optional.of("the request or its answer does not decrypt");
         }

@@ -1,25 +1,25 @@
 package computer.autonet.engine.market;
 
-import computer.autonet.port.market.MarketFunction;
-import computer.autonet.protocol.market.MarketRequest;
-import computer.autonet.port.market.Pieces;
-import computer.autonet.port.training.BlobSource;
-import computer.autonet.protocol.market.SoldFunction;
-import java.util.Optional;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.ProjectCiphers;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.market.MarketClient;
+import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.MarketModel;
+import computer.autonet.port.market.Pieces;
+import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.market.MarketRequest;
+import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.RoundPolicies;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -57,7 +57,8 @@ public final class PublishedModels implements AutoCloseable {
     /** MARKET-19: providers and jurors of release 0.4 find a piece invalid, so it stays invalid in every request that they can read. */
     static void requireKnownFormat(MarketRequest request, Bytes input) {
         if (!request.acceptsBlob() && Pieces.isPiece(input)) {
-            throw new MarketModel.InvalidRequestException("INPUT_INVALID", "a piece needs a request with blob payloads", "send JSON");
+            throw new MarketModel.InvalidRequestException(
+                    "INPUT_INVALID", "a piece needs a request with blob payloads", "send JSON");
         }
     }
 
@@ -119,12 +120,14 @@ public final class PublishedModels implements AutoCloseable {
     }
 
     private static BlobSource files(NetworkClient client, Function<CompletionStage<byte[]>, byte[]> await) {
-        BlobSource network = blob -> CompletableFuture.completedFuture(await.apply(client.getBlob(blob.id(), blob.size())));
+        BlobSource network =
+                blob -> CompletableFuture.completedFuture(await.apply(client.getBlob(blob.id(), blob.size())));
         return network.cached();
     }
 
     private static MarketModel.InvalidRequestException unpublished(int round) {
-        return new MarketModel.InvalidRequestException("NO_SUCH_MODEL", "round " + round + " is not published", "ask for another round");
+        return new MarketModel.InvalidRequestException(
+                "NO_SUCH_MODEL", "round " + round + " is not published", "ask for another round");
     }
 
     /** Downloads and opens the model of a round, which the caller must close. */
@@ -149,9 +152,7 @@ public final class PublishedModels implements AutoCloseable {
         byte[] parameters =
                 await.apply(client.getBlob(project.models().get(round - 1), Parameters.size(Parameters.MAX_COUNT)));
         return loader.load(
-                ModelDefinition.of(project.terms().recipe()),
-                Parameters.decode(parameters),
-                files(client, await));
+                ModelDefinition.of(project.terms().recipe()), Parameters.decode(parameters), files(client, await));
     }
 
     @Override

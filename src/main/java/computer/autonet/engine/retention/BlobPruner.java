@@ -1,26 +1,26 @@
 package computer.autonet.engine.retention;
 
-import java.util.HashMap;
-import computer.autonet.client.market.MarketClient;
-import computer.autonet.protocol.market.MarketState;
-import computer.autonet.port.storage.RetentionTimes;
-import java.util.SortedMap;
 import computer.autonet.audit.LogSource;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.client.market.MarketClient;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.port.storage.IndexStore;
 import computer.autonet.port.storage.PrunableBlobs;
+import computer.autonet.port.storage.RetentionTimes;
+import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.project.Stage;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
@@ -99,12 +99,13 @@ public final class BlobPruner {
     /** Whether no trial can need the request any more. A row beyond a full page may exist. */
     private static boolean isFinal(MarketState page, long request) {
         return Stream.<SortedMap<Long, ?>>of(page.pending(), page.answered(), page.trials())
-                .noneMatch(table -> table.containsKey(request) || (table.size() >= PAGE_ROWS && table.lastKey() < request));
+                .noneMatch(table ->
+                        table.containsKey(request) || (table.size() >= PAGE_ROWS && table.lastKey() < request));
     }
 
     /** Ends one hold, and returns whether the blob is pruned. */
     private boolean release(ProcessId holder, BlobId blob, long uploadedByMillis) {
-        Map<Identity,Long> released = references.release(holder, blob, uploadedByMillis);
+        Map<Identity, Long> released = references.release(holder, blob, uploadedByMillis);
         boolean pruned = !released.isEmpty() && await(blobs.prune(blob, released));
         references.finish(holder, blob, pruned);
         return pruned;

@@ -1,15 +1,16 @@
 package computer.autonet.engine.retention;
 
 import computer.autonet.base.BlobId;
-import computer.autonet.protocol.process.Draft;
 import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
 import computer.autonet.port.storage.IndexStore;
+import computer.autonet.port.storage.RetentionTimes;
+import computer.autonet.protocol.market.MarketCommand;
+import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Input;
 import java.util.List;
-import computer.autonet.protocol.market.MarketCommand;
 import java.util.Optional;
-import computer.autonet.base.ProcessId;
-import computer.autonet.port.storage.RetentionTimes;
+
 /** The markets' input and answer blobs, in the order in which they expire (MARKET-23). */
 record MarketPayloads(IndexStore rows, BlobReferences references, RetentionTimes times) {
     /** DUE/MARKET/SLOT, with REQUEST/BLOB/TIME. */
@@ -36,7 +37,8 @@ record MarketPayloads(IndexStore rows, BlobReferences references, RetentionTimes
             hold(market, entry, entry.slot(), ask.inputBlob().get(), signed.sender());
             return true;
         }
-        if (signed.command() instanceof MarketCommand.Answer answer && answer.outputBlob().isPresent()) {
+        if (signed.command() instanceof MarketCommand.Answer answer
+                && answer.outputBlob().isPresent()) {
             hold(market, entry, answer.request(), answer.outputBlob().get(), signed.sender());
             return true;
         }
@@ -70,6 +72,12 @@ record MarketPayloads(IndexStore rows, BlobReferences references, RetentionTimes
 
     private static Named parse(String row) {
         String[] fields = row.split("/", -1);
-        return new Named(Long.parseLong(fields[0]), ProcessId.parse(fields[1]), Long.parseLong(fields[2]), Long.parseLong(fields[3]), BlobId.ofHex(fields[4]), Long.parseLong(fields[5]));
+        return new Named(
+                Long.parseLong(fields[0]),
+                ProcessId.parse(fields[1]),
+                Long.parseLong(fields[2]),
+                Long.parseLong(fields[3]),
+                BlobId.ofHex(fields[4]),
+                Long.parseLong(fields[5]));
     }
 }

@@ -18,7 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Reads new log entries into the references and the expiry queue. A position is saved after the rows that it covers. */
-record ReferenceIndexer(NetworkClient client, IndexStore rows, BlobReferences references, ExpiryQueue queue, MarketPayloads payloads) {
+record ReferenceIndexer(
+        NetworkClient client, IndexStore rows, BlobReferences references, ExpiryQueue queue, MarketPayloads payloads) {
     private static final String CURSOR = "cursor";
 
     /** PROCESS, with its next slot. */
@@ -52,8 +53,8 @@ record ReferenceIndexer(NetworkClient client, IndexStore rows, BlobReferences re
             for (Bytes stored : part) {
                 var entry = EntryCodec.read(process, stored).draft();
                 if (!payloads.index(process, entry)) {
-entry.events().forEach(event -> index(process, event, entry.timestampMillis()));
-}
+                    entry.events().forEach(event -> index(process, event, entry.timestampMillis()));
+                }
             }
             slot += part.size();
             rows.put(SLOT + process, Long.toString(slot));
@@ -87,7 +88,9 @@ entry.events().forEach(event -> index(process, event, entry.timestampMillis()));
         } else if (event instanceof MarketEvent.Founded founded) {
             founded.terms().soldProject().ifPresent(project -> rows.put(PROJECT + process, project.toString()));
         } else if (event instanceof MarketEvent.Offered offered) {
-            projectOf(process).ifPresent(project -> references.offered(project, offered.state().offer().round()));
+            projectOf(process)
+                    .ifPresent(project ->
+                            references.offered(project, offered.state().offer().round()));
         }
     }
 

@@ -1,6 +1,5 @@
 package computer.autonet.protocol.earnings;
 
-import computer.autonet.protocol.challenge.ChallengeOutcome;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -8,6 +7,7 @@ import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.agreement.AgreementEvent;
 import computer.autonet.protocol.agreement.AgreementRules;
+import computer.autonet.protocol.challenge.ChallengeOutcome;
 import computer.autonet.protocol.committee.CommitteeEvent;
 import computer.autonet.protocol.court.CourtEvent;
 import computer.autonet.protocol.deployment.DeploymentRules;
@@ -42,7 +42,8 @@ public record PayOrder(Genesis genesis, ProcessId holder, Draft entry, int index
             return Optional.of(new Cause(isObjection() ? Reason.FALSE_OBJECTION : Reason.MISSED_BEACON));
         } else if (kind == MarketRules.KIND) {
             return conviction()
-                    .map(trial -> new Cause(isWithheldAnswer() ? Reason.WITHHELD_EVIDENCE : Reason.CONVICTED, 0, Optional.of(trial)))
+                    .map(trial -> new Cause(
+                            isWithheldAnswer() ? Reason.WITHHELD_EVIDENCE : Reason.CONVICTED, 0, Optional.of(trial)))
                     .or(() -> when(isMissedRequest(), Reason.MISSED_REQUEST));
         } else if (kind == AgreementRules.KIND) {
             return when(has(AgreementEvent.Charged.class), Reason.MISSED_AUDIT);
@@ -89,7 +90,9 @@ public record PayOrder(Genesis genesis, ProcessId holder, Draft entry, int index
     /** MARKET-08: a conviction pays the buyer's refund, the challenger and the treasury, in that order. */
     private Optional<Cause> marketEarning(int position, Hash payee) {
         if (conviction().isPresent()) {
-            return position == 1 && !isWithheldAnswer() ? Optional.of(new Cause(Reason.BOUNTY, 0, conviction())) : Optional.empty();
+            return position == 1 && !isWithheldAnswer()
+                    ? Optional.of(new Cause(Reason.BOUNTY, 0, conviction()))
+                    : Optional.empty();
         }
         // MARKET-03: the rest of a tab returns from the buyer's own account, or from the market's if a program paid.
         boolean isRefund = isPaidBy(payee)
@@ -102,7 +105,8 @@ public record PayOrder(Genesis genesis, ProcessId holder, Draft entry, int index
     }
 
     private boolean isWithheldAnswer() {
-        return events(MarketEvent.Adjudged.class).anyMatch(adjudged -> adjudged.verdict().outcome() == ChallengeOutcome.UNAVAILABLE);
+        return events(MarketEvent.Adjudged.class)
+                .anyMatch(adjudged -> adjudged.verdict().outcome() == ChallengeOutcome.UNAVAILABLE);
     }
 
     private Optional<ProcessId> conviction() {

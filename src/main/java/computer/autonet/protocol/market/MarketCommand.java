@@ -1,8 +1,8 @@
 package computer.autonet.protocol.market;
 
-import computer.autonet.base.BlobId;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -39,7 +39,9 @@ public sealed interface MarketCommand extends Command {
 
         @Override
         public Optional<Refusal> unfit(Backing value, Context context) {
-            return MarketRules.unfit(value, context).or(() -> terms.unlessEnacted(context.law())).or(terms::unfit);
+            return MarketRules.unfit(value, context)
+                    .or(() -> terms.unlessEnacted(context.law()))
+                    .or(terms::unfit);
         }
     }
 
@@ -123,10 +125,21 @@ public sealed interface MarketCommand extends Command {
             Bytes envelope,
             Bytes hint,
             Hash saltHash,
-            Bytes input, Optional<BlobId> inputBlob, boolean acceptsBlob)
+            Bytes input,
+            Optional<BlobId> inputBlob,
+            boolean acceptsBlob)
             implements MarketCommand, Act {
         /** A request whose input and answer are in the log. */
-        public Ask(long tab, Hash provider, int round, Amount price, int units, Bytes envelope, Bytes hint, Hash saltHash, Bytes input) {
+        public Ask(
+                long tab,
+                Hash provider,
+                int round,
+                Amount price,
+                int units,
+                Bytes envelope,
+                Bytes hint,
+                Hash saltHash,
+                Bytes input) {
             this(tab, provider, round, price, units, envelope, hint, saltHash, input, Optional.empty(), false);
         }
     }

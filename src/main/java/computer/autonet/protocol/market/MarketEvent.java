@@ -1,7 +1,7 @@
 package computer.autonet.protocol.market;
 
-import computer.autonet.base.BlobId;
 import computer.autonet.base.Amount;
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -30,7 +30,8 @@ public sealed interface MarketEvent extends Event {
 
     record Asked(long request, MarketRequest state) implements MarketEvent {}
 
-    record Answered(long request, int units, Bytes output, long slot, Optional<BlobId> outputBlob) implements MarketEvent {
+    record Answered(long request, int units, Bytes output, long slot, Optional<BlobId> outputBlob)
+            implements MarketEvent {
         /** An answer in the log. */
         public Answered(long request, int units, Bytes output, long slot) {
             this(request, units, output, slot, Optional.empty());

@@ -248,7 +248,10 @@ record MarketHandler(MarketState state, Context context) {
                     "give at least 1 unit, an X-Wing ciphertext, and a hint of at most 32 bytes");
         }
         if ((ask.acceptsBlob() || ask.inputBlob().isPresent()) && !terms().blobPayloads()) {
-            return Decision.refuse(Code.INVALID_ARGUMENT, "this market takes no blobs", "put the input in the request, or create a market under rules version 5");
+            return Decision.refuse(
+                    Code.INVALID_ARGUMENT,
+                    "this market takes no blobs",
+                    "put the input in the request, or create a market under rules version 5");
         }
         if (ask.inputBlob().isPresent() && !ask.input().isEmpty()) {
             return Decision.refuse(Code.INVALID_ARGUMENT, "the request has an input and a blob", "give one of them");
@@ -316,12 +319,17 @@ record MarketHandler(MarketState state, Context context) {
                     "the answer charges " + answer.units() + " units",
                     "charge 1 to " + request.units() + ", or decline");
         }
-        if (answer.outputBlob().isPresent() && !(request.acceptsBlob() && answer.output().isEmpty())) {
-            return Decision.refuse(Code.INVALID_ARGUMENT, "the request accepts no blob, or the answer also has an output", "give only the output");
+        if (answer.outputBlob().isPresent()
+                && !(request.acceptsBlob() && answer.output().isEmpty())) {
+            return Decision.refuse(
+                    Code.INVALID_ARGUMENT,
+                    "the request accepts no blob, or the answer also has an output",
+                    "give only the output");
         }
         return next().conclude(
                         request,
-                        new MarketEvent.Answered(answer.request(), answer.units(), answer.output(), context.slot(), answer.outputBlob()),
+                        new MarketEvent.Answered(
+                                answer.request(), answer.units(), answer.output(), context.slot(), answer.outputBlob()),
                         reply -> reply.answered(
                                 answer.request(), request.answered(answer.units(), context.slot()), answer.output()))
                 .accepted();
@@ -354,7 +362,13 @@ record MarketHandler(MarketState state, Context context) {
                 && earlier.answer().orElseThrow().liableMillis() + state.outageMillis() > context.timestampMillis()) {
             return admit(
                     challenge,
-                    new MarketTrial(earlier.provider(), earlier.buyer(), challenger, earlier.cost(), Optional.empty(), repayableFees(challenge)),
+                    new MarketTrial(
+                            earlier.provider(),
+                            earlier.buyer(),
+                            challenger,
+                            earlier.cost(),
+                            Optional.empty(),
+                            repayableFees(challenge)),
                     earlier.answer().orElseThrow().onTrial());
         }
         MarketRequest request = state.answered().get(challenge.request());
@@ -371,14 +385,24 @@ record MarketHandler(MarketState state, Context context) {
         long raised = request.dueMillis() + state.outageMillis() - terms().answerMillis();
         return admit(
                 challenge,
-                new MarketTrial(request.provider(), tab.buyer(), challenger, request.cost(), Optional.empty(), repayableFees(challenge)),
+                new MarketTrial(
+                        request.provider(),
+                        tab.buyer(),
+                        challenger,
+                        request.cost(),
+                        Optional.empty(),
+                        repayableFees(challenge)),
                 new ContestedAnswer(tab.agent(), request.saltHash(), request.answerSlot(), raised, 0, false));
     }
 
     /** MARKET-20: a challenger can lock more than the court charges, so the minimum stake sets a limit. */
     private Optional<Amount> repayableFees(MarketCommand.ChallengeAnswer challenge) {
-        Amount limit = context.law().share(Parameter.FORGERY_SLASH, terms().minStake()).share(1, 2);
-        return challenge.fees().filter(lock -> terms().blobPayloads()).map(lock -> lock.amount().min(limit));
+        Amount limit =
+                context.law().share(Parameter.FORGERY_SLASH, terms().minStake()).share(1, 2);
+        return challenge
+                .fees()
+                .filter(lock -> terms().blobPayloads())
+                .map(lock -> lock.amount().min(limit));
     }
 
     private Decision<MarketEvent> admit(

@@ -22,9 +22,19 @@ public record MarketRequest(
         Optional<Hash> saltHash,
         long dueMillis,
         long answerSlot,
-        boolean challenged, boolean acceptsBlob) {
+        boolean challenged,
+        boolean acceptsBlob) {
     /** A request whose answer must be in the log. */
-    public MarketRequest(long tab, Hash provider, int round, Amount price, int units, Optional<Hash> saltHash, long dueMillis, long answerSlot, boolean challenged) {
+    public MarketRequest(
+            long tab,
+            Hash provider,
+            int round,
+            Amount price,
+            int units,
+            Optional<Hash> saltHash,
+            long dueMillis,
+            long answerSlot,
+            boolean challenged) {
         this(tab, provider, round, price, units, saltHash, dueMillis, answerSlot, challenged, false);
     }
 
@@ -37,6 +47,7 @@ public record MarketRequest(
     }
 
     MarketRequest contested() {
-        return new MarketRequest(tab, provider, round, price, units, saltHash, dueMillis, answerSlot, true, acceptsBlob);
+        return new MarketRequest(
+                tab, provider, round, price, units, saltHash, dueMillis, answerSlot, true, acceptsBlob);
     }
 }

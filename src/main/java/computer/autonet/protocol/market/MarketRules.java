@@ -71,8 +71,7 @@ public final class MarketRules implements Rules<MarketState, MarketCommand, Mark
                 ? Optional.empty()
                 : Optional.of(new Refusal(
                         Code.TOO_LARGE,
-                        "the request or its answer has " + payload.size() + " bytes, and the limit is "
-                                + limit,
+                        "the request or its answer has " + payload.size() + " bytes, and the limit is " + limit,
                         "split the request"));
     }
 

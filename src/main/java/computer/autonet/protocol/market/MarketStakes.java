@@ -1,9 +1,10 @@
 package computer.autonet.protocol.market;
 
 import computer.autonet.base.Amount;
-import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.trial.CourtTerms;
+
 /** The stakes at which challenging a false answer pays, and giving one does not (MARKET-22). */
 public final class MarketStakes {
     private MarketStakes() {}

@@ -72,7 +72,8 @@ public record MarketState(
     /** The time until which a tab can pay for a new request; 0 if none can. */
     public long fundedUntilMillis() {
         return tabs.values().stream()
-                .filter(tab -> !tab.closing() && (tab.open() > 0 || !tab.available().isZero()))
+                .filter(tab ->
+                        !tab.closing() && (tab.open() > 0 || !tab.available().isZero()))
                 .mapToLong(tab -> tab.untilMillis() - terms.orElseThrow().lockMillis())
                 .max()
                 .orElse(0);
@@ -80,7 +81,9 @@ public record MarketState(
 
     /** MARKET-21: the time until which the market has a funded tab or a provider that is not away, unless its log grows. */
     public long openUntilMillis() {
-        return providers.values().stream().allMatch(provider -> provider.status() == ProviderStatus.AWAY) ? fundedUntilMillis() : Long.MAX_VALUE;
+        return providers.values().stream().allMatch(provider -> provider.status() == ProviderStatus.AWAY)
+                ? fundedUntilMillis()
+                : Long.MAX_VALUE;
     }
 
     /** The active providers, cheapest first; at equal prices the larger stake comes first. */

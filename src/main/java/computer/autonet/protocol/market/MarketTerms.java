@@ -1,6 +1,5 @@
 package computer.autonet.protocol.market;
 
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
@@ -10,6 +9,7 @@ import computer.autonet.protocol.bridge.EvmWords;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.process.RulesFeature;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -31,7 +31,9 @@ public record MarketTerms(
         Optional<ChainBeneficiary> chain,
         Amount minStake,
         long answerMillis,
-        long windowMillis, Optional<SoldFunction> function, boolean blobPayloads) {
+        long windowMillis,
+        Optional<SoldFunction> function,
+        boolean blobPayloads) {
     /** Stands for the project in the terms of a function's market. No process has this id. */
     public static final ProcessId NO_PROJECT = new ProcessId(Kind.PROJECT, Hash.of(new byte[Hash.SIZE]));
 
@@ -45,18 +47,62 @@ public record MarketTerms(
     private static final long RETRIAL_MILLIS = Duration.ofDays(1).toMillis();
 
     /** A market for a project's models, with all payloads in its log. */
-    public MarketTerms(ProcessId project, ProcessId court, long royalty, Hash beneficiary, Optional<ChainBeneficiary> chain, Amount minStake, long answerMillis, long windowMillis) {
-        this(project, court, royalty, beneficiary, chain, minStake, answerMillis, windowMillis, Optional.empty(), false);
+    public MarketTerms(
+            ProcessId project,
+            ProcessId court,
+            long royalty,
+            Hash beneficiary,
+            Optional<ChainBeneficiary> chain,
+            Amount minStake,
+            long answerMillis,
+            long windowMillis) {
+        this(
+                project,
+                court,
+                royalty,
+                beneficiary,
+                chain,
+                minStake,
+                answerMillis,
+                windowMillis,
+                Optional.empty(),
+                false);
     }
 
     /** A market for a function, with blob payloads and without a royalty. */
-    public static MarketTerms ofFunction(SoldFunction function, ProcessId court, Hash founder, Amount minStake, long answerMillis, long windowMillis) {
-        return new MarketTerms(NO_PROJECT, court, 0, founder, Optional.empty(), minStake, answerMillis, windowMillis, Optional.of(function), true);
+    public static MarketTerms ofFunction(
+            SoldFunction function,
+            ProcessId court,
+            Hash founder,
+            Amount minStake,
+            long answerMillis,
+            long windowMillis) {
+        return new MarketTerms(
+                NO_PROJECT,
+                court,
+                0,
+                founder,
+                Optional.empty(),
+                minStake,
+                answerMillis,
+                windowMillis,
+                Optional.of(function),
+                true);
     }
 
     /** These terms, with blob payloads if the law has them. */
     public MarketTerms withBlobsIfEnacted(Law law) {
-        return new MarketTerms(project, court, royalty, beneficiary, chain, minStake, answerMillis, windowMillis, function, RulesFeature.FUNCTION_MARKETS.isEnacted(law));
+        return new MarketTerms(
+                project,
+                court,
+                royalty,
+                beneficiary,
+                chain,
+                minStake,
+                answerMillis,
+                windowMillis,
+                function,
+                RulesFeature.FUNCTION_MARKETS.isEnacted(law));
     }
 
     /** Empty if the market sells a function. */
@@ -66,7 +112,9 @@ public record MarketTerms(
 
     /** A refusal if these terms need later rules than a network has. */
     public Optional<Refusal> unlessEnacted(Law law) {
-        return function.isPresent() || blobPayloads ? RulesFeature.FUNCTION_MARKETS.unlessEnacted(law) : Optional.empty();
+        return function.isPresent() || blobPayloads
+                ? RulesFeature.FUNCTION_MARKETS.unlessEnacted(law)
+                : Optional.empty();
     }
 
     /** Why no market can have these terms. */

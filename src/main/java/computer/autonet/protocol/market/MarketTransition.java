@@ -51,7 +51,8 @@ final class MarketTransition {
         long due = marketMillis() + state.terms().orElseThrow().answerMillis();
         return record(new MarketEvent.Asked(
                 context.slot(),
-                new MarketRequest(tab, provider, offer.round(), offer.price(), units, saltHash, due, 0, false, acceptsBlob)));
+                new MarketRequest(
+                        tab, provider, offer.round(), offer.price(), units, saltHash, due, 0, false, acceptsBlob)));
     }
 
     /** Records how a pending request ended, and tells the program that made it, if one did. */
@@ -170,7 +171,9 @@ final class MarketTransition {
         Amount slash = wrong ? provider.penalty(context.law(), Parameter.FORGERY_SLASH) : Amount.ZERO;
         Amount reward = slash.share(1, 2);
         // MARKET-20: if the buyer bore the fees, no cheap answer would be worth a challenge, and withholding would pay.
-        Amount fees = withheld ? trial.fees().orElseThrow().min(provider.penalty(context.law(), Parameter.FORGERY_SLASH)) : Amount.ZERO;
+        Amount fees = withheld
+                ? trial.fees().orElseThrow().min(provider.penalty(context.law(), Parameter.FORGERY_SLASH))
+                : Amount.ZERO;
         pay(
                 trial.provider(),
                 provider.lock(),

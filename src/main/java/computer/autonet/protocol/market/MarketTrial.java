@@ -1,9 +1,9 @@
 package computer.autonet.protocol.market;
 
-import computer.autonet.protocol.challenge.ChallengeOutcome;
-import computer.autonet.protocol.challenge.ChallengeVerdict;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
+import computer.autonet.protocol.challenge.ChallengeOutcome;
+import computer.autonet.protocol.challenge.ChallengeVerdict;
 import java.util.Optional;
 
 /**
@@ -12,7 +12,13 @@ import java.util.Optional;
  * @param answer absent if the trial began before rules version 3
  * @param fees what the challenger gets back if the answer is unavailable; absent in a market without blob payloads
  */
-public record MarketTrial(Hash provider, Hash buyer, Hash challenger, Amount cost, Optional<ContestedAnswer> answer, Optional<Amount> fees) {
+public record MarketTrial(
+        Hash provider,
+        Hash buyer,
+        Hash challenger,
+        Amount cost,
+        Optional<ContestedAnswer> answer,
+        Optional<Amount> fees) {
     /** A trial in a market without blob payloads. */
     public MarketTrial(Hash provider, Hash buyer, Hash challenger, Amount cost, Optional<ContestedAnswer> answer) {
         this(provider, buyer, challenger, cost, answer, Optional.empty());

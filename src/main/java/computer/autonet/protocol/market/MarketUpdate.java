@@ -117,7 +117,9 @@ final class MarketUpdate {
                         provider -> provider.counting(0, ProviderHistory.CONVICTION)
                                 .penalized(adjudged.refund().plus(adjudged.slash())));
             } else if (trial.isWithheld(adjudged.verdict())) {
-                changeProvider(trial.provider(), provider -> provider.counting(0, ProviderHistory.MISS).penalized(adjudged.refund()));
+                changeProvider(
+                        trial.provider(),
+                        provider -> provider.counting(0, ProviderHistory.MISS).penalized(adjudged.refund()));
             }
         }
     }

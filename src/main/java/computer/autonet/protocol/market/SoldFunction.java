@@ -4,6 +4,7 @@ import computer.autonet.base.BlobId;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
+
 /**
  * A deterministic function that a market sells (MARKET-18). The rules never read its blobs.
  *

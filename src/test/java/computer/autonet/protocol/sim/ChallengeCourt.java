@@ -108,7 +108,7 @@ final class ChallengeCourt {
         return this;
     }
 
-    void enlist() {
+    ChallengeCourt start() {
         for (int juror : enlisted) {
             submit(
                     juror,
@@ -122,10 +122,6 @@ final class ChallengeCourt {
         restartJurors();
         // Longer than two hosts' clocks differ, so that the jurors count as enlisted before the first round.
         workshop.pass(10_000);
-    }
-
-    ChallengeCourt start() {
-        enlist();
         boolean replayed = !workshop.privateData;
         workshop.safeguards = new Safeguards(
                 replayed,

@@ -1,55 +1,56 @@
 package computer.autonet.protocol.sim;
 
-import computer.autonet.protocol.account.AccountCommand;
-import computer.autonet.base.Amount;
-import computer.autonet.base.BlobId;
-import computer.autonet.engine.retention.BlobPruner;
-import computer.autonet.base.Bytes;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import computer.autonet.protocol.court.CourtCommand;
-import java.time.Duration;
-import computer.autonet.base.Hash;
-import java.util.HashMap;
-import java.util.HashSet;
-import computer.autonet.base.Identity;
-import computer.autonet.engine.market.InferenceProvider;
-import computer.autonet.base.Kind;
-import computer.autonet.codec.KnownVersions;
-import java.util.List;
-import java.util.Map;
-import computer.autonet.client.market.MarketBuyer;
-import computer.autonet.client.market.MarketClient;
-import computer.autonet.protocol.market.MarketCommand;
-import computer.autonet.client.market.MarketDirectory;
-import computer.autonet.protocol.market.MarketEvent;
-import computer.autonet.port.market.MarketModel;
-import computer.autonet.protocol.market.MarketRules;
-import computer.autonet.protocol.market.MarketTerms;
-import computer.autonet.testkit.MemoryIndex;
-import java.util.Optional;
-import computer.autonet.client.market.PaidAnswer;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import computer.autonet.port.market.Pieces;
-import computer.autonet.base.ProcessId;
-import computer.autonet.protocol.market.ProviderHistory;
-import computer.autonet.protocol.market.ProviderStatus;
-import computer.autonet.port.storage.PrunableBlobs;
-import computer.autonet.client.market.RequestOutcome;
-import java.util.Set;
-import computer.autonet.protocol.market.SoldFunction;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
 import static computer.autonet.protocol.sim.SimulatedMarket.BUYER;
 import static computer.autonet.protocol.sim.SimulatedMarket.CHEAP;
-import static computer.autonet.protocol.sim.SimulatedMarket.DEAR;
 import static computer.autonet.protocol.sim.SimulatedMarket.ECHO;
 import static computer.autonet.protocol.sim.SimulatedMarket.address;
 import static computer.autonet.protocol.sim.SimulatedMarket.key;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.market.MarketBuyer;
+import computer.autonet.client.market.MarketClient;
+import computer.autonet.client.market.MarketDirectory;
+import computer.autonet.client.market.PaidAnswer;
+import computer.autonet.client.market.RequestOutcome;
+import computer.autonet.codec.KnownVersions;
+import computer.autonet.engine.market.InferenceProvider;
+import computer.autonet.engine.retention.BlobPruner;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.port.market.Pieces;
+import computer.autonet.port.storage.PrunableBlobs;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.court.CourtCommand;
+import computer.autonet.protocol.market.MarketCommand;
+import computer.autonet.protocol.market.MarketEvent;
+import computer.autonet.protocol.market.MarketRules;
+import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.protocol.market.ProviderHistory;
+import computer.autonet.protocol.market.ProviderStatus;
+import computer.autonet.protocol.market.SoldFunction;
+import computer.autonet.testkit.MemoryIndex;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Markets for functions, and payloads in blobs, on virtual time. */
 class FunctionMarketTest {
@@ -61,7 +62,18 @@ class FunctionMarketTest {
     }
 
     private static MarketCommand.Ask withBlob(MarketCommand.Ask ask, BlobId input) {
-        return new MarketCommand.Ask(ask.tab(), ask.provider(), ask.round(), ask.price(), ask.units(), ask.envelope(), ask.hint(), ask.saltHash(), Bytes.EMPTY, Optional.of(input), true);
+        return new MarketCommand.Ask(
+                ask.tab(),
+                ask.provider(),
+                ask.round(),
+                ask.price(),
+                ask.units(),
+                ask.envelope(),
+                ask.hint(),
+                ask.saltHash(),
+                Bytes.EMPTY,
+                Optional.of(input),
+                true);
     }
 
     @ParameterizedTest
@@ -73,7 +85,11 @@ class FunctionMarketTest {
         for (int size : List.of(240, 300_000)) {
             PaidAnswer paid = buyer.ask(new byte[size], size);
             assertThat(paid.output()).isEqualTo(Bytes.of(new byte[size]));
-            assertThat(sim.workshop.world.host(sim.market.id()).journal.stream().skip(paid.request()).mapToInt(entry -> entry.bytes().size()).sum()).isBetween(1_120, 3_999);
+            assertThat(sim.workshop.world.host(sim.market.id()).journal.stream()
+                            .skip(paid.request())
+                            .mapToInt(entry -> entry.bytes().size())
+                            .sum())
+                    .isBetween(1_120, 3_999);
         }
         sim.finish();
         assertThat(sim.profit(BUYER)).isEqualByComparingTo("-0.30024");
@@ -84,13 +100,22 @@ class FunctionMarketTest {
     void market18Market19EarlierRulesAndMarketsRefuseFunctionsBlobsAndPieces() {
         var sim = new SimulatedMarket(new ChallengeCourt(1, World.Faults.NONE, 4), World.Faults.NONE);
         BlobId blob = BlobId.of(new byte[1]);
-        for (MarketTerms terms : List.of(sim.market.terms().withBlobsIfEnacted(KnownVersions.latest()), MarketTerms.ofFunction(SoldFunction.of(blob, List.of()), sim.court.court, address(0), Amount.ZERO, 1_000, 1_000))) {
-            assertThatThrownBy(() -> sim.court.submit(0, new AccountCommand.Create(new MarketCommand.Found(key(0).identity(), terms, Optional.empty())))).hasMessageContaining("rules-version=5");
+        for (MarketTerms terms : List.of(
+                sim.market.terms().withBlobsIfEnacted(KnownVersions.latest()),
+                MarketTerms.ofFunction(
+                        SoldFunction.of(blob, List.of()), sim.court.court, address(0), Amount.ZERO, 1_000, 1_000))) {
+            assertThatThrownBy(() -> sim.court.submit(
+                            0,
+                            new AccountCommand.Create(
+                                    new MarketCommand.Found(key(0).identity(), terms, Optional.empty()))))
+                    .hasMessageContaining("rules-version=5");
         }
         sim.serve(CHEAP, PRICE, ECHO);
         MarketBuyer buyer = sim.buyer("1");
-        assertThatThrownBy(() -> sim.market.submit(key(BUYER), withBlob(sim.ask(buyer.tab(), CHEAP), blob))).hasMessageContaining("takes no blobs");
-        assertThatThrownBy(() -> buyer.ask(Pieces.request(List.of(Bytes.EMPTY)).toArray(), UNITS)).hasMessageStartingWith("INPUT_INVALID");
+        assertThatThrownBy(() -> sim.market.submit(key(BUYER), withBlob(sim.ask(buyer.tab(), CHEAP), blob)))
+                .hasMessageContaining("takes no blobs");
+        assertThatThrownBy(() -> buyer.ask(Pieces.request(List.of(Bytes.EMPTY)).toArray(), UNITS))
+                .hasMessageStartingWith("INPUT_INVALID");
         assertThatThrownBy(() -> buyer.ask(new byte[300_000], 1)).hasMessageStartingWith("TOO_LARGE");
         assertThat(buy(sim, buyer, UNITS).answer().output().size()).isEqualTo(UNITS);
     }
@@ -109,7 +134,9 @@ class FunctionMarketTest {
 
         provider.close();
         long request = sim.market.submit(key(BUYER), sim.ask(tab, CHEAP)).slot();
-        assertThatThrownBy(() -> sim.market.submit(key(CHEAP), new MarketCommand.Answer(request, 1, Bytes.EMPTY, Optional.of(garbage)))).hasMessageContaining("accepts no blob");
+        assertThatThrownBy(() -> sim.market.submit(
+                        key(CHEAP), new MarketCommand.Answer(request, 1, Bytes.EMPTY, Optional.of(garbage))))
+                .hasMessageContaining("accepts no blob");
     }
 
     @Test
@@ -122,7 +149,10 @@ class FunctionMarketTest {
         var unused = buyer.send(address(CHEAP), sim.provider(CHEAP).offer(), input, UNITS, journal::add);
         sim.workshop.until(() -> !sim.state().pending().isEmpty());
         buyer.close();
-        assertThat(sim.market.requests(buyer.tab(), journal).values()).map(request -> request.answer(sim.market, key(BUYER)).orElseThrow().output()).containsExactly(input);
+        assertThat(sim.market.requests(buyer.tab(), journal).values())
+                .map(request ->
+                        request.answer(sim.market, key(BUYER)).orElseThrow().output())
+                .containsExactly(input);
     }
 
     @Test
@@ -132,7 +162,14 @@ class FunctionMarketTest {
         sim.atFault.add(CHEAP);
         var challenge = sim.buyWithheld(sim.buyer("1"), CHEAP, UNITS).challenge();
         provider.refresh();
-        sim.court.submit(BUYER, CourtCommand.lock(sim.court.court, CourtCommand.Claim.PURPOSE, Amount.ofTokens(50), sim.workshop.world.nowMillis(), new CourtCommand.FileChallenge(sim.market.id(), challenge)));
+        sim.court.submit(
+                BUYER,
+                CourtCommand.lock(
+                        sim.court.court,
+                        CourtCommand.Claim.PURPOSE,
+                        Amount.ofTokens(50),
+                        sim.workshop.world.nowMillis(),
+                        new CourtCommand.FileChallenge(sim.market.id(), challenge)));
         sim.workshop.until(() -> !sim.state().trials().isEmpty());
         sim.judge(ECHO);
         assertThat(sim.provider(CHEAP).stake()).hasToString("196.999");
@@ -146,6 +183,7 @@ class FunctionMarketTest {
     }
 
     @Test
+    @Tag("faults")
     void market20AnAnswerAboveTheLimitIsFalse() {
         var sim = SimulatedMarket.ofFunction(1);
         sim.serve(CHEAP, PRICE, ECHO).close();
@@ -154,7 +192,9 @@ class FunctionMarketTest {
         byte[] huge = new byte[MarketRules.MAX_BLOB_BYTES + 1];
         BlobId id = BlobId.of(huge);
         sim.workshop.blobs.put(id.hash(), huge);
-        sim.market.submit(key(CHEAP), new MarketCommand.Answer(sim.state().pending().firstKey(), 1, Bytes.EMPTY, Optional.of(id)));
+        sim.market.submit(
+                key(CHEAP),
+                new MarketCommand.Answer(sim.state().pending().firstKey(), 1, Bytes.EMPTY, Optional.of(id)));
         sim.file(BUYER, ((RequestOutcome.Unreadable) sim.market.await(sent)).challenge());
         sim.judge(ECHO);
         assertThat(sim.provider(CHEAP).history().convicted()).isOne();
@@ -163,13 +203,17 @@ class FunctionMarketTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void market20ABuyerThatCallsAGoodAnswerUnreadableLosesTheFees(boolean hidesInput) {
-        assertThat(new MarketCheating(1, MarketCheating.MAX_COST).callingUnreadable(1, hidesInput)).isEqualTo(-3);
+        assertThat(new MarketCheating(1, MarketCheating.MAX_COST).callingUnreadable(1, hidesInput))
+                .isEqualTo(-3);
     }
 
     @Test
+    @Tag("faults")
     void market22FalsifyingAFewPiecesPaysOnlyAboveTheCostLimit() {
-        assertThat(new MarketCheating(1, MarketCheating.MAX_COST).falsifying(Set.of(1, 2))).isNegative();
-        assertThat(new MarketCheating(1, MarketCheating.MAX_COST.share(3, 2)).falsifying(Set.of(1))).isPositive();
+        assertThat(new MarketCheating(1, MarketCheating.MAX_COST).falsifying(Set.of(1, 2)))
+                .isNegative();
+        assertThat(new MarketCheating(1, MarketCheating.MAX_COST.share(3, 2)).falsifying(Set.of(1)))
+                .isPositive();
     }
 
     @Test
@@ -184,8 +228,10 @@ class FunctionMarketTest {
         for (MarketTerms bad : List.of(
                 MarketTerms.ofFunction(sold, fair.court(), address(0), fair.minStake(), answer, 1_000),
                 MarketTerms.ofFunction(sold, fair.court(), address(0), Amount.ofTokens(9_999), answer, window),
-                MarketTerms.ofFunction(sold, new ProcessId(Kind.COURT, address(0)), address(0), fair.minStake(), answer, window))) {
-            MarketBuyer.open(MarketClient.create(sim.market.client(), key(0), bad), key(0), Amount.ofTokens(1)).detach();
+                MarketTerms.ofFunction(
+                        sold, new ProcessId(Kind.COURT, address(0)), address(0), fair.minStake(), answer, window))) {
+            MarketBuyer.open(MarketClient.create(sim.market.client(), key(0), bad), key(0), Amount.ofTokens(1))
+                    .detach();
         }
         assertThat(directory.matching(fair)).isEmpty();
         MarketBuyer buyer = sim.buyer("1");
@@ -220,7 +266,9 @@ class FunctionMarketTest {
         MarketBuyer buyer = sim.buyer("1");
         long plain = buy(sim, buyer, UNITS).answer().request();
         var contested = buy(sim, buyer, UNITS).challenge();
-        for (BlobId needed : List.of(sim.inputBlob(contested.request()), sim.market.terms().function().orElseThrow().files().get(0))) {
+        for (BlobId needed : List.of(
+                sim.inputBlob(contested.request()),
+                sim.market.terms().function().orElseThrow().files().get(0))) {
             sim.market.submit(key(BUYER), withBlob(sim.ask(buyer.tab(), CHEAP), needed));
         }
         sim.file(BUYER, contested);
@@ -231,7 +279,15 @@ class FunctionMarketTest {
         sim.workshop.until(() -> sim.state().answered().isEmpty());
         assertThat(pruner.sweep()).as("within the retention time").isZero();
         pruner.sweep(later);
-        assertThat(pruned).isEqualTo(Map.of(sim.inputBlob(plain), Set.of(key(BUYER).identity()), sim.logged(MarketEvent.Answered.class).get(0).outputBlob().orElseThrow(), Set.of(key(CHEAP).identity())));
+        assertThat(pruned)
+                .isEqualTo(Map.of(
+                        sim.inputBlob(plain),
+                        Set.of(key(BUYER).identity()),
+                        sim.logged(MarketEvent.Answered.class)
+                                .get(0)
+                                .outputBlob()
+                                .orElseThrow(),
+                        Set.of(key(CHEAP).identity())));
         sim.file(BUYER, contested);
         sim.judge(ECHO);
         assertThat(pruner.sweep(later)).isEqualTo(2);

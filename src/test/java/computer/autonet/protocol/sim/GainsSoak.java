@@ -1,7 +1,5 @@
 package computer.autonet.protocol.sim;
 
-import java.util.Set;
-import java.util.TreeSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.engine.adversary.Behaviour;
@@ -11,9 +9,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -91,7 +91,13 @@ class GainsSoak {
         }
         double withheld = market.withholding();
         double denied = market.callingUnreadable(1 + random.nextInt(MOST_CHEATS), random.nextBoolean());
-        String said = String.format(Locale.ROOT, "%.2f ATN by falsifying pieces %s, %.2f by withholding, %.2f by calling answers unreadable", most, best, withheld, denied);
+        String said = String.format(
+                Locale.ROOT,
+                "%.2f ATN by falsifying pieces %s, %.2f by withholding, %.2f by calling answers unreadable",
+                most,
+                best,
+                withheld,
+                denied);
         assertThat(List.of(most, withheld, denied)).as(said).allMatch(gain -> gain <= 0);
         return said;
     }

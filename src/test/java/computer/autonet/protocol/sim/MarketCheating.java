@@ -1,27 +1,24 @@
 package computer.autonet.protocol.sim;
 
-import computer.autonet.base.Amount;
-import java.util.ArrayList;
-import java.math.BigDecimal;
-import computer.autonet.base.Bytes;
-import java.util.stream.IntStream;
-import computer.autonet.codec.KnownVersions;
-import computer.autonet.protocol.law.Law;
-import java.util.List;
-import computer.autonet.client.market.MarketBuyer;
-import computer.autonet.port.market.MarketModel;
-import computer.autonet.protocol.market.MarketStakes;
-import computer.autonet.client.market.RequestOutcome;
-import java.util.Set;
-import java.util.TreeSet;
 import static computer.autonet.protocol.sim.SimulatedMarket.BUYER;
 import static computer.autonet.protocol.sim.SimulatedMarket.CHEAP;
-import static computer.autonet.protocol.sim.SimulatedMarket.DEAR;
 import static computer.autonet.protocol.sim.SimulatedMarket.ECHO;
-import static computer.autonet.protocol.sim.SimulatedMarket.address;
-import static computer.autonet.protocol.sim.SimulatedMarket.key;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Bytes;
+import computer.autonet.client.market.MarketBuyer;
+import computer.autonet.client.market.RequestOutcome;
+import computer.autonet.codec.KnownVersions;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.market.MarketStakes;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /** What a cheat gains over honest work in a simulated batch job, in ATN. Computing a piece costs its whole price, which favours cheats most. */
 record MarketCheating(long seed, Amount pieceCost) {
@@ -32,7 +29,8 @@ record MarketCheating(long seed, Amount pieceCost) {
     private static final int UNITS = 1_000;
 
     /** The dearest piece that MARKET-22 allows at the simulated stake. */
-    static final Amount MAX_COST = MarketStakes.maxPieceCost(Amount.ofTokens(200), KnownVersions.latest(), Math.round(CHECKED * Law.WHOLE), LAG);
+    static final Amount MAX_COST = MarketStakes.maxPieceCost(
+            Amount.ofTokens(200), KnownVersions.latest(), Math.round(CHECKED * Law.WHOLE), LAG);
 
     /** The exact mean over the buyer's secret samples: one job for each false piece that can be the first one sampled, and one for none. */
     double falsifying(Set<Integer> pieces) {
@@ -48,7 +46,10 @@ record MarketCheating(long seed, Amount pieceCost) {
     private double falsifying(Set<Integer> pieces, int sampled) {
         var sim = SimulatedMarket.ofFunction(seed);
         List<RequestOutcome.Answered> bought = new ArrayList<>();
-        MarketBuyer buyer = open(sim, (request, units, cancelled) -> new MarketModel.Output(pieces.contains(bought.size()) ? Bytes.of(new byte[UNITS - 1]) : request, units));
+        MarketBuyer buyer = open(
+                sim,
+                (request, units, cancelled) -> new MarketModel.Output(
+                        pieces.contains(bought.size()) ? Bytes.of(new byte[UNITS - 1]) : request, units));
         while (bought.size() < Math.min(PIECES, sampled + 1 + LAG)) {
             bought.add((RequestOutcome.Answered) sim.market.await(sim.send(buyer, CHEAP, UNITS)));
         }
@@ -56,7 +57,9 @@ record MarketCheating(long seed, Amount pieceCost) {
             sim.atFault.add(CHEAP);
             sim.file(BUYER, bought.get(sampled).challenge());
         }
-        long computed = IntStream.range(0, bought.size()).filter(piece -> !pieces.contains(piece)).count();
+        long computed = IntStream.range(0, bought.size())
+                .filter(piece -> !pieces.contains(piece))
+                .count();
         return end(sim, CHEAP).subtract(cost(computed)).doubleValue();
     }
 

@@ -1,20 +1,10 @@
 package computer.autonet.protocol.sim;
 
-import java.util.Set;
-import computer.autonet.base.BlobId;
-import computer.autonet.port.training.BlobRef;
-import java.util.concurrent.CompletionStage;
-import computer.autonet.port.training.ExampleSchema;
-import computer.autonet.client.market.MarketDirectory;
-import computer.autonet.protocol.market.MarketEvent;
-import computer.autonet.port.market.MarketFunction;
-import computer.autonet.port.training.ModelManifest;
-import computer.autonet.client.market.RequestOutcome;
-import computer.autonet.protocol.market.SoldFunction;
 import static computer.autonet.protocol.sim.OwnerDataWorkshop.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -23,18 +13,25 @@ import computer.autonet.client.NetworkClient;
 import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.client.market.MarketClient;
+import computer.autonet.client.market.MarketDirectory;
+import computer.autonet.client.market.RequestOutcome;
 import computer.autonet.engine.challenge.ChallengeFiler;
 import computer.autonet.engine.challenge.ComputingJuror;
 import computer.autonet.engine.market.AnswerExaminer;
 import computer.autonet.engine.market.InferenceProvider;
 import computer.autonet.engine.market.PublishedModels;
+import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.MarketModel;
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ModelManifest;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.challenge.Challenge;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.crypto.HybridKey;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.market.MarketCommand;
+import computer.autonet.protocol.market.MarketEvent;
 import computer.autonet.protocol.market.MarketOffer;
 import computer.autonet.protocol.market.MarketProvider;
 import computer.autonet.protocol.market.MarketState;
@@ -42,6 +39,7 @@ import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.market.MarketTrial;
 import computer.autonet.protocol.market.ProviderStatus;
 import computer.autonet.protocol.market.RequestSecret;
+import computer.autonet.protocol.market.SoldFunction;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,6 +47,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
 /** A market on virtual time with the real buyer, providers and jurors. Its model hashes the request, and a unit is one byte. */
@@ -87,29 +86,45 @@ final class SimulatedMarket {
 
     private static MarketTerms trained(ChallengeCourt court) {
         court.start().finish();
-        return new MarketTerms(court.workshop.project(), court.court, 200_000, BENEFICIARY, Optional.empty(), Amount.ZERO, 60_000, 60_000);
+        return new MarketTerms(
+                court.workshop.project(),
+                court.court,
+                200_000,
+                BENEFICIARY,
+                Optional.empty(),
+                Amount.ZERO,
+                60_000,
+                60_000);
     }
 
     /** Sells a project's models with blob payloads. */
     static SimulatedMarket withBlobs(long seed) {
         var court = new ChallengeCourt(seed);
-        return new SimulatedMarket(court, World.Faults.NONE, trained(court).withBlobsIfEnacted(court.workshop.world.genesis.law()));
+        return new SimulatedMarket(
+                court, World.Faults.NONE, trained(court).withBlobsIfEnacted(court.workshop.world.genesis.law()));
     }
 
     /** Sells a base model on the default terms. */
     static SimulatedMarket ofFunction(long seed) {
         byte[] weights = {1, 2, 3};
         var schema = new ExampleSchema(new ExampleSchema.Tokens(4, 32), new ExampleSchema.Classes(2));
-        var manifest = new ModelManifest("hash", schema, Map.of(), Map.of("weights", BlobRef.of(weights)), Map.of(), 1, 1);
+        var manifest =
+                new ModelManifest("hash", schema, Map.of(), Map.of("weights", BlobRef.of(weights)), Map.of(), 1, 1);
         return ofFunction(seed, new MarketFunction.Model(manifest), List.of(weights));
     }
 
     static SimulatedMarket ofFunction(long seed, MarketFunction function, List<byte[]> files) {
         var court = new ChallengeCourt(seed);
-        court.enlist();
+        // The project's coordinators make the beacons that draw jurors.
+        court.start().finish();
         NetworkClient client = court.workshop.client();
-        var sold = SoldFunction.of(court.workshop.await(client.putBlob(key(0), function.toBytes())), files.stream().map(file -> court.workshop.await(client.putBlob(key(0), file))).toList());
-        return new SimulatedMarket(court, World.Faults.NONE, new MarketDirectory(client, court.court).defaultTerms(sold, address(0)));
+        var sold = SoldFunction.of(
+                court.workshop.await(client.putBlob(key(0), function.toBytes())),
+                files.stream()
+                        .map(file -> court.workshop.await(client.putBlob(key(0), file)))
+                        .toList());
+        return new SimulatedMarket(
+                court, World.Faults.NONE, new MarketDirectory(client, court.court).defaultTerms(sold, address(0)));
     }
 
     private SimulatedMarket(ChallengeCourt court, World.Faults faults, MarketTerms terms) {
@@ -178,9 +193,12 @@ final class SimulatedMarket {
 
     /** Buys a piece whose answer the network then lacks. */
     RequestOutcome.Unreadable buyWithheld(MarketBuyer buyer, int provider, int units) {
-        long request = ((RequestOutcome.Answered) market.await(send(buyer, provider, units))).answer().request();
+        long request = ((RequestOutcome.Answered) market.await(send(buyer, provider, units)))
+                .answer()
+                .request();
         List<MarketEvent.Answered> answers = logged(MarketEvent.Answered.class);
-        workshop.blobs.remove(answers.get(answers.size() - 1).outputBlob().orElseThrow().hash());
+        workshop.blobs.remove(
+                answers.get(answers.size() - 1).outputBlob().orElseThrow().hash());
         return (RequestOutcome.Unreadable) LoggedRequest.read(market, request).outcome(market, key(BUYER));
     }
 
@@ -243,13 +261,7 @@ final class SimulatedMarket {
             }
         });
         workshop.until(() -> state().providers().isEmpty() && state().tabs().isEmpty());
-        if (state().terms().orElseThrow().function().isEmpty()) {
-            workshop.finish();
-        } else {
-            var aftermath = new Aftermath(workshop.world);
-            workshop.until(() -> aftermath.isOver(Set.of()));
-            aftermath.check(Set.of());
-        }
+        workshop.finish();
         var invariants = new MoneyInvariants(workshop.world);
         invariants.assertReleasedBy(market.id());
         invariants.assertPaymentsCovered(market.id());
