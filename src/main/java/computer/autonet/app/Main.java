@@ -1,11 +1,5 @@
 package computer.autonet.app;
 
-import computer.autonet.cli.pipe.StandardContext;
-import computer.autonet.cli.market.ModelPublishCommand;
-import computer.autonet.adapter.blob.Zstandard;
-import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
-import computer.autonet.adapter.llm.ChatEndpoint;
-import computer.autonet.adapter.llm.ChatWriter;
 import computer.autonet.app.bench.BenchCommand;
 import computer.autonet.app.demo.DemoCommand;
 import computer.autonet.base.CodedException;
@@ -16,6 +10,9 @@ import computer.autonet.cli.cloud.CloudCommands;
 import computer.autonet.cli.identity.IdCommands;
 import computer.autonet.cli.market.MarketCommands;
 import computer.autonet.cli.market.MarketInferOptions;
+import computer.autonet.cli.market.ModelPublishCommand;
+import computer.autonet.cli.market.ProgramMapCommand;
+import computer.autonet.cli.market.ProgramResolveCommand;
 import computer.autonet.cli.mcp.McpCommand;
 import computer.autonet.cli.node.CassandraCommand;
 import computer.autonet.cli.node.ChainCommand;
@@ -38,6 +35,7 @@ import computer.autonet.cli.node.TestCommand;
 import computer.autonet.cli.node.WatchdogCommand;
 import computer.autonet.cli.node.WorkerCommand;
 import computer.autonet.cli.pipe.PipeServer;
+import computer.autonet.cli.pipe.StandardContext;
 import computer.autonet.cli.project.InferCommand;
 import computer.autonet.cli.serve.ServeCommand;
 import computer.autonet.cli.train.DataCommand;
@@ -45,9 +43,6 @@ import computer.autonet.cli.train.ModelVerifyFlags;
 import computer.autonet.cli.train.PredictCommand;
 import computer.autonet.cli.train.TrainCommand;
 import computer.autonet.codec.UnfitKindException;
-import computer.autonet.ml.data.NamedImages;
-import computer.autonet.ml.selection.InitialModel;
-import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.file.NativeLoadFailure;
 import computer.autonet.port.file.OptionalLibrary;
 import computer.autonet.support.net.ProxyWarnings;
@@ -62,8 +57,6 @@ import java.util.function.Supplier;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
-import computer.autonet.cli.market.ProgramMapCommand;
-import computer.autonet.cli.market.ProgramResolveCommand;
 import picocli.CommandLine.Spec;
 
 /** The program's entry: every command of {@code ./autonet} that needs Java. */
@@ -208,9 +201,15 @@ public final class Main implements Runnable {
                         .addSubcommand(new JudgeCommand()));
         commands.computeIfPresent(
                 "program",
-                (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new ProgramMapCommand(StandardContext.create())).addSubcommand(new ProgramResolveCommand(StandardContext.create())).addSubcommand(new ResurrectCommand()));
-        commands.computeIfPresent("model", (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new ModelPublishCommand(StandardContext.create())));
-commands.computeIfPresent(
+                (group, client) -> () -> ClientCommands.line(client.get(), next)
+                        .addSubcommand(new ProgramMapCommand(StandardContext.create()))
+                        .addSubcommand(new ProgramResolveCommand(StandardContext.create()))
+                        .addSubcommand(new ResurrectCommand()));
+        commands.computeIfPresent(
+                "model",
+                (group, client) -> () -> ClientCommands.line(client.get(), next)
+                        .addSubcommand(new ModelPublishCommand(StandardContext.create())));
+        commands.computeIfPresent(
                 "provider",
                 (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new ProvideCommand()));
         commands.computeIfPresent(

@@ -1,17 +1,17 @@
 package computer.autonet.client;
 
-import computer.autonet.codec.StorageCodec;
-import computer.autonet.v1.ProlongBlobRequest;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.codec.Ids;
+import computer.autonet.codec.StorageCodec;
 import computer.autonet.codec.StorageCodec.Wish;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.storage.Alignment;
 import computer.autonet.protocol.storage.Policy;
 import computer.autonet.v1.GetOverlayRequest;
+import computer.autonet.v1.ProlongBlobRequest;
 import computer.autonet.v1.SpreadBlob;
 import computer.autonet.v1.StatBlobRequest;
 import java.time.Duration;
@@ -73,7 +73,9 @@ public final class ModelDispersal {
                     return client.timer()
                             .within(
                                     Retries.sending(content.length).patienceMillis(),
-                                    gateway.prolongBlob(claim).toCompletableFuture().copy());
+                                    gateway.prolongBlob(claim)
+                                            .toCompletableFuture()
+                                            .copy());
                 })
                 .thenApply(claimed -> wish.blob())
                 .exceptionallyCompose(failure -> client.putBlob(signer, wish, content));

@@ -1,11 +1,11 @@
 package computer.autonet.gateway;
 
-import computer.autonet.v1.ProlongBlobRequest;
-import computer.autonet.v1.ProlongBlobResponse;
 import computer.autonet.codec.Ids;
 import computer.autonet.port.storage.BlobAccess;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.storage.Claim;
+import computer.autonet.v1.ProlongBlobRequest;
+import computer.autonet.v1.ProlongBlobResponse;
 import computer.autonet.v1.PutBlobRequest;
 import computer.autonet.v1.PutBlobResponse;
 import java.time.Duration;

@@ -1,6 +1,5 @@
 package computer.autonet.gateway;
 
-import computer.autonet.protocol.court.NetworkCourt;
 import com.google.protobuf.Message;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -11,6 +10,7 @@ import computer.autonet.codec.KindCodec;
 import computer.autonet.codec.StateCodec;
 import computer.autonet.process.host.ProcessView;
 import computer.autonet.process.host.Question;
+import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Existence;
 import computer.autonet.protocol.project.ProjectState;
@@ -93,7 +93,9 @@ public final class Queries {
 
     private CompletionStage<ProcessView> view(ProcessId id, Question question) {
         return log.query(id, question).thenApply(view -> {
-            if (KindCodec.of(id.kind()).existence() instanceof Existence.CreatedBy && view.nextSlot() == 0 && !id.equals(NetworkCourt.id(network))) {
+            if (KindCodec.of(id.kind()).existence() instanceof Existence.CreatedBy
+                    && view.nextSlot() == 0
+                    && !id.equals(NetworkCourt.id(network))) {
                 throw notCreated(id);
             }
             return view;

@@ -22,7 +22,6 @@ import computer.autonet.v1.GetOverlayResponse;
 import computer.autonet.v1.ListBlobsRequest;
 import computer.autonet.v1.ListBlobsResponse;
 import computer.autonet.v1.OverlayNode;
-import computer.autonet.v1.ProlongBlobRequest;
 import computer.autonet.v1.ProlongBlobResponse;
 import computer.autonet.v1.ReleaseBlobRequest;
 import computer.autonet.v1.ReleaseBlobResponse;

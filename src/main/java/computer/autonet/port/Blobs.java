@@ -1,11 +1,11 @@
 package computer.autonet.port;
 
-import java.util.concurrent.CompletableFuture;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
 import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Flow;
 

@@ -1,8 +1,8 @@
 package computer.autonet.terminal;
 
-import computer.autonet.base.ProcessId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
+import computer.autonet.base.ProcessId;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +27,7 @@ public record Profile(
         Optional<String> identity,
         Optional<Hash> checkpoint,
         Optional<Path> workDir,
- Optional<ProcessId> court) {
+        Optional<ProcessId> court) {
     public Profile {
         gateways = List.copyOf(gateways);
     }
@@ -42,6 +42,7 @@ public record Profile(
                 passwordFile,
                 identity,
                 Optional.of(id),
-                workDir, court);
+                workDir,
+                court);
     }
 }

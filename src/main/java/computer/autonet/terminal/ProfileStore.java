@@ -1,7 +1,5 @@
 package computer.autonet.terminal;
 
-import computer.autonet.base.Kind;
-import computer.autonet.base.ProcessId;
 import static computer.autonet.support.JsonMappers.JSON;
 import static computer.autonet.support.JsonMappers.PRETTY_JSON;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -10,6 +8,8 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
 import computer.autonet.port.file.FileAccess;
 import computer.autonet.port.file.OwnedFile;
 import computer.autonet.port.file.PathNames;
@@ -106,7 +106,7 @@ public record ProfileStore(Path root) {
                     text(json, "identity"),
                     text(json, "checkpoint").map(Hash::ofHex),
                     text(json, "workDir").map(folder::resolve),
- text(json, "court").map(hex -> new ProcessId(Kind.COURT, Hash.ofHex(hex))));
+                    text(json, "court").map(hex -> new ProcessId(Kind.COURT, Hash.ofHex(hex))));
         } catch (JsonProcessingException e) {
             throw damaged(file, "it is not valid JSON");
         } catch (IllegalArgumentException e) {
@@ -177,7 +177,7 @@ public record ProfileStore(Path root) {
         profile.identity().ifPresent(identity -> json.put("identity", identity));
         profile.checkpoint().ifPresent(id -> json.put("checkpoint", id.toHex()));
         put(json, "workDir", profile.workDir(), folder);
-profile.court().ifPresent(id -> json.put("court", id.hash().toHex()));
+        profile.court().ifPresent(id -> json.put("court", id.hash().toHex()));
         WholeFile.replacePrivate(folder.resolve(SETTINGS), UTF_8.encode(PRETTY_JSON.writeValueAsString(json) + "\n"));
     }
 

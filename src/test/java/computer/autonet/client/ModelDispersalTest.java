@@ -1,6 +1,5 @@
 package computer.autonet.client;
 
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -25,6 +24,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.concurrent.SubmissionPublisher;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -69,7 +69,9 @@ class ModelDispersalTest {
     @Test
     void blob18ANodeThatRefusesTheClaimGetsTheBytes() {
         List<Claim> uploads = new ArrayList<>();
-        Town.get(client(0, uploads).dispersal().keep(Town.key(0), Town.key(0).identity().address(), MODEL));
+        Town.get(client(0, uploads)
+                .dispersal()
+                .keep(Town.key(0), Town.key(0).identity().address(), MODEL));
         assertThat(uploads).map(Claim::blob).containsExactly(BlobId.of(MODEL));
     }
 
@@ -105,7 +107,9 @@ class ModelDispersalTest {
                                                 .addAllNodes(Collections.nCopies(2, OverlayNode.getDefaultInstance()))
                                                 .build();
                                     case "statBlob" -> StatBlobResponse.getDefaultInstance();
-case "prolongBlob" -> throw new RefusedException("INVALID_ARGUMENT", "the KeepBlob names no policy", "give one");
+                                    case "prolongBlob" ->
+                                        throw new RefusedException(
+                                                "INVALID_ARGUMENT", "the KeepBlob names no policy", "give one");
                                     default -> store((PutBlobRequest) ((List<?>) arguments[0]).get(0), claims);
                                 })));
     }

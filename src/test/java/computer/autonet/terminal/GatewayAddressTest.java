@@ -1,25 +1,25 @@
 package computer.autonet.terminal;
 
-import computer.autonet.base.Hash;
-import computer.autonet.base.ProcessId;
-import computer.autonet.protocol.court.NetworkCourt;
-import java.util.Optional;
-import picocli.CommandLine;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.adapter.keystore.TlsAuthority;
+import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
+import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.support.net.ConnectionProblem;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateExpiredException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import picocli.CommandLine;
 
 class GatewayAddressTest {
     @TempDir
@@ -31,7 +31,17 @@ class GatewayAddressTest {
     void sell01AProfilesCourtAndCheckpointApplyOnlyToItsOwnGateways() {
         Optional<Hash> checkpoint = Optional.of(Hash.digest("checkpoint"));
         Optional<ProcessId> court = checkpoint.map(NetworkCourt::id);
-        var profile = new Profile("lab", place.addresses(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), checkpoint, Optional.empty(), court);
+        var profile = new Profile(
+                "lab",
+                place.addresses(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                checkpoint,
+                Optional.empty(),
+                court);
         for (int port : List.of(9090, 9091)) {
             var line = new CommandLine(place);
             line.parseArgs("--gateway=127.0.0.1:" + port);

@@ -1,7 +1,5 @@
 package computer.autonet.cli.market;
 
-import computer.autonet.protocol.court.NetworkCourt;
-import computer.autonet.protocol.market.MarketStakes;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
@@ -11,10 +9,10 @@ import computer.autonet.cli.bridge.ChainOptions;
 import computer.autonet.client.ProjectCiphers;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.market.ChainBeneficiary;
+import computer.autonet.protocol.market.MarketStakes;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.ProjectState;
@@ -33,8 +31,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code autonet market create}. */
@@ -69,7 +67,8 @@ final class MarketCreateCommand implements Callable<Integer> {
             names = "--court",
             paramLabel = "ID",
             description = "A court whose jurors run judge serve --compute. Default: the profile's, or the network's.")
- @Nullable String court;
+    @Nullable
+    String court;
 
     @Option(
             names = "--royalty",
@@ -132,7 +131,10 @@ final class MarketCreateCommand implements Callable<Integer> {
                     deterrentStake(session, courtId),
                     answerMillis,
                     windowMillis);
-            output.print(MarketReport.of(MarketClient.create(session.client(), key, terms.withBlobsIfEnacted(session.await(session.client().law())))));
+            output.print(MarketReport.of(MarketClient.create(
+                    session.client(),
+                    key,
+                    terms.withBlobsIfEnacted(session.await(session.client().law())))));
         }
         return 0;
     }
@@ -159,6 +161,9 @@ final class MarketCreateCommand implements Callable<Integer> {
                 .map(named -> session.process(Kind.COURT, named))
                 .or(gateway.gateway::court)
                 .or(() -> NetworkCourt.of(session.await(session.client().genesis())))
-                .orElseThrow(() -> new MissingParameterException(output.command.commandLine(), output.command.findOption("--court"), "Missing required option: '--court=ID'"));
+                .orElseThrow(() -> new MissingParameterException(
+                        output.command.commandLine(),
+                        output.command.findOption("--court"),
+                        "Missing required option: '--court=ID'"));
     }
 }

@@ -1,10 +1,8 @@
 package computer.autonet.cli.market;
 
-import computer.autonet.base.ProcessId;
-import computer.autonet.protocol.market.SoldFunction;
-import computer.autonet.support.Cores;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
 import computer.autonet.cli.progress.Stopping;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.UnreachableException;
@@ -14,6 +12,8 @@ import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.port.ChainException;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.protocol.market.SoldFunction;
+import computer.autonet.support.Cores;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayOptions;
@@ -118,16 +118,21 @@ final class MarketServeCommand implements Callable<Integer> {
                 PublishedModels models = MarketCommands.models(context, threads)) {
             MarketClient market = MarketCommands.find(session, id);
             MarketTerms terms = market.terms();
-            Optional<ProcessId> accepted = Optional.ofNullable(court).map(named -> session.process(Kind.COURT, named)).or(gateway.gateway::court);
-if (!accepted.equals(Optional.of(terms.court()))) {
+            Optional<ProcessId> accepted = Optional.ofNullable(court)
+                    .map(named -> session.process(Kind.COURT, named))
+                    .or(gateway.gateway::court);
+            if (!accepted.equals(Optional.of(terms.court()))) {
                 throw CliException.users(
                         "COURT_NOT_ACCEPTED",
                         "the jurors of " + terms.court().brief() + " can slash your stake",
                         "look at them with court show, and accept them with --accept-court " + terms.court());
             }
-if (terms.function().isPresent() && (round > SoldFunction.ROUND || chain.contract != null)) {
-throw CliException.users("FLAG_INVALID", "this market sells a function, which has no rounds and no contract", "leave out --round and --contract");
-}
+            if (terms.function().isPresent() && (round > SoldFunction.ROUND || chain.contract != null)) {
+                throw CliException.users(
+                        "FLAG_INVALID",
+                        "this market sells a function, which has no rounds and no contract",
+                        "leave out --round and --contract");
+            }
             var listing = new InferenceProvider.Listing(
                     perUnit,
                     chosenStake.orElse(

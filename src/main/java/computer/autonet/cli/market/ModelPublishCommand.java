@@ -64,7 +64,11 @@ public final class ModelPublishCommand implements Callable<Integer> {
             }
             // Last, so that a stored description means a complete base.
             store(session, key, base.function().toBytes());
-            output.print(new Report().with("model", name).with("function", base.function().id().hash().toHex()).with("blobs", blobs.size()).with("bytes", size));
+            output.print(new Report()
+                    .with("model", name)
+                    .with("function", base.function().id().hash().toHex())
+                    .with("blobs", blobs.size())
+                    .with("bytes", size));
         }
         return 0;
     }
@@ -73,6 +77,7 @@ public final class ModelPublishCommand implements Callable<Integer> {
         ModelDispersal dispersal = session.client().dispersal();
         Hash account = key.identity().address();
         session.awaitTransfer(dispersal.keep(key, account, content));
-        session.awaitTransfer(dispersal.spread(key, account, content, warning -> output.progress("warning: " + warning)));
+        session.awaitTransfer(
+                dispersal.spread(key, account, content, warning -> output.progress("warning: " + warning)));
     }
 }

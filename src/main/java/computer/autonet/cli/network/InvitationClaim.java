@@ -1,16 +1,16 @@
 package computer.autonet.cli.network;
 
-import computer.autonet.base.ProcessId;
-import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.Timer;
 import computer.autonet.codec.Ids;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.KeyUse;
+import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.terminal.CliException;

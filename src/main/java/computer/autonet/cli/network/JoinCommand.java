@@ -1,10 +1,10 @@
 package computer.autonet.cli.network;
 
-import computer.autonet.base.ProcessId;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
 import computer.autonet.port.file.Folders;
 import computer.autonet.port.file.OwnedFile;
 import computer.autonet.port.file.PrivateFolder;
@@ -104,7 +104,7 @@ public final class JoinCommand implements Callable<Integer> {
         }
         try (InvitationClaim claim = connect(invitation, gateways, certificate)) {
             InvitationGrant grant = claim.grant();
-Optional<ProcessId> court = claim.court();
+            Optional<ProcessId> court = claim.court();
             // Before anything is written. Only a key that is already here can be the claimant.
             if (fresh) {
                 requireOpen(claim, grant);
@@ -216,7 +216,8 @@ Optional<ProcessId> court = claim.court();
                 .with("gateways", GatewayAddress.format(profile.gateways()))
                 .with("inviter", invitation.inviter())
                 .with("address", identity)
-                .with("grant", invitation.grant()).with("court", profile.court())
+                .with("grant", invitation.grant())
+                .with("court", profile.court())
                 .with("keystore", profile.keystore())
                 .with("password file", profile.passwordFile())
                 .with("next", Program.called() + " worker --auto"));

@@ -1,10 +1,10 @@
 package computer.autonet.cli.network;
 
-import computer.autonet.base.ProcessId;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.base.HostPort;
+import computer.autonet.base.ProcessId;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.port.keys.KeyFiles;
 import computer.autonet.protocol.crypto.Ed25519Key;
@@ -112,7 +112,8 @@ record JoinFolder(ProfileStore store, String name, NetworkInvitation invitation,
     }
 
     /** Saves the profile and makes it the current one. */
-    Profile finish(List<HostPort> gateways, Optional<Path> clientCertificate, Optional<ProcessId> court) throws IOException {
+    Profile finish(List<HostPort> gateways, Optional<Path> clientCertificate, Optional<ProcessId> court)
+            throws IOException {
         Path authority = path().resolve("ca.crt");
         if (invitation.authority().isPresent()) {
             WholeFile.replacePrivate(
@@ -127,7 +128,8 @@ record JoinFolder(ProfileStore store, String name, NetworkInvitation invitation,
                 passwordFile(),
                 Optional.of(name),
                 invitation.checkpoint(),
-                Optional.of(path().resolve("worker-" + invitation.network().brief())), court);
+                Optional.of(path().resolve("worker-" + invitation.network().brief())),
+                court);
         removeOtherMarkers();
         store.write(profile);
         store.use(name);

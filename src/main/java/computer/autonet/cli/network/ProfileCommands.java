@@ -1,9 +1,9 @@
 package computer.autonet.cli.network;
 
-import computer.autonet.terminal.CourtChoice;
 import computer.autonet.base.HostPort;
 import computer.autonet.port.file.OwnedFile;
 import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.CourtChoice;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Profile;
@@ -74,7 +74,10 @@ public final class ProfileCommands implements Runnable {
         @Nullable
         String identity;
 
-        @Option(names = "--court", paramLabel = "ID", description = "Full id of the court for infer and worker --auto, or none.")
+        @Option(
+                names = "--court",
+                paramLabel = "ID",
+                description = "Full id of the court for infer and worker --auto, or none.")
         @Nullable
         String court;
 
@@ -96,7 +99,7 @@ public final class ProfileCommands implements Runnable {
                     Optional.ofNullable(identity).or(() -> sameKeys.flatMap(Profile::identity)),
                     old.flatMap(Profile::checkpoint),
                     old.flatMap(Profile::workDir),
- court == null ? old.flatMap(Profile::court) : CourtChoice.trusted(court));
+                    court == null ? old.flatMap(Profile::court) : CourtChoice.trusted(court));
         }
 
         private static Optional<Path> file(String flag, @Nullable Path named) {
@@ -139,7 +142,8 @@ public final class ProfileCommands implements Runnable {
             output.print(row(profile, store)
                     .with("ca", profile.authority())
                     .with("client certificate", profile.clientCertificate())
-                    .with("password file", profile.passwordFile()).with("court", profile.court()));
+                    .with("password file", profile.passwordFile())
+                    .with("court", profile.court()));
         }
         return 0;
     }

@@ -1,6 +1,5 @@
 package computer.autonet.cli.node;
 
-import computer.autonet.support.Cores;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -15,6 +14,7 @@ import computer.autonet.protocol.project.ContestedWork;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.RoundChallenges;
+import computer.autonet.support.Cores;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.GrpcConnector;
 import computer.autonet.terminal.OutputOptions;
@@ -98,8 +98,9 @@ public final class ChallengeCommand implements Callable<Integer> {
             var filer = new ChallengeFiler(session.client(), key);
             output.progress("preparing a challenge of " + work.describe() + " with a bond of "
                     + filer.requireBond(court).briefUp() + " ATN");
-            ProjectCommand.ChallengeWork challenge =
-                    prepare(new RoundAuditor(session.client(), DispatchingTrainer.withThreads(Cores.DEFAULT_THREADS), key), work);
+            ProjectCommand.ChallengeWork challenge = prepare(
+                    new RoundAuditor(session.client(), DispatchingTrainer.withThreads(Cores.DEFAULT_THREADS), key),
+                    work);
             ChallengeFiler.Filed filed = filer.file(court, history.project(), challenge);
             output.print(new Report()
                     .with("trial", filed.trial())

@@ -1,7 +1,5 @@
 package computer.autonet.cli.node;
 
-import computer.autonet.engine.market.ModelPool;
-import computer.autonet.terminal.GivenFlags;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.adapter.llm.ChatEndpoint;
 import computer.autonet.adapter.llm.ChatJudge;
@@ -16,8 +14,7 @@ import computer.autonet.client.Witness;
 import computer.autonet.engine.challenge.ChallengeExaminer;
 import computer.autonet.engine.challenge.ComputingJuror;
 import computer.autonet.engine.governance.jury.MachineJudge;
-import computer.autonet.engine.market.AnswerExaminer;
-import computer.autonet.engine.market.PublishedModels;
+import computer.autonet.engine.market.ModelPool;
 import computer.autonet.engine.work.training.RoundAuditor;
 import computer.autonet.ml.inference.MarketModelLoader;
 import computer.autonet.ml.training.DispatchingTrainer;
@@ -30,6 +27,7 @@ import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.GatewayAddress;
+import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.SignerOptions;
@@ -165,14 +163,14 @@ public final class JudgeCommand implements Callable<Integer> {
             throw new ParameterException(
                     output.command.commandLine(), "give either --endpoint and --model, or --compute");
         }
-new GivenFlags(output.command).onlyWith("--compute", "--threads");
+        new GivenFlags(output.command).onlyWith("--compute", "--threads");
         if (bonds < 1) {
             throw new ParameterException(output.command.commandLine(), "--bonds must be at least 1");
         }
     }
 
     private int serveByComputation(ProcessId id, SigningKey key) throws InterruptedException {
-var trainer = DispatchingTrainer.withThreads(cores.count());
+        var trainer = DispatchingTrainer.withThreads(cores.count());
         try (var outside = RemoteNode.connect(gateway, Witness.NONE)) {
             NetworkClient client = outside.client();
             CourtState.Founded founded = founded(client, id);
@@ -187,8 +185,11 @@ var trainer = DispatchingTrainer.withThreads(cores.count());
                 lockStake(client, key, id, founded);
             }
             Duration limit = Duration.ofMillis(Math.min(terms.sealMillis(), terms.openMillis()) / 2);
-var models = new ModelPool(new MarketModelLoader(trainer, cores.count()), Runtime.getRuntime().maxMemory());
-List<ChallengeExaminer> examiners = List.of(new RoundAuditor(client, trainer, key).examiner(limit), models.examiner(client, limit));
+            var models = new ModelPool(
+                    new MarketModelLoader(trainer, cores.count()),
+                    Runtime.getRuntime().maxMemory());
+            List<ChallengeExaminer> examiners =
+                    List.of(new RoundAuditor(client, trainer, key).examiner(limit), models.examiner(client, limit));
             return serve(id, "by computation", new ComputingJuror(client, key, id, examiners, this::print)::turn);
         }
     }

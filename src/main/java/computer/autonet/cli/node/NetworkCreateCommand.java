@@ -1,6 +1,5 @@
 package computer.autonet.cli.node;
 
-import computer.autonet.protocol.court.NetworkCourt;
 import static computer.autonet.cli.node.NetworkCommand.OWNER;
 import static computer.autonet.cli.node.NetworkCommand.TREASURY;
 import static java.util.Objects.requireNonNullElse;
@@ -17,6 +16,7 @@ import computer.autonet.codec.GenesisCodec;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.codec.LawCodec;
 import computer.autonet.codec.UnknownVersionException;
+import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
@@ -182,7 +182,7 @@ final class NetworkCreateCommand implements Callable<Integer> {
                 .with("nodes", String.join(",", nodes))
                 .with("locks", describeLocks(timeDivisor))
                 .with("court", settings.court())
-.with("gateway", address)
+                .with("gateway", address)
                 .with("profile", owner.map(OwnerProfile::name))
                 .with("next", nodes.stream().findFirst().map(settings::startCommand)));
         return 0;

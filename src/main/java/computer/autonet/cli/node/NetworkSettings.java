@@ -1,10 +1,10 @@
 package computer.autonet.cli.node;
 
-import computer.autonet.base.ProcessId;
 import com.typesafe.config.ConfigUtil;
 import computer.autonet.adapter.keystore.TlsAuthority;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
 import computer.autonet.service.settings.LocalPaths;
 import computer.autonet.support.OperatingSystem;
 import computer.autonet.support.UserError;
@@ -96,7 +96,10 @@ record NetworkSettings(Path folder, Optional<HostPort> address, Optional<Process
     }
 
     private List<String> courtLines() {
-        return court.map(id -> List.of("# With auto, a node serves this court's markets and judges their disputes.", "autonet.court = \"" + id + "\"")).orElse(List.of());
+        return court.map(id -> List.of(
+                        "# With auto, a node serves this court's markets and judges their disputes.",
+                        "autonet.court = \"" + id + "\""))
+                .orElse(List.of());
     }
 
     String startCommand(String node) {

@@ -168,7 +168,8 @@ public final class NodeCommand implements Callable<Integer> {
         ProjectTargets targets = ProjectTargets.of(config);
         String cache = config.getString("autonet.training.cache");
         var trainer = new DispatchingTrainer(
-                new PyTorchTrainer(cache.isEmpty() ? PyTorchTrainer.defaultCache() : Path.of(cache)), ThreadsOption.of(config));
+                new PyTorchTrainer(cache.isEmpty() ? PyTorchTrainer.defaultCache() : Path.of(cache)),
+                ThreadsOption.of(config));
         var console = new Console(output);
         var node = new RunningNode(config, genesis, jobs, targets, console, output);
         for (End end = node.run(trainer, false); end == End.CUT_OFF; end = node.run(trainer, true)) {

@@ -1,12 +1,11 @@
 package computer.autonet.cli.node;
 
-import computer.autonet.protocol.court.NetworkCourt;
-import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.adapter.keystore.TlsAuthority;
-import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.port.file.OwnedFile;
 import computer.autonet.port.file.WholeFile;
+import computer.autonet.protocol.court.NetworkCourt;
+import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Profile;
 import computer.autonet.terminal.ProfileStore;
@@ -53,7 +52,8 @@ record OwnerProfile(ProfileStore store, String name) {
                     Optional.of(copy(network.resolve("owner.password"), folder.resolve(stem + ".password"))),
                     Optional.of(NetworkCommand.OWNER),
                     Optional.empty(),
-                    Optional.empty(), NetworkCourt.of(genesis)));
+                    Optional.empty(),
+                    NetworkCourt.of(genesis)));
             store.use(name);
         }
     }

@@ -1,8 +1,5 @@
 package computer.autonet.cli.node;
 
-import computer.autonet.engine.market.SellerPolicy;
-import computer.autonet.service.work.AutoMarkets;
-import computer.autonet.terminal.CourtChoice;
 import com.typesafe.config.Config;
 import computer.autonet.adapter.journal.SnapshotDatabase;
 import computer.autonet.adapter.work.WorkFolder;
@@ -10,6 +7,7 @@ import computer.autonet.base.HostPort;
 import computer.autonet.base.ProcessId;
 import computer.autonet.engine.awareness.ChainHead;
 import computer.autonet.engine.governance.Certifier;
+import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.crypto.NativeBulk;
@@ -26,6 +24,7 @@ import computer.autonet.service.node.NodeKeystore;
 import computer.autonet.service.node.TurnedAway;
 import computer.autonet.service.node.WatchedChain;
 import computer.autonet.service.work.AutoJoiner;
+import computer.autonet.service.work.AutoMarkets;
 import computer.autonet.service.work.Console;
 import computer.autonet.service.work.CountingListener;
 import computer.autonet.service.work.JoinPolicy;
@@ -36,6 +35,7 @@ import computer.autonet.service.work.WorkReporter;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.CourtChoice;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
 import java.net.InetSocketAddress;
@@ -92,8 +92,9 @@ final class RunningNode {
     End run(Trainer trainer, boolean again) {
         Optional<JoinPolicy> policy = JoinPolicy.of(config);
         List<ProcessId> courts = JoinPolicy.courts(config.getStringList("autonet.accepted-courts"));
-        Optional<SellerPolicy> sales = AutoMarkets.policy(CourtChoice.trusted(config.getString("autonet.court")), config.getString("autonet.min-price"));
-var bridgeSettings = BridgeService.BridgeSettings.of(config);
+        Optional<SellerPolicy> sales = AutoMarkets.policy(
+                CourtChoice.trusted(config.getString("autonet.court")), config.getString("autonet.min-price"));
+        var bridgeSettings = BridgeService.BridgeSettings.of(config);
         long workSize = WorkFolder.checkedLimit(config.getBytes("autonet.work-size"));
         Node node = start(trainer);
         ExecutorService threads = Executors.newFixedThreadPool(2, DaemonThreads.named("autonet-work"));
@@ -126,10 +127,17 @@ var bridgeSettings = BridgeService.BridgeSettings.of(config);
             joiner = policy.map(limits -> new AutoJoiner(
                     node.client(), work, node.keys(), JoinPolicy.candidates(jobs, node.keys()), limits, console));
             if (joiner.isPresent() && sales.isPresent()) {
-markets = Optional.of(new AutoMarkets(joiner.get(), work, sales.get(), AutoMarkets.JuryService.STANDING, node.trainer(), ThreadsOption.of(config), console));
-}
-joiner.ifPresent(auto -> node.joined().thenRun(auto::start));
-markets.ifPresent(auto -> node.joined().thenRun(auto::start));
+                markets = Optional.of(new AutoMarkets(
+                        joiner.get(),
+                        work,
+                        sales.get(),
+                        AutoMarkets.JuryService.STANDING,
+                        node.trainer(),
+                        ThreadsOption.of(config),
+                        console));
+            }
+            joiner.ifPresent(auto -> node.joined().thenRun(auto::start));
+            markets.ifPresent(auto -> node.joined().thenRun(auto::start));
             Membership.tell(node.system(), new News(console));
             JoinNotice.tellLater(node, config);
             bridge.ifPresent(any -> node.joined()
@@ -160,8 +168,8 @@ markets.ifPresent(auto -> node.joined().thenRun(auto::start));
             chain.ifPresent(ChainHead::close);
             bridge.ifPresent(BridgeService::close);
             joiner.ifPresent(AutoJoiner::close);
-markets.ifPresent(AutoMarkets::close);
-markets = Optional.empty();
+            markets.ifPresent(AutoMarkets::close);
+            markets = Optional.empty();
             certifier.close();
             work.close();
             if (unasked && !node.hasEnded()) {
@@ -232,7 +240,7 @@ markets = Optional.empty();
         }
         SecondSignal.ends();
         TerminalLog.silenceLibraries();
-markets.ifPresent(AutoMarkets::leave);
+        markets.ifPresent(AutoMarkets::leave);
         leave(work, console);
         work.close();
         if (node.awareness().surroundings().up() > 1) {

@@ -12,18 +12,28 @@ import picocli.CommandLine.Option;
 
 /** The flags with which {@code worker --auto} sells computation. */
 final class SellerOptions {
-    @Option(names = "--court", paramLabel = "ID", description = "With --auto: serve this court's markets and judge their disputes. A full id, or none (default: the profile's).")
+    @Option(
+            names = "--court",
+            paramLabel = "ID",
+            description =
+                    "With --auto: serve this court's markets and judge their disputes. A full id, or none (default: the profile's).")
     @Nullable
     String court;
 
-    @Option(names = "--min-price", paramLabel = "ATN", defaultValue = SellerPolicy.DEFAULT_PRICE, description = "With --auto: your price for one row, token or million gas (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--min-price",
+            paramLabel = "ATN",
+            defaultValue = SellerPolicy.DEFAULT_PRICE,
+            description = "With --auto: your price for one row, token or million gas (default: ${DEFAULT-VALUE}).")
     String minPrice = SellerPolicy.DEFAULT_PRICE;
 
     /** @param selective whether the worker takes only approved projects, and so sells to strangers only if the flag says so */
     Optional<SellerPolicy> policy(GatewayAddress gateway, boolean selective) {
-        Optional<ProcessId> named = court == null ? gateway.court().filter(saved -> !selective) : CourtChoice.trusted(court);
+        Optional<ProcessId> named =
+                court == null ? gateway.court().filter(saved -> !selective) : CourtChoice.trusted(court);
         if (named.isEmpty() && !minPrice.equals(SellerPolicy.DEFAULT_PRICE)) {
-            throw new UserError("FLAG_INVALID", "--min-price has no effect without a court", "add --court ID; see court list");
+            throw new UserError(
+                    "FLAG_INVALID", "--min-price has no effect without a court", "add --court ID; see court list");
         }
         return AutoMarkets.policy(named, minPrice);
     }

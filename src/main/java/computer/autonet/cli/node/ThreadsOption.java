@@ -9,7 +9,10 @@ import picocli.CommandLine.Option;
 final class ThreadsOption {
     private static final int MAX_THREADS = 64;
 
-    @Option(names = "--threads", paramLabel = "N", description = "Threads for models; results do not depend on them (default: the cores, up to 8).")
+    @Option(
+            names = "--threads",
+            paramLabel = "N",
+            description = "Threads for models; results do not depend on them (default: the cores, up to 8).")
     int threads = Cores.DEFAULT_THREADS;
 
     int count() {

@@ -1,6 +1,5 @@
 package computer.autonet.cli.node;
 
-import computer.autonet.support.Cores;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
@@ -17,6 +16,7 @@ import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.project.ContestedWork;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.service.work.Console;
+import computer.autonet.support.Cores;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayAddress;
@@ -86,7 +86,8 @@ public final class WatchdogCommand implements Callable<Integer> {
             Amount bond = new ChallengeFiler(node.client(), key).requireBond(terms.court());
             output.progress("watching " + id.brief() + "; a challenge at "
                     + terms.court().brief() + " costs " + bond.briefUp() + " ATN; Ctrl-C ends");
-            var watchdog = new Watchdog(node.client(), DispatchingTrainer.withThreads(Cores.DEFAULT_THREADS), key, id, share, this::print);
+            var watchdog = new Watchdog(
+                    node.client(), DispatchingTrainer.withThreads(Cores.DEFAULT_THREADS), key, id, share, this::print);
             while (turn(watchdog)) {
                 Thread.sleep(POLL_MILLIS);
             }

@@ -1,10 +1,5 @@
 package computer.autonet.cli.node;
 
-import computer.autonet.engine.market.SellerPolicy;
-import computer.autonet.engine.work.training.CachingTrainer;
-import computer.autonet.engine.work.training.LocalBlobs;
-import computer.autonet.port.file.ModelCache;
-import computer.autonet.service.work.AutoMarkets;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.journal.SnapshotDatabase;
@@ -19,8 +14,12 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.Timer;
 import computer.autonet.engine.governance.CertifiedPast;
 import computer.autonet.engine.governance.Certifier;
+import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.WorkEngine;
+import computer.autonet.engine.work.training.CachingTrainer;
+import computer.autonet.engine.work.training.LocalBlobs;
+import computer.autonet.port.file.ModelCache;
 import computer.autonet.port.keys.KeyFiles;
 import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -31,6 +30,7 @@ import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.service.log.TerminalLog;
 import computer.autonet.service.work.AutoJoiner;
+import computer.autonet.service.work.AutoMarkets;
 import computer.autonet.service.work.Console;
 import computer.autonet.service.work.JoinPolicy;
 import computer.autonet.service.work.ParticipantConfig;
@@ -147,7 +147,9 @@ public final class WorkerCommand implements Callable<Integer> {
     @Mixin
     ThreadsOption cores = new ThreadsOption();
 
-    @Option(names = "--low-priority", description = "Let other programs have the processor first. Deadlines still apply.")
+    @Option(
+            names = "--low-priority",
+            description = "Let other programs have the processor first. Deadlines still apply.")
     boolean lowPriority;
 
     @Spec
@@ -184,7 +186,7 @@ public final class WorkerCommand implements Callable<Integer> {
     public Integer call() {
         ParticipantConfig job = job();
         int trainingThreads = cores.count();
-job.requireReadable();
+        job.requireReadable();
         JoinPolicy policy = JoinPolicy.parse(minPay, maxStake)
                 .withApproval(
                         approvedBy.isEmpty()
@@ -192,16 +194,16 @@ job.requireReadable();
                                 : gateway.process(Kind.COURT, approvedBy).toString());
         List<ProcessId> courts = JoinPolicy.courts(acceptedCourts);
         long workBytes = workBytes();
-Optional<SellerPolicy> sales = selling.policy(gateway, !approvedBy.isEmpty());
-ModelCache bases = ModelCache.ofUser();
+        Optional<SellerPolicy> sales = selling.policy(gateway, !approvedBy.isEmpty());
+        ModelCache bases = ModelCache.ofUser();
         Optional<ProcessId> target = auto ? Optional.empty() : Optional.of(gateway.process(Kind.PROJECT, project));
         KeyFiles.Store keys = signer.open(new Pkcs12KeyFiles());
         SigningKey key = keys.signer(signer.name());
         Identity me = key.identity();
         var console = new Console(output, true);
-if (lowPriority && !Boolean.getBoolean("autonet.low-priority")) {
-output.progress("warning: --low-priority needs the autonet launcher; in a container, lower its CPU shares");
-}
+        if (lowPriority && !Boolean.getBoolean("autonet.low-priority")) {
+            output.progress("warning: --low-priority needs the autonet launcher; in a container, lower its CPU shares");
+        }
         var trainer = compute.trainer(trainingThreads, console);
         ExecutorService threads = Executors.newFixedThreadPool(2, DaemonThreads.named("autonet-work"));
         var doings = new WorkReporter(console, true);
@@ -224,8 +226,8 @@ output.progress("warning: --low-priority needs the autonet launcher; in a contai
                     .state());
             NativeBulk.useForSealing();
             var store = WorkFolder.bounded(workDir, workBytes);
-var caching = new CachingTrainer(trainer.withBlobs(new LocalBlobs(store).orElse(bases, client, threads)));
-var engine = new WorkEngine(client, caching, store, threads, outside::serving, doings);
+            var caching = new CachingTrainer(trainer.withBlobs(new LocalBlobs(store).orElse(bases, client, threads)));
+            var engine = new WorkEngine(client, caching, store, threads, outside::serving, doings);
             engine.acceptCourts(courts);
             past.follow(client, engine.committee());
             ending.throwIfFailed();
@@ -238,12 +240,21 @@ var engine = new WorkEngine(client, caching, store, threads, outside::serving, d
                             .start();
                     var work = new ProjectWork(client, engine, keys, List.of(job), threads, auto ? console : ending);
                     var joiner = auto ? new AutoJoiner(client, work, keys, List.of(job), policy, console) : null;
-var markets = joiner != null && sales.isPresent() ? new AutoMarkets(joiner, work, sales.get(), AutoMarkets.JuryService.ON_DEMAND, trainer, trainingThreads, console) : null) {
+                    var markets = joiner != null && sales.isPresent()
+                            ? new AutoMarkets(
+                                    joiner,
+                                    work,
+                                    sales.get(),
+                                    AutoMarkets.JuryService.ON_DEMAND,
+                                    trainer,
+                                    trainingThreads,
+                                    console)
+                            : null) {
                 var stopped = new AtomicBoolean();
                 var stakes = new StakeReturn(client, key, signer.name(), job.role(), console);
                 Runtime.getRuntime()
-                        .addShutdownHook(
-                                new Thread(() -> stop(work, markets, stakes, stopped, ending.over(), console), "autonet-stop"));
+                        .addShutdownHook(new Thread(
+                                () -> stop(work, markets, stakes, stopped, ending.over(), console), "autonet-stop"));
                 console.say(
                         "worker",
                         me + " at " + gateway.address(),
@@ -334,8 +345,9 @@ var markets = joiner != null && sales.isPresent() ? new AutoMarkets(joiner, work
     }
 
     private static void stop(
-            ProjectWork work, @Nullable AutoMarkets markets,
- StakeReturn stakes,
+            ProjectWork work,
+            @Nullable AutoMarkets markets,
+            StakeReturn stakes,
             AtomicBoolean stopped,
             CompletableFuture<String> over,
             Console console) {
@@ -346,7 +358,7 @@ var markets = joiner != null && sales.isPresent() ? new AutoMarkets(joiner, work
         boolean interrupted = !over.isDone();
         // Also if its project has just ended: the program ends with this hook, whatever else is under way.
         if (!over.isCompletedExceptionally()) {
-Optional.ofNullable(markets).ifPresent(AutoMarkets::leave);
+            Optional.ofNullable(markets).ifPresent(AutoMarkets::leave);
             RunningNode.leave(work, console);
         }
         if (interrupted) {

@@ -9,7 +9,6 @@ import computer.autonet.cli.audit.CommitteeCommands;
 import computer.autonet.cli.governance.ModelReviewReport;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.SealedEntry;
-import computer.autonet.codec.StorageCodec.Wish;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelSpec;
 import computer.autonet.port.training.ProjectName;

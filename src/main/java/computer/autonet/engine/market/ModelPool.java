@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+
 /**
  * The models that one program has open for strangers' markets. Its provider and its jurors share each, and a model's declared size
  * is checked before its weights are fetched (SELL-04).
@@ -84,7 +85,8 @@ public final class ModelPool {
     }
 
     private synchronized Lease open(ProcessId market, long bytes, long limit) {
-        long free = limit - open.values().stream().mapToLong(other -> other.bytes).sum();
+        long free =
+                limit - open.values().stream().mapToLong(other -> other.bytes).sum();
         if (bytes > limit || (bytes > free && !open.containsKey(market))) {
             throw new RefusedException(
                     (bytes > limit ? Code.TOO_LARGE : Code.FULL).name(),

@@ -1,17 +1,18 @@
 package computer.autonet.engine.market;
 
-import computer.autonet.protocol.market.MarketState;
-import java.util.Comparator;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTab;
 import computer.autonet.protocol.market.MarketTerms;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
 /**
  * Which markets {@code --auto} serves, and at what price (SELL-02).
  *

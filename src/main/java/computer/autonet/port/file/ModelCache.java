@@ -7,6 +7,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -16,7 +17,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import java.nio.file.attribute.FileTime;
 
 /**
  * The files of base models by their SHA-256, shared by all programs of one user (BLOB-19). A damaged file or an unusable folder
@@ -100,8 +100,8 @@ public record ModelCache(Path folder, long maxBytes) {
     private boolean makeRoom(long size) throws IOException {
         List<Entry> entries;
         try (Stream<Path> files = Files.list(folder)) {
-            entries = files.map(file ->
-                            new Entry(file, file.toFile().length(), file.toFile().lastModified()))
+            entries = files.map(file -> new Entry(
+                            file, file.toFile().length(), file.toFile().lastModified()))
                     .sorted(Comparator.comparingLong(Entry::usedMillis))
                     .toList();
         }

@@ -3,6 +3,7 @@ package computer.autonet.port.file;
 import computer.autonet.support.OperatingSystem;
 import java.nio.file.Path;
 import java.util.Optional;
+
 /** The folder of files that can be fetched or computed again. */
 public final class UserCache {
     private UserCache() {}

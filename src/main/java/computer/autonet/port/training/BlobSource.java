@@ -1,7 +1,7 @@
 package computer.autonet.port.training;
 
-import computer.autonet.port.file.ModelCache;
 import computer.autonet.base.BlobId;
+import computer.autonet.port.file.ModelCache;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;

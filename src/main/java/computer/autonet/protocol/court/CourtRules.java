@@ -46,7 +46,9 @@ public final class CourtRules implements Rules<CourtState, CourtCommand, CourtEv
 
     @Override
     public CourtState initial(ProcessId id, Genesis genesis) {
-        return NetworkCourt.of(genesis).equals(Optional.of(id)) ? NetworkCourt.initial(genesis) : new CourtState.Unfounded();
+        return NetworkCourt.of(genesis).equals(Optional.of(id))
+                ? NetworkCourt.initial(genesis)
+                : new CourtState.Unfounded();
     }
 
     @Override

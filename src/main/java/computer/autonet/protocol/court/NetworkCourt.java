@@ -9,6 +9,7 @@ import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.trial.CourtTerms;
 import java.time.Duration;
 import java.util.Optional;
+
 /**
  * The court of computing jurors that a network has from its genesis (COURT-11). Its id follows from the network's, so no gateway
  * can substitute another.

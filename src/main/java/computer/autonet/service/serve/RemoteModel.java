@@ -1,6 +1,5 @@
 package computer.autonet.service.serve;
 
-import computer.autonet.port.training.BlobSource;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -9,6 +8,7 @@ import computer.autonet.client.ProjectCiphers;
 import computer.autonet.codec.Ids;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ImageSets;
@@ -206,8 +206,8 @@ public final class RemoteModel {
         }
         Map<String, Supplier<byte[]>> sources = new HashMap<>();
         BlobSource network = blob -> cipher.download(session.client(), blob.id(), blob.size());
-BlobSource source = cipher.encrypts() ? network : network.cached();
-blobs.forEach((name, blob) -> sources.put(name, () -> session.awaitTransfer(source.read(blob))));
+        BlobSource source = cipher.encrypts() ? network : network.cached();
+        blobs.forEach((name, blob) -> sources.put(name, () -> session.awaitTransfer(source.read(blob))));
         return LazyBlobs.keptIfSmall(sources, blobs);
     }
 

@@ -1,12 +1,11 @@
 package computer.autonet.service.train;
 
-import computer.autonet.port.file.UserCache;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.port.file.Folders;
+import computer.autonet.port.file.UserCache;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.support.JsonMappers;
-import computer.autonet.support.OperatingSystem;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;

@@ -74,8 +74,8 @@ final class EncoderMonitor {
     void reportRound(Session session, RoundSummary round, BlobCipher cipher, TrainingListener listener) {
         BlobId stored = round.model().orElseThrow();
         try {
-            Parameters parameters = Parameters.decode(
-                    session.awaitTransfer(cipher.download(session.client(), stored, Parameters.size(Parameters.MAX_COUNT))));
+            Parameters parameters = Parameters.decode(session.awaitTransfer(
+                    cipher.download(session.client(), stored, Parameters.size(Parameters.MAX_COUNT))));
             listener.line("       %s", describe(parameters));
             measured.put(stored, quality(parameters));
         } catch (UnreachableException | RefusedException | CliException e) {

@@ -1,14 +1,14 @@
 package computer.autonet.service.train;
 
-import computer.autonet.port.file.ModelCache;
-import computer.autonet.port.file.UserCache;
 import computer.autonet.audit.ExportException;
 import computer.autonet.audit.Exporter;
 import computer.autonet.audit.LogSource;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.ProcessId;
 import computer.autonet.port.file.Folders;
+import computer.autonet.port.file.ModelCache;
 import computer.autonet.port.file.Renames;
+import computer.autonet.port.file.UserCache;
 import computer.autonet.port.file.WholeFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -52,7 +52,8 @@ record ProjectExport(LogSource source, Path folder, Consumer<RuntimeException> c
                 WholeFile.replace(file, ByteBuffer.wrap(kept.get()));
                 return true;
             }
-            Optional<byte[]> fetched = ModelCache.ofUser().find(id, Integer.MAX_VALUE).or(() -> source.blob(id));
+            Optional<byte[]> fetched =
+                    ModelCache.ofUser().find(id, Integer.MAX_VALUE).or(() -> source.blob(id));
             if (fetched.isPresent()) {
                 Files.write(file, fetched.get());
             }

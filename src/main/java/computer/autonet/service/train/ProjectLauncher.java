@@ -1,15 +1,15 @@
 package computer.autonet.service.train;
 
-import computer.autonet.base.BlobId;
-import computer.autonet.port.file.ModelCache;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Durations;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.BlobCipher;
 import computer.autonet.client.ProjectCiphers;
 import computer.autonet.engine.work.training.DatasetUpload;
+import computer.autonet.port.file.ModelCache;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ProjectName;
 import computer.autonet.protocol.account.AccountCommand;
@@ -233,8 +233,9 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
         order.forEachModelBlob((model, blob) -> {
             listener.status("uploading the model: %,d bytes", blob.length);
             byte[] stored = cipher.encrypt(blob);
-BlobId id = Interruptibly.join(session.client().dispersal().keep(owner, owner.identity().address(), stored));
-cache.put(id, stored);
+            BlobId id = Interruptibly.join(
+                    session.client().dispersal().keep(owner, owner.identity().address(), stored));
+            cache.put(id, stored);
         });
         order.forEachModelBlob((model, blob) -> {
             listener.status("erasure-coding the model: %,d bytes", blob.length);

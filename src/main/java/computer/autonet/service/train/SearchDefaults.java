@@ -5,6 +5,7 @@ import computer.autonet.port.environment.EnvironmentException;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.support.UserError;
 import java.util.function.Predicate;
+
 /** On a network a search's trials run side by side, so averaging several solvers in each would only add work. */
 final class SearchDefaults {
     private SearchDefaults() {}
@@ -30,10 +31,12 @@ final class SearchDefaults {
     private static boolean isLaunched(NetworkTraining given, Predicate<TrainingOrder> launched) {
         TrainWorkflow workflow = given.workflow();
         workflow.listener().status("looking for an earlier run");
-        var silent = new TrainWorkflow(TrainingListener.NONE, workflow.importer(), workflow.trainer(), workflow.locations());
+        var silent =
+                new TrainWorkflow(TrainingListener.NONE, workflow.importer(), workflow.trainer(), workflow.locations());
         try {
             return launched.test(silent.currentOrPrevious(
-                            reading -> reading.prepare(given.data(), new JobPlanner(given.settings()), JobPlanner.Scaling.ON),
+                            reading -> reading.prepare(
+                                    given.data(), new JobPlanner(given.settings()), JobPlanner.Scaling.ON),
                             workflow.differingRevisions(given.data(), given.settings(), revision -> true),
                             launched)
                     .order());

@@ -1,6 +1,5 @@
 package computer.autonet.service.train;
 
-import computer.autonet.port.training.BlobRef;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Commitment;
@@ -9,6 +8,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.client.BlobCipher;
 import computer.autonet.engine.work.training.DutyTimes;
 import computer.autonet.engine.work.training.EncryptedModels;
+import computer.autonet.port.training.BlobRef;
 import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.RulesFeature;
@@ -144,7 +144,9 @@ record TrainingOffer(
         PhaseTimes deadlines = phases.orElseGet(() -> job.deadlines(times.orElseThrow(), sharing, law));
         OwnerData scheduled = data.withSchedule(isLocal(), job.decays()).withProposers(job.proposers());
         long joiningMillis = times.filter(time -> members.isEmpty() && RulesFeature.JOINING_TIME.isEnacted(law))
-                .map(time -> job.work(time).joiningMillis(BlobRef.totalSize(job.initial().manifest().frozen()), law))
+                .map(time -> job.work(time)
+                        .joiningMillis(
+                                BlobRef.totalSize(job.initial().manifest().frozen()), law))
                 .orElse(0L);
         boolean headStart = RulesFeature.HEAD_START.isEnacted(law)
                 && sharing == 1

@@ -50,7 +50,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds projects with owner-supplied data, joins those that a {@link JoinPolicy} accepts, and leaves idle ones (JOIN-03, JOIN-04).
@@ -164,8 +163,9 @@ public final class AutoJoiner implements AutoCloseable {
         feed = new ProjectFeed(
                 client,
                 candidates.keySet().stream().map(MemberKey::identity).distinct().toList());
-        budget = new StakeBudget(policy, () -> ProcessId.committee(await(client.network()).id()));
-work.delegateOwnerData(candidates.keySet());
+        budget = new StakeBudget(
+                policy, () -> ProcessId.committee(await(client.network()).id()));
+        work.delegateOwnerData(candidates.keySet());
     }
 
     /** The same keys and budget, for sales at a court. */

@@ -1,9 +1,5 @@
 package computer.autonet.service.work;
 
-import computer.autonet.protocol.court.Docket;
-import computer.autonet.protocol.market.MarketRules;
-import computer.autonet.protocol.trial.TrialState;
-import java.util.stream.Collectors;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -21,10 +17,13 @@ import computer.autonet.protocol.challenge.Challenge;
 import computer.autonet.protocol.challenge.ChallengeOutcome;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.court.Docket;
 import computer.autonet.protocol.court.Juror;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.trial.CourtTerms;
+import computer.autonet.protocol.trial.TrialState;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -35,7 +34,9 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+
 /** Makes a machine's keys computing jurors of one court (SELL-06). Without a trial it only listens to the court's log. Its methods block. */
 final class AutoJury implements AutoCloseable {
     /** For renewals of stakes, which no entry announces. */
@@ -78,8 +79,15 @@ final class AutoJury implements AutoCloseable {
     private String said = "";
 
     /** @param convicted runs when the court has found an answer of this machine false */
-    AutoJury(NetworkClient client, ProcessId court, MachineStakes stakes, ProjectWork work, Examiners examiners, Runnable convicted, Console console) {
-this.convicted = convicted;
+    AutoJury(
+            NetworkClient client,
+            ProcessId court,
+            MachineStakes stakes,
+            ProjectWork work,
+            Examiners examiners,
+            Runnable convicted,
+            Console console) {
+        this.convicted = convicted;
         this.client = client;
         this.court = court;
         this.stakes = stakes;
@@ -116,19 +124,33 @@ this.convicted = convicted;
     private CourtState.Founded read() {
         return await(client.state(court, CourtState.Founded.class))
                 .filter(state -> state.terms().models() == 0)
-                .orElseThrow(() -> new RefusedException("COURT_UNFIT", court.brief() + " is not a court of computing jurors on this network", "name another with --court, or none"));
+                .orElseThrow(() -> new RefusedException(
+                        "COURT_UNFIT",
+                        court.brief() + " is not a court of computing jurors on this network",
+                        "name another with --court, or none"));
     }
 
     /** Returns whether a key is not a juror yet. */
     private boolean enlistMissing(CourtState.Founded state, long now) {
-        List<SigningKey> missing = stakes.keys().stream().filter(key -> !state.jurors().containsKey(key.identity())).toList();
+        List<SigningKey> missing = stakes.keys().stream()
+                .filter(key -> !state.jurors().containsKey(key.identity()))
+                .toList();
         if (!missing.isEmpty() && now >= nextEnlistMillis) {
             nextEnlistMillis = now + ENLIST_PAUSE_MILLIS;
-            Amount locked = missing.stream().map(key -> enlist(key, state.terms().bond())).reduce(Amount.ZERO, Amount::plus);
-            say(locked.isZero() ? "--max-stake or the balance leaves no juror's stake beside the stake for training" : "locked " + locked.brief() + " ATN to judge by computation; a trial risks " + state.terms().bond().brief() + " ATN");
-        } else if (missing.isEmpty() && !warned && state.jurors().size() <= state.terms().seats()) {
-warned = true;
-            say("it cannot rule on this machine's answers: a panel needs " + state.terms().seats() + " other jurors; run a node with --auto and --court, or more workers");
+            Amount locked = missing.stream()
+                    .map(key -> enlist(key, state.terms().bond()))
+                    .reduce(Amount.ZERO, Amount::plus);
+            say(
+                    locked.isZero()
+                            ? "--max-stake or the balance leaves no juror's stake beside the stake for training"
+                            : "locked " + locked.brief() + " ATN to judge by computation; a trial risks "
+                                    + state.terms().bond().brief() + " ATN");
+        } else if (missing.isEmpty()
+                && !warned
+                && state.jurors().size() <= state.terms().seats()) {
+            warned = true;
+            say("it cannot rule on this machine's answers: a panel needs "
+                    + state.terms().seats() + " other jurors; run a node with --auto and --court, or more workers");
         }
         return !missing.isEmpty();
     }
@@ -138,8 +160,11 @@ warned = true;
         Hash address = key.identity().address();
         AccountState account = await(client.account(address)).state();
         NetworkInfo network = await(client.network());
-        Consumer<Amount> locking = stake -> await(client.submit(key, network.owned(Kind.ACCOUNT, address),
-                CourtCommand.lock(court, CourtCommand.Enlist.PURPOSE, stake, network.nowMillis(), new CourtCommand.Enlist(""))));
+        Consumer<Amount> locking = stake -> await(client.submit(
+                key,
+                network.owned(Kind.ACCOUNT, address),
+                CourtCommand.lock(
+                        court, CourtCommand.Enlist.PURPOSE, stake, network.nowMillis(), new CourtCommand.Enlist(""))));
         return account.locks().values().stream()
                 .filter(lock -> lock.holder().equals(court) && lock.purpose().equals(CourtCommand.Enlist.PURPOSE))
                 .map(lock -> lock.amount())
@@ -156,14 +181,16 @@ warned = true;
             return;
         }
         ProcessId committee = ProcessId.committee(await(client.network()).id());
-        Set<Identity> validators = new HashSet<>(await(client.committee()).state().members().keySet());
+        Set<Identity> validators =
+                new HashSet<>(await(client.committee()).state().members().keySet());
         for (SigningKey key : stakes.validators(committee)) {
             work.seatValidator(key, committee);
             validators.add(key.identity());
         }
         long least = await(client.law()).get(Parameter.BEACON_MEMBERS);
         if (validators.size() < least) {
-            say("a trial waits until the network has " + least + " validators; a node with --auto and --court supplies them");
+            say("a trial waits until the network has " + least
+                    + " validators; a node with --auto and --court supplies them");
         }
         preparedTrial = state.convened().lastKey();
     }
@@ -174,12 +201,19 @@ warned = true;
         Set<ProcessId> open = state.trials().values().stream()
                 // The first party is the challenger.
                 .filter(docket -> docket.parties().indexOf(seller) > 0
-                        && docket.challenge().filter(referred -> referred.subject().kind() == MarketRules.KIND).isPresent())
+                        && docket.challenge()
+                                .filter(referred -> referred.subject().kind() == MarketRules.KIND)
+                                .isPresent())
                 .map(Docket::trial)
                 .collect(Collectors.toSet());
         for (ProcessId trial : accusations) {
-            if (!open.contains(trial) && await(client.state(trial, TrialState.Opened.class)).orElseThrow().ruling() == ChallengeOutcome.FALSE.ruling()) {
-                say("it found an answer of this machine false; check the machine and the court, and restart to sell again");
+            if (!open.contains(trial)
+                    && await(client.state(trial, TrialState.Opened.class))
+                                    .orElseThrow()
+                                    .ruling()
+                            == ChallengeOutcome.FALSE.ruling()) {
+                say(
+                        "it found an answer of this machine false; check the machine and the court, and restart to sell again");
                 convicted.run();
             }
         }
@@ -195,7 +229,8 @@ warned = true;
             Juror own = state.jurors().get(key.identity());
             boolean seated = own != null && !own.risked().isZero();
             if (seated || (renews && own != null)) {
-                jurors.computeIfAbsent(key.identity(), absent -> juror(key, state.terms())).turn();
+                jurors.computeIfAbsent(key.identity(), absent -> juror(key, state.terms()))
+                        .turn();
             }
             sitting |= seated;
         }
@@ -207,13 +242,19 @@ warned = true;
 
     private ComputingJuror juror(SigningKey key, CourtTerms terms) {
         Duration limit = Duration.ofMillis(Math.min(terms.sealMillis(), terms.openMillis()) / 2);
-        return new ComputingJuror(client, key, court, examiners.of(key, limit).stream().map(this::remembering).toList(), this::say);
+        return new ComputingJuror(
+                client,
+                key,
+                court,
+                examiners.of(key, limit).stream().map(this::remembering).toList(),
+                this::say);
     }
 
     private ChallengeExaminer remembering(ChallengeExaminer examiner) {
         return (subject, challenge) -> {
             var contested = new Contested(subject, challenge);
-            Optional<Examination> result = Optional.ofNullable(verdicts.get(contested)).or(() -> examiner.examine(subject, challenge));
+            Optional<Examination> result =
+                    Optional.ofNullable(verdicts.get(contested)).or(() -> examiner.examine(subject, challenge));
             result.filter(found -> !found.provisional() && found.outcome() != ChallengeOutcome.UNDECIDED)
                     .ifPresent(found -> verdicts.put(contested, found));
             return result;
@@ -235,7 +276,10 @@ warned = true;
     private synchronized void say(String text) {
         if (!text.equals(said)) {
             said = text;
-            console.say("court", court.brief() + ": " + text, event -> event.with("court", court).with("what", text));
+            console.say(
+                    "court",
+                    court.brief() + ": " + text,
+                    event -> event.with("court", court).with("what", text));
         }
     }
 

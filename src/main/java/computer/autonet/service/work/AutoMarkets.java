@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+
 /** The part of {@code --auto} that sells computation and judges its disputes, each on its own thread. */
 public final class AutoMarkets implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofSeconds(2);
@@ -47,33 +48,58 @@ public final class AutoMarkets implements AutoCloseable {
     private final AutoJury jury;
     private final Map<String, String> troubles = new HashMap<>();
     private final ExecutorService requests = Executors.newCachedThreadPool(DaemonThreads.named("autonet-request"));
-    private final ScheduledExecutorService timer = Executors.newScheduledThreadPool(2, DaemonThreads.named("autonet-market"));
+    private final ScheduledExecutorService timer =
+            Executors.newScheduledThreadPool(2, DaemonThreads.named("autonet-market"));
 
-    public AutoMarkets(AutoJoiner joiner, ProjectWork work, SellerPolicy policy, JuryService service, Trainer trainer, int threads, Console console) {
+    public AutoMarkets(
+            AutoJoiner joiner,
+            ProjectWork work,
+            SellerPolicy policy,
+            JuryService service,
+            Trainer trainer,
+            int threads,
+            Console console) {
         this.policy = policy;
         this.service = service;
         this.console = console;
         MachineStakes stakes = joiner.stakesAt(policy.court());
         NetworkClient client = stakes.client();
-        var models = new ModelPool(new MarketModelLoader(trainer, threads), Runtime.getRuntime().maxMemory());
+        var models = new ModelPool(
+                new MarketModelLoader(trainer, threads), Runtime.getRuntime().maxMemory());
         seller = new AutoSeller(client, stakes, policy, models, requests, console);
-        jury = new AutoJury(client, policy.court(), stakes, work,
-                (key, limit) -> List.of(models.examiner(client, limit), new RoundAuditor(client, trainer, key).examiner(limit)), seller::stop, console);
+        jury = new AutoJury(
+                client,
+                policy.court(),
+                stakes,
+                work,
+                (key, limit) ->
+                        List.of(models.examiner(client, limit), new RoundAuditor(client, trainer, key).examiner(limit)),
+                seller::stop,
+                console);
     }
 
     /** Empty without a court (SELL-01). */
     public static Optional<SellerPolicy> policy(Optional<ProcessId> court, String minPrice) {
         Amount price = Parse.amount(minPrice);
         if (price.isZero() || !Amount.ofTokens(1_000_000).covers(price)) {
-            throw new UserError("AMOUNT_INVALID", "--min-price is " + minPrice, "give more than 0 and at most 1000000 ATN");
+            throw new UserError(
+                    "AMOUNT_INVALID", "--min-price is " + minPrice, "give more than 0 and at most 1000000 ATN");
         }
         return court.map(id -> new SellerPolicy(id, price));
     }
 
     public void start() {
-        console.say("sells", "looking for funded markets of " + policy.court().brief() + ", from " + policy.minPrice() + " ATN per unit",
+        console.say(
+                "sells",
+                "looking for funded markets of " + policy.court().brief() + ", from " + policy.minPrice()
+                        + " ATN per unit",
                 event -> event.with("court", policy.court()).with("price", policy.minPrice()));
-        PeriodicTasks.repeat(timer, Duration.ZERO, PAUSE, () -> jury.turn(service == JuryService.STANDING || seller.sawJob()), failure -> report("juror", failure));
+        PeriodicTasks.repeat(
+                timer,
+                Duration.ZERO,
+                PAUSE,
+                () -> jury.turn(service == JuryService.STANDING || seller.sawJob()),
+                failure -> report("juror", failure));
         PeriodicTasks.repeat(timer, Duration.ZERO, PAUSE, seller::turn, failure -> report("seller", failure));
     }
 
@@ -95,7 +121,10 @@ public final class AutoMarkets implements AutoCloseable {
 
     private synchronized void say(String who, String what) {
         if (!what.equals(troubles.put(who, what))) {
-            console.say("trouble", who + ": " + what, event -> event.with("who", who).with("what", what));
+            console.say(
+                    "trouble",
+                    who + ": " + what,
+                    event -> event.with("who", who).with("what", what));
         }
     }
 

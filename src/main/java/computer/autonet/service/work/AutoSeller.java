@@ -10,9 +10,11 @@ import computer.autonet.client.RefusedException;
 import computer.autonet.client.UnreachableException;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.client.market.MarketDirectory;
+import computer.autonet.client.market.MarketDirectory.Listed;
 import computer.autonet.engine.market.InferenceProvider;
 import computer.autonet.engine.market.ModelPool;
 import computer.autonet.engine.market.SellerPolicy;
+import computer.autonet.protocol.account.Lock;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.market.MarketCommand;
@@ -25,10 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import computer.autonet.client.market.MarketDirectory.Listed;
-import computer.autonet.protocol.account.Lock;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
 
 /** Serves the funded markets of one court with one key, and leaves them again (SELL-02, SELL-05). It stores nothing. Its methods block. */
 final class AutoSeller implements AutoCloseable {
@@ -77,7 +77,13 @@ final class AutoSeller implements AutoCloseable {
     private boolean contended;
     private long nextReviewMillis;
 
-    AutoSeller(NetworkClient client, MachineStakes stakes, SellerPolicy policy, ModelPool models, Executor executor, Console console) {
+    AutoSeller(
+            NetworkClient client,
+            MachineStakes stakes,
+            SellerPolicy policy,
+            ModelPool models,
+            Executor executor,
+            Console console) {
         this.client = client;
         this.stakes = stakes;
         this.key = stakes.seller();
@@ -97,10 +103,10 @@ final class AutoSeller implements AutoCloseable {
     /** Does what is due. */
     void turn() {
         long now = nowMillis();
-if (now >= nextResumeMillis) {
-resume();
-nextResumeMillis = now + AutoJoiner.IDLE.toMillis();
-}
+        if (now >= nextResumeMillis) {
+            resume();
+            nextResumeMillis = now + AutoJoiner.IDLE.toMillis();
+        }
         if (now >= nextReviewMillis) {
             nextReviewMillis = now + REVIEW_MILLIS;
             served.forEach(this::review);
@@ -115,7 +121,8 @@ nextResumeMillis = now + AutoJoiner.IDLE.toMillis();
             });
             directory.funded(skipped).stream()
                     .sorted(Comparator.comparing(
-                            listed -> policy.budget(listed.state(), now).orElse(Amount.ZERO), Comparator.reverseOrder()))
+                            listed -> policy.budget(listed.state(), now).orElse(Amount.ZERO),
+                            Comparator.reverseOrder()))
                     .forEach(this::consider);
         }
         // A provider may have been starting when the stop came.
@@ -126,19 +133,20 @@ nextResumeMillis = now + AutoJoiner.IDLE.toMillis();
 
     /** A stake from before a restart gets requests, so it needs a provider or must leave. Other courts' markets are left alone. */
     private void resume() {
-            for (Lock lock : await(client.account(address)).state().locks().values()) {
-                if (StakeBudget.isProviderStake(lock) && !served.containsKey(lock.holder())) {
-                    var market = new MarketClient(client, lock.holder());
-                    resume(new Listed(market, market.state()));
-                }
+        for (Lock lock : await(client.account(address)).state().locks().values()) {
+            if (StakeBudget.isProviderStake(lock) && !served.containsKey(lock.holder())) {
+                var market = new MarketClient(client, lock.holder());
+                resume(new Listed(market, market.state()));
             }
-        
+        }
     }
 
     private void resume(Listed listed) {
         ProcessId id = listed.market().id();
         MarketProvider own = listed.state().providers().get(address);
-        if (own == null || own.status() == ProviderStatus.LEAVING || !listed.terms().court().equals(policy.court())) {
+        if (own == null
+                || own.status() == ProviderStatus.LEAVING
+                || !listed.terms().court().equals(policy.court())) {
             return;
         }
         if (hold(id).untilMillis <= nowMillis()) {
@@ -167,8 +175,8 @@ nextResumeMillis = now + AutoJoiner.IDLE.toMillis();
         }
         boolean pays = policy.budget(listed.state(), now).isPresent();
         if (pays) {
-sawJob = true;
-}
+            sawJob = true;
+        }
         Amount stake = listed.terms().requiredStake(law);
         if (!pays) {
             say("skips", id, "its budget is too small at this --min-price");
@@ -179,7 +187,10 @@ sawJob = true;
             join(listed, stake);
         } else if (!stakes.ifGranted(id, key, stake, () -> join(listed, stake))) {
             contended = true;
-            say("skips", id, "--max-stake or the balance leaves no " + stake.briefUp() + " ATN beside the stake for training");
+            say(
+                    "skips",
+                    id,
+                    "--max-stake or the balance leaves no " + stake.briefUp() + " ATN beside the stake for training");
         }
     }
 
@@ -191,7 +202,8 @@ sawJob = true;
         InferenceProvider provider = null;
         try {
             lease = models.open(market);
-            provider = new InferenceProvider(market, key, listing, lease.models(), executor, line -> print("in", market.id(), line));
+            provider = new InferenceProvider(
+                    market, key, listing, lease.models(), executor, line -> print("in", market.id(), line));
             provider.start();
             served.put(market.id(), new ServedMarket(market, listed.state(), address, provider, lease, nowMillis()));
             hold(market.id()).said = "";
@@ -271,7 +283,10 @@ sawJob = true;
     }
 
     private void print(String word, ProcessId id, String text) {
-        console.say("market", word + " " + id.brief() + ": " + text, event -> event.with("market", id).with("action", word).with("what", text));
+        console.say(
+                "market",
+                word + " " + id.brief() + ": " + text,
+                event -> event.with("market", id).with("action", word).with("what", text));
     }
 
     private long nowMillis() {

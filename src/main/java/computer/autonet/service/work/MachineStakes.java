@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
+
 /** A machine's keys, and their stakes in markets and at a court, which share one budget with its training (SELL-03). Its methods block. */
 record MachineStakes(NetworkClient client, Map<MemberKey, SigningKey> members, JoinPolicy policy, StakeBudget budget) {
     /** So that one lost bond does not end a juror's work. */
@@ -25,11 +26,18 @@ record MachineStakes(NetworkClient client, Map<MemberKey, SigningKey> members, J
 
     /** Each key once. */
     List<SigningKey> keys() {
-        return members.keySet().stream().map(MemberKey::identity).distinct().map(each -> Tables.at(members, member(each))).toList();
+        return members.keySet().stream()
+                .map(MemberKey::identity)
+                .distinct()
+                .map(each -> Tables.at(members, member(each)))
+                .toList();
     }
 
     List<SigningKey> keys(Role role) {
-        return members.entrySet().stream().filter(row -> row.getKey().role() == role).map(Map.Entry::getValue).toList();
+        return members.entrySet().stream()
+                .filter(row -> row.getKey().role() == role)
+                .map(Map.Entry::getValue)
+                .toList();
     }
 
     /** One key sells for the machine. */
@@ -38,15 +46,21 @@ record MachineStakes(NetworkClient client, Map<MemberKey, SigningKey> members, J
     }
 
     private MemberKey member(Identity identity) {
-        return members.keySet().stream().filter(each -> each.identity().equals(identity)).findFirst().orElseThrow();
+        return members.keySet().stream()
+                .filter(each -> each.identity().equals(identity))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** The stakes with which a key would enlist, the preferred one first. */
     List<Amount> jurorStakes(SigningKey key, Amount balance, Amount bond) {
         Amount least = bond.share(BONDS, 1);
-        Amount funds = balance.min(policy.maxStake().map(limit -> limit.share(1, members.size())).orElse(balance));
+        Amount funds = balance.min(
+                policy.maxStake().map(limit -> limit.share(1, members.size())).orElse(balance));
         Amount share = funds.share(1, JUROR_DIVISOR);
-        return member(key.identity()).role() == Role.SOLVER && share.covers(least) ? List.of(share, least) : List.of(least);
+        return member(key.identity()).role() == Role.SOLVER && share.covers(least)
+                ? List.of(share, least)
+                : List.of(least);
     }
 
     /** Runs {@code staking}, which locks the stake or gives up, if the budget has room for it. */
@@ -68,12 +82,20 @@ record MachineStakes(NetworkClient client, Map<MemberKey, SigningKey> members, J
         Law law = await(client.law());
         Map<Identity, AccountState> accounts = accounts();
         return keys(Role.COORDINATOR).stream()
-                .filter(key -> budget.grant(committee, new MemberKey(Role.COORDINATOR, key.identity()), law.amount(Parameter.COMMITTEE_STAKE), accounts, law))
+                .filter(key -> budget.grant(
+                        committee,
+                        new MemberKey(Role.COORDINATOR, key.identity()),
+                        law.amount(Parameter.COMMITTEE_STAKE),
+                        accounts,
+                        law))
                 .toList();
     }
 
     private Map<Identity, AccountState> accounts() {
-        return keys().stream().collect(Collectors.toMap(SigningKey::identity, key -> await(client.account(key.identity().address())).state()));
+        return keys().stream()
+                .collect(Collectors.toMap(
+                        SigningKey::identity,
+                        key -> await(client.account(key.identity().address())).state()));
     }
 
     private <T> T await(CompletionStage<T> answer) {

@@ -210,7 +210,7 @@ public final class ProjectWork implements AutoCloseable {
     }
 
     /** Takes a seat in the validator set, or resumes it. */
- synchronized void seatValidator(SigningKey key, ProcessId committee) {
+    synchronized void seatValidator(SigningKey key, ProcessId committee) {
         if (!closed) {
             engine.validator(key, committee);
         }

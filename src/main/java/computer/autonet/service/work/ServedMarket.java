@@ -13,6 +13,7 @@ import computer.autonet.protocol.market.ProviderHistory;
 import computer.autonet.protocol.market.ProviderStatus;
 import java.util.Optional;
 import java.util.SortedMap;
+
 /** An automatic provider in one market, and when it has last had work there. For one thread, except for {@link #leave}. */
 final class ServedMarket implements AutoCloseable {
     /** Keeps the model loaded for a buyer's next command. */

@@ -1,26 +1,26 @@
 package computer.autonet.service.work;
 
-import computer.autonet.engine.work.Stake;
-import computer.autonet.protocol.court.CourtCommand;
-import computer.autonet.protocol.market.MarketRules;
-import java.util.Optional;
-import java.util.Set;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.engine.work.Stake;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.Lock;
 import computer.autonet.protocol.account.StakeReuse;
+import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.role.Role;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Counts what a machine's identities have staked or are about to stake, so that automatic joining stays within its limits (JOIN-03). */
 final class StakeBudget {
@@ -45,7 +45,13 @@ final class StakeBudget {
     }
 
     /** SELL-03: like {@link #grant}, but sales leave each of the {@code members} the stake for one project. */
-    synchronized boolean grantBesideTraining(ProcessId holder, MemberKey member, Amount stake, Set<MemberKey> members, Map<Identity, AccountState> accounts, Law law) {
+    synchronized boolean grantBesideTraining(
+            ProcessId holder,
+            MemberKey member,
+            Amount stake,
+            Set<MemberKey> members,
+            Map<Identity, AccountState> accounts,
+            Law law) {
         Amount all = stake;
         Amount own = stake;
         for (MemberKey each : members) {
@@ -53,7 +59,9 @@ final class StakeBudget {
             all = all.plus(needed);
             own = each.identity().equals(member.identity()) ? own.plus(needed) : own;
         }
-        return policy.allows(all) && Tables.at(accounts, member.identity()).total().covers(own) && grant(holder, member, stake, accounts, law);
+        return policy.allows(all)
+                && Tables.at(accounts, member.identity()).total().covers(own)
+                && grant(holder, member, stake, accounts, law);
     }
 
     private static Amount forTraining(Role role, Law law) {
@@ -67,9 +75,13 @@ final class StakeBudget {
 
     private Amount inSales(MemberKey member, AccountState account) {
         Stream<Amount> unlocked = granted.entrySet().stream()
-                .filter(row -> row.getKey().member().equals(member) && !isTraining(row.getKey().holder()) && !isLocked(row.getKey(), account))
+                .filter(row -> row.getKey().member().equals(member)
+                        && !isTraining(row.getKey().holder())
+                        && !isLocked(row.getKey(), account))
                 .map(Map.Entry::getValue);
-        return Stream.concat(unlocked, account.locks().values().stream().filter(this::isSale).map(Lock::amount))
+        return Stream.concat(
+                        unlocked,
+                        account.locks().values().stream().filter(this::isSale).map(Lock::amount))
                 .reduce(Amount.ZERO, Amount::plus);
     }
 
@@ -83,11 +95,14 @@ final class StakeBudget {
     }
 
     private boolean isSale(Lock lock) {
-        return court.filter(id -> isProviderStake(lock) || (lock.holder().equals(id) && lock.purpose().equals(CourtCommand.Enlist.PURPOSE))).isPresent();
+        return court.filter(id -> isProviderStake(lock)
+                        || (lock.holder().equals(id) && lock.purpose().equals(CourtCommand.Enlist.PURPOSE)))
+                .isPresent();
     }
 
     /** Grants a stake if limit and balance allow it. A coordinator also needs its stake as a validator. */
-    synchronized boolean grant(ProcessId project, MemberKey member, Amount stake, Map<Identity, AccountState> accounts, Law law) {
+    synchronized boolean grant(
+            ProcessId project, MemberKey member, Amount stake, Map<Identity, AccountState> accounts, Law law) {
         Map<Place, Amount> wanted = new HashMap<>(granted);
         wanted.put(new Place(project, member), stake);
         if (member.role() == Role.COORDINATOR && isTraining(project)) {
@@ -95,8 +110,7 @@ final class StakeBudget {
         }
         Amount total = accounts.values().stream()
                 .flatMap(account -> account.locks().values().stream())
-                .filter(lock ->
-                        isTraining(lock.holder()) || isSale(lock))
+                .filter(lock -> isTraining(lock.holder()) || isSale(lock))
                 .map(Lock::amount)
                 .reduce(Amount.ZERO, Amount::plus);
         for (Map.Entry<Identity, AccountState> account : accounts.entrySet()) {
@@ -129,7 +143,8 @@ final class StakeBudget {
         return account.locks().values().stream()
                 .anyMatch(lock -> lock.holder().equals(place.holder())
                         && !lock.released()
-                        && (place.holder().kind() == Kind.COMMITTEE || isSale(lock)
+                        && (place.holder().kind() == Kind.COMMITTEE
+                                || isSale(lock)
                                 || lock.purpose().equals(place.member().role().label())));
     }
 

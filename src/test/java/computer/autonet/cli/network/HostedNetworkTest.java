@@ -1,11 +1,11 @@
 package computer.autonet.cli.network;
 
-import computer.autonet.base.ProcessId;
 import static computer.autonet.cli.network.ServedNetwork.ok;
 import static computer.autonet.cli.network.ServedNetwork.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
+import computer.autonet.base.ProcessId;
 import computer.autonet.codec.GenesisCodec;
 import computer.autonet.service.settings.Settings;
 import computer.autonet.service.settings.SettingsCheck;
@@ -71,7 +71,7 @@ class HostedNetworkTest {
         assertThat(node.getDuration("autonet.blobs.retention")).isEqualTo(Duration.ofDays(30));
         assertThat(AddressFile.read(moved.resolve("a.members"))).hasSize(10);
         Profile profile = new ProfileStore(profiles()).read("owner");
-assertThat(profile.court()).contains(ProcessId.parse(node.getString("autonet.court")));
+        assertThat(profile.court()).contains(ProcessId.parse(node.getString("autonet.court")));
         assertThat(GatewayAddress.format(profile.gateways())).isEqualTo(gateways);
         assertThat(profile.authority().orElseThrow()).hasSameBinaryContentAs(moved.resolve("a.tls/ca.crt"));
         assertThat(ok(profiles(), "key", "list").toString()).contains(owner);

@@ -1,11 +1,11 @@
 package computer.autonet.cli.node;
 
-import computer.autonet.protocol.court.NetworkCourt;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.port.file.OwnedFile;
+import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.terminal.Profile;
 import computer.autonet.terminal.ProfileStore;
 import java.io.IOException;
@@ -35,7 +35,7 @@ class ProfileCheckpointTest {
                 Optional.of("me"),
                 Optional.empty(),
                 Optional.empty(),
- Optional.of(NetworkCourt.id(FIRST)));
+                Optional.of(NetworkCourt.id(FIRST)));
     }
 
     @Test

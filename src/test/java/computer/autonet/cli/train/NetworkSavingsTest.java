@@ -1,5 +1,8 @@
 package computer.autonet.cli.train;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.app.demo.TinyTask;
 import computer.autonet.base.BlobId;
@@ -7,11 +10,13 @@ import computer.autonet.client.NetworkInfo;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.codec.StorageCodec;
+import computer.autonet.codec.StorageCodec.Wish;
 import computer.autonet.engine.work.Town;
 import computer.autonet.ml.inference.BaseFunctions;
 import computer.autonet.port.market.MarketFunction;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.service.node.Node;
+import computer.autonet.testkit.Printed;
 import computer.autonet.v1.ProlongBlobRequest;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,10 +25,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import computer.autonet.codec.StorageCodec.Wish;
-import computer.autonet.testkit.Printed;
 
 /** The uploads and the arithmetic that an owner is spared, on a real node. */
 @Tag("faults")
@@ -36,7 +37,12 @@ class NetworkSavingsTest {
 
     private static void claim(Node node, SigningKey key, Wish wish) {
         NetworkInfo network = Town.get(node.client().network());
-        node.api().prolongBlob(ProlongBlobRequest.newBuilder().setKeep(Ids.bytes(StorageCodec.sign(key, network.id(), wish, network.nowMillis()))).build()).toCompletableFuture().join();
+        node.api()
+                .prolongBlob(ProlongBlobRequest.newBuilder()
+                        .setKeep(Ids.bytes(StorageCodec.sign(key, network.id(), wish, network.nowMillis())))
+                        .build())
+                .toCompletableFuture()
+                .join();
     }
 
     private List<Object> asOwner(Node node) {
@@ -48,15 +54,20 @@ class NetworkSavingsTest {
         new StaffedNode(folder, "autonet.blobs.retention = 30d", Optional.empty()).run(KnownVersions.latest(), node -> {
             Path model = TinyTask.writeModel(folder.resolve("base"));
             MarketFunction base = BaseFunctions.of(model.toString(), line -> {}).function();
-            List<Wish> wishes = base.blobs().stream().map(blob -> wish(blob.id(), blob.size())).toList();
+            List<Wish> wishes = base.blobs().stream()
+                    .map(blob -> wish(blob.id(), blob.size()))
+                    .toList();
             Wish first = wishes.get(0);
             assertThatThrownBy(() -> claim(node, STRANGER, first)).hasMessageContaining("NO_SUCH_BLOB");
 
-            assertThat(Printed.by(TrainRuns.words("model", "publish", model, asOwner(node)))).contains(base.id().hash().toHex());
+            assertThat(Printed.by(TrainRuns.words("model", "publish", model, asOwner(node))))
+                    .contains(base.id().hash().toHex());
 
             wishes.forEach(wish -> claim(node, STRANGER, wish));
-            assertThatThrownBy(() -> claim(node, STRANGER, wish(first.blob(), 1))).hasMessageContaining("COMMITMENT_MISMATCH");
-            assertThatThrownBy(() -> claim(node, Town.key(StaffedNode.STRANGER + 2), first)).hasMessageContaining("quota");
+            assertThatThrownBy(() -> claim(node, STRANGER, wish(first.blob(), 1)))
+                    .hasMessageContaining("COMMITMENT_MISMATCH");
+            assertThatThrownBy(() -> claim(node, Town.key(StaffedNode.STRANGER + 2), first))
+                    .hasMessageContaining("quota");
         });
     }
 
@@ -68,11 +79,23 @@ class NetworkSavingsTest {
     void aSearchHasOneSolverUnlessItWasLaunchedWithThree() throws Exception {
         new StaffedNode(folder, "", Optional.empty()).run(KnownVersions.latest(), node -> {
             var runs = new TrainRuns(folder);
-            List<Object> job = List.of(TrainRuns.PENGUINS, "--label=species", "--search=2", "--rounds=1", "--steps=8", "--budget=60", "--wait-for-workers", StaffedNode.members(), asOwner(node));
+            List<Object> job = List.of(
+                    TrainRuns.PENGUINS,
+                    "--label=species",
+                    "--search=2",
+                    "--rounds=1",
+                    "--steps=8",
+                    "--budget=60",
+                    "--wait-for-workers",
+                    StaffedNode.members(),
+                    asOwner(node));
 
             JsonNode earlier = runs.train("three", job, "--solvers=3");
             assertThat(runs.train("again", job).get("project")).isEqualTo(earlier.get("project"));
-            assertThat(runs.train("one", job, "--seed=2").at("/rounds/0/accepted").asInt()).isEqualTo(1);
+            assertThat(runs.train("one", job, "--seed=2")
+                            .at("/rounds/0/accepted")
+                            .asInt())
+                    .isEqualTo(1);
         });
     }
 }

@@ -478,7 +478,8 @@ class PeerBlobsTest {
             var carol = new Identity(Hash.digest("carol"));
             BlobId claimed = await(two.blobs.keep(carol, upload(one, alice, 5)));
             assertThat(await(one.blobs.prune(claimed, released))).isFalse();
-            assertThat(await(one.blobs.prune(claimed, Map.of(alice, Long.MAX_VALUE, carol, Long.MAX_VALUE)))).isTrue();
+            assertThat(await(one.blobs.prune(claimed, Map.of(alice, Long.MAX_VALUE, carol, Long.MAX_VALUE))))
+                    .isTrue();
             assertThatThrownBy(() -> await(two.blobs.keep(carol, claimed))).hasMessageContaining("is not stored whole");
 
             // The second node misses two deletions, as if it had been offline.

@@ -1,19 +1,20 @@
 package computer.autonet.port.file;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import computer.autonet.base.BlobId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-import java.nio.file.attribute.FileTime;
 
 class ModelCacheTest {
     private static final int SIZE = ModelCache.MIN_BYTES;
@@ -74,7 +75,9 @@ class ModelCacheTest {
 
     @Test
     void anUnusableOrDisabledCacheOnlyCostsDownloads() throws IOException {
-        for (var cache : List.of(new ModelCache(Files.createFile(folder.resolve("file")), SIZE), new ModelCache(folder, ModelCache.limit("0")))) {
+        for (var cache : List.of(
+                new ModelCache(Files.createFile(folder.resolve("file")), SIZE),
+                new ModelCache(folder, ModelCache.limit("0")))) {
             read(cache, 1);
             read(cache, 1);
         }

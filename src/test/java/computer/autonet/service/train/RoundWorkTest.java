@@ -1,8 +1,8 @@
 package computer.autonet.service.train;
 
-import computer.autonet.codec.KnownVersions;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import computer.autonet.codec.KnownVersions;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.project.PhaseTimes;
@@ -16,7 +16,8 @@ class RoundWorkTest {
     @Test
     void proj33TheJoiningTimeIncludesTheDownloadOfTheBase() {
         Law law = KnownVersions.latest();
-        assertThat(large(3).joiningMillis(250_000_000, law) - large(3).joiningMillis(0, law)).isEqualTo(20_000);
+        assertThat(large(3).joiningMillis(250_000_000, law) - large(3).joiningMillis(0, law))
+                .isEqualTo(20_000);
     }
 
     @Test

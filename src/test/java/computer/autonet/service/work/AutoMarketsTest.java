@@ -1,5 +1,9 @@
 package computer.autonet.service.work;
 
+import static computer.autonet.service.work.SellingNetwork.BUYER;
+import static computer.autonet.service.work.SellingNetwork.HONEST;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
@@ -22,6 +26,7 @@ import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.service.work.SellingNetwork.Machine;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,11 +37,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static computer.autonet.service.work.SellingNetwork.BUYER;
-import static computer.autonet.service.work.SellingNetwork.HONEST;
-
-import computer.autonet.service.work.SellingNetwork.Machine;
 
 class AutoMarketsTest {
     private static final byte[] ROW = {1};
@@ -51,7 +51,11 @@ class AutoMarketsTest {
     private void challenge(MarketClient market, MarketBuyer buyer, Machine accused) {
         buyer.restrictTo(Set.of(accused.address()));
         long request = buyer.ask(ROW, 1).request();
-        new ChallengeFiler(net.client, BUYER).file(net.court, market.id(), LoggedRequest.read(market, request).challenge(market, BUYER));
+        new ChallengeFiler(net.client, BUYER)
+                .file(
+                        net.court,
+                        market.id(),
+                        LoggedRequest.read(market, request).challenge(market, BUYER));
     }
 
     @Test
@@ -107,7 +111,9 @@ class AutoMarketsTest {
         challenge(market, buyer, worker);
         net.run(6);
 
-        assertThat(worker.printed.toString()).containsOnlyOnce("cannot rule").contains("until the network has 2 validators");
+        assertThat(worker.printed.toString())
+                .containsOnlyOnce("cannot rule")
+                .contains("until the network has 2 validators");
     }
 
     @Test
@@ -126,7 +132,9 @@ class AutoMarketsTest {
         net.run(4);
 
         assertThat(buyer.ask(ROW, 1).provider()).isEqualTo(worker.address());
-        assertThat(worker.account().locks().values()).map(lock -> lock.holder()).containsExactlyInAnyOrder(running.id(), net.court);
+        assertThat(worker.account().locks().values())
+                .map(lock -> lock.holder())
+                .containsExactlyInAnyOrder(running.id(), net.court);
     }
 
     @Test
@@ -141,7 +149,8 @@ class AutoMarketsTest {
         assertThat(worker.serves(job)).isTrue();
 
         net.run(640);
-        assertThat(worker.account().locks().values()).allMatch(lock -> lock.holder().equals(net.court));
+        assertThat(worker.account().locks().values())
+                .allMatch(lock -> lock.holder().equals(net.court));
 
         fund(idle.get(0), "1");
         net.run(12);
@@ -157,10 +166,30 @@ class AutoMarketsTest {
         "false, 999999, 0, 60, 600, 1, royalty",
         "false, 0, 0, 60, 600, 0.0001, budget is too small"
     })
-    void sell01Sell02HostileTermsGetNeitherStakeNorMemory(boolean otherCourt, long royalty, long stake, long answerSeconds, long windowSeconds, String budget, String reason) {
+    void sell01Sell02HostileTermsGetNeitherStakeNorMemory(
+            boolean otherCourt,
+            long royalty,
+            long stake,
+            long answerSeconds,
+            long windowSeconds,
+            String budget,
+            String reason) {
         Machine worker = net.worker(1, "", HONEST);
         ProcessId court = otherCourt ? NetworkCourt.id(Hash.digest("other")) : net.court;
-        MarketClient market = MarketClient.create(net.client, BUYER, new MarketTerms(MarketTerms.NO_PROJECT, court, royalty, BUYER.identity().address(), Optional.empty(), Amount.ofTokens(stake), 1_000 * answerSeconds, 1_000 * windowSeconds, Optional.of(net.function(Map.of())), true));
+        MarketClient market = MarketClient.create(
+                net.client,
+                BUYER,
+                new MarketTerms(
+                        MarketTerms.NO_PROJECT,
+                        court,
+                        royalty,
+                        BUYER.identity().address(),
+                        Optional.empty(),
+                        Amount.ofTokens(stake),
+                        1_000 * answerSeconds,
+                        1_000 * windowSeconds,
+                        Optional.of(net.function(Map.of())),
+                        true));
         fund(market, budget);
         net.run(4);
 
@@ -199,9 +228,18 @@ class AutoMarketsTest {
 
         assertThat(markets).filteredOn(worker::serves).hasSize(served);
         Identity me = new Identity(worker.address());
-        Predicate<Amount> granted = stake -> worker.stakes.budget().grant(MarketTerms.NO_PROJECT, new MemberKey(Role.SOLVER, me), stake, Map.of(me, worker.account()), KnownVersions.latest());
+        Predicate<Amount> granted = stake -> worker.stakes
+                .budget()
+                .grant(
+                        MarketTerms.NO_PROJECT,
+                        new MemberKey(Role.SOLVER, me),
+                        stake,
+                        Map.of(me, worker.account()),
+                        KnownVersions.latest());
         Amount staked = worker.account().total().minus(worker.account().balance());
-        assertThat(granted).accepts(Amount.ofTokens(100)).rejects(Amount.ofTokens(limit + 1).minus(staked));
+        assertThat(granted)
+                .accepts(Amount.ofTokens(100))
+                .rejects(Amount.ofTokens(limit + 1).minus(staked));
     }
 
     @Test
@@ -218,8 +256,10 @@ class AutoMarketsTest {
     void court11ANetworkThatBeganEarlierHasNoCourtOfItsOwn() {
         var law = new TreeMap<>(LawCodec.toText(KnownVersions.latest()));
         law.put("rules-version", "4");
-        var genesis = new Genesis("old", LawCodec.fromText(law), 1, Tables.empty(), Tables.empty(), BUYER.identity(), List.of());
+        var genesis = new Genesis(
+                "old", LawCodec.fromText(law), 1, Tables.empty(), Tables.empty(), BUYER.identity(), List.of());
 
-        assertThat(new CourtRules().initial(NetworkCourt.id(genesis.networkId()), genesis)).isEqualTo(new CourtState.Unfounded());
+        assertThat(new CourtRules().initial(NetworkCourt.id(genesis.networkId()), genesis))
+                .isEqualTo(new CourtState.Unfounded());
     }
 }

@@ -32,18 +32,19 @@ import computer.autonet.testkit.VirtualNetwork;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
-import java.lang.reflect.Proxy;
 
 /** A new network on virtual time, with machines that sell and judge automatically. Its model hashes the request. */
 final class SellingNetwork {
     static final SigningKey BUYER = key("buyer");
-    static final MarketModel HONEST = (request, units, cancelled) -> new MarketModel.Output(Hash.digest(request.toArray()).bytes(), units);
+    static final MarketModel HONEST = (request, units, cancelled) ->
+            new MarketModel.Output(Hash.digest(request.toArray()).bytes(), units);
     private static final List<String> NODE = List.of("solver-1", "solver-2", "coordinator-1", "coordinator-2");
 
     final VirtualNetwork network;
@@ -71,29 +72,57 @@ final class SellingNetwork {
             new CommandLine(host).setOut(new PrintWriter(printed));
             var console = new Console(host.output);
             NetworkClient own = countingClient();
-            var engine = new WorkEngine(own, new SoftmaxTrainer(network.clock), new Town.Folder(), network.clock, () -> true, (who, role, event) -> {});
+            var engine = new WorkEngine(
+                    own,
+                    new SoftmaxTrainer(network.clock),
+                    new Town.Folder(),
+                    network.clock,
+                    () -> true,
+                    (who, role, event) -> {});
             var work = new ProjectWork(own, engine, this, List.of(), network.clock, console);
-            stakes = new AutoJoiner(own, work, this, JoinPolicy.candidates(List.of(), this), JoinPolicy.parse("0", maxStake), console).stakesAt(court);
-            var models = new ModelPool((definition, parameters, blobs) -> {
-                loads++;
-                blobs.readAll(((ModelManifest) definition).frozen()).toCompletableFuture().join();
-                return model;
-            }, 1L << 30);
-            seller = new AutoSeller(own, stakes, new SellerPolicy(court, Amount.parseTokens(price)), models, network.clock, console);
-            jury = new AutoJury(own, court, stakes, work, (key, limit) -> List.of(models.examiner(own, limit)), seller::stop, console);
+            stakes = new AutoJoiner(
+                            own,
+                            work,
+                            this,
+                            JoinPolicy.candidates(List.of(), this),
+                            JoinPolicy.parse("0", maxStake),
+                            console)
+                    .stakesAt(court);
+            var models = new ModelPool(
+                    (definition, parameters, blobs) -> {
+                        loads++;
+                        blobs.readAll(((ModelManifest) definition).frozen())
+                                .toCompletableFuture()
+                                .join();
+                        return model;
+                    },
+                    1L << 30);
+            seller = new AutoSeller(
+                    own, stakes, new SellerPolicy(court, Amount.parseTokens(price)), models, network.clock, console);
+            jury = new AutoJury(
+                    own,
+                    court,
+                    stakes,
+                    work,
+                    (key, limit) -> List.of(models.examiner(own, limit)),
+                    seller::stop,
+                    console);
             machines.add(this);
         }
 
         private NetworkClient countingClient() {
             GatewayApi real = network.gateway();
-            var counting = (GatewayApi) Proxy.newProxyInstance(GatewayApi.class.getClassLoader(), new Class<?>[] {GatewayApi.class}, (proxy, method, arguments) -> {
-                calls++;
-                try {
-                    return method.invoke(real, arguments);
-                } catch (InvocationTargetException e) {
-                    throw e.getTargetException();
-                }
-            });
+            var counting = (GatewayApi) Proxy.newProxyInstance(
+                    GatewayApi.class.getClassLoader(),
+                    new Class<?>[] {GatewayApi.class},
+                    (proxy, method, arguments) -> {
+                        calls++;
+                        try {
+                            return method.invoke(real, arguments);
+                        } catch (InvocationTargetException e) {
+                            throw e.getTargetException();
+                        }
+                    });
             return new NetworkClient(counting, Witness.NONE, network.clock);
         }
 
@@ -116,7 +145,8 @@ final class SellingNetwork {
         }
 
         boolean serves(MarketClient market) {
-            return market.state().ranking().stream().anyMatch(row -> row.getKey().equals(address()));
+            return market.state().ranking().stream()
+                    .anyMatch(row -> row.getKey().equals(address()));
         }
 
         void kill() {
@@ -131,7 +161,14 @@ final class SellingNetwork {
         var funds = new TreeMap<>(Map.of(BUYER.identity(), Amount.ofTokens(10_000)));
         NODE.forEach(name -> funds.put(key(name).identity(), Amount.ofTokens(20_000)));
         List.of("solver-11", "solver-12").forEach(name -> funds.put(key(name).identity(), Amount.ofTokens(600)));
-        var genesis = new Genesis("selling", KnownVersions.latest(), 10_080, funds, Tables.empty(), key("treasury").identity(), List.of());
+        var genesis = new Genesis(
+                "selling",
+                KnownVersions.latest(),
+                10_080,
+                funds,
+                Tables.empty(),
+                key("treasury").identity(),
+                List.of());
         network = new VirtualNetwork(genesis);
         client = network.client();
         court = NetworkCourt.of(genesis).orElseThrow();
@@ -154,7 +191,8 @@ final class SellingNetwork {
     /** Stores the description of a model with these weights, but not the weights. */
     SoldFunction function(Map<String, BlobRef> weights) {
         var schema = new ExampleSchema(new ExampleSchema.Tokens(4, 32), new ExampleSchema.Classes(2));
-        return described(new MarketFunction.Model(new ModelManifest("hash", schema, Map.of(), weights, Map.of(), 1, 1)).toBytes());
+        return described(new MarketFunction.Model(new ModelManifest("hash", schema, Map.of(), weights, Map.of(), 1, 1))
+                .toBytes());
     }
 
     SoldFunction described(byte[] description) {
@@ -163,7 +201,11 @@ final class SellingNetwork {
 
     /** With a buyer's default terms. */
     MarketClient market(SoldFunction function) {
-        return MarketClient.create(client, BUYER, new MarketDirectory(client, court).defaultTerms(function, BUYER.identity().address()));
+        return MarketClient.create(
+                client,
+                BUYER,
+                new MarketDirectory(client, court)
+                        .defaultTerms(function, BUYER.identity().address()));
     }
 
     MarketClient market() {

@@ -1,9 +1,9 @@
 package computer.autonet.engine.work.training;
 
-import computer.autonet.port.file.ModelCache;
 import computer.autonet.base.BlobId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
+import computer.autonet.port.file.ModelCache;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.WorkStore;
 import computer.autonet.protocol.process.Code;
