@@ -24,6 +24,7 @@ record GroupProbe(RecordLayout layout, String column, List<List<ProbeRow>> group
     /** If neighbouring values have labels closer than this share of the spread, the column is a measurement. */
     private static final double MIN_ROUGHNESS = 0.4;
 
+    private static final double KEY_BONUS = 0.1;
     private static final int MANY_VALUES = 100;
     private static final int SEVERAL_VALUES = 30;
     private static final int FEW_ROWS = 10;
@@ -77,8 +78,9 @@ record GroupProbe(RecordLayout layout, String column, List<List<ProbeRow>> group
         return rows;
     }
 
-    boolean isNamed() {
-        return IDENTIFIER.matcher(column).matches();
+    /** Lower for a likelier key. A trait that is constant within the groups has about the same contrast as their key. */
+    double rank() {
+        return contrast - (ordered ? 0 : KEY_BONUS) - (IDENTIFIER.matcher(column).matches() ? KEY_BONUS : 0);
     }
 
     /** An ordinary category, such as a region, has a gap only if the other columns reveal it. */

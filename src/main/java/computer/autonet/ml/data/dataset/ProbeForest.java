@@ -14,7 +14,10 @@ import java.util.SplittableRandom;
  * random number.
  */
 final class ProbeForest {
-    private static final int TREES = 6;
+    /** Rows times trees for each fold. A small sample gets more trees, which make up for some of its noise. */
+    private static final int EFFORT = 9_000;
+
+    private static final int MAX_TREES = 16;
     private static final int FOLDS = 4;
     private static final int MIN_SPLIT_ROWS = 4;
     private static final int MAX_DEPTH = 24;
@@ -23,6 +26,7 @@ final class ProbeForest {
 
     private final List<ProbeRow> rows;
     private final int classes;
+    private final int trees;
     private final SplittableRandom random = new SplittableRandom(1);
 
     /** By input, then by row. */
@@ -40,6 +44,7 @@ final class ProbeForest {
     ProbeForest(RecordLayout layout, List<ProbeRow> rows, Set<String> unused) {
         this.rows = rows;
         this.classes = layout.classes();
+        this.trees = Math.min(MAX_TREES, EFFORT / rows.size());
         this.targets = new double[rows.size()];
         this.predictions = new float[rows.size()][Math.max(1, classes)];
         this.training = new int[rows.size()];
@@ -70,7 +75,7 @@ final class ProbeForest {
     /** Predicts the rows from {@code first} on by cross-validation. Rows with the same key share a fold. */
     ProbeForest crossValidate(long[] keys, int first) {
         long[] folds = keys.clone();
-        for (int tree = 0; tree < TREES; tree++) {
+        for (int tree = 0; tree < trees; tree++) {
             for (int row = 0; row < folds.length; row++) {
                 folds[row] = ProbeRow.mix(folds[row]);
             }
@@ -96,7 +101,7 @@ final class ProbeForest {
             training[row] = row;
             held[row] = first + row;
         }
-        for (int tree = 0; tree < TREES; tree++) {
+        for (int tree = 0; tree < trees; tree++) {
             grow(first, end - first);
         }
         return this;
@@ -225,7 +230,7 @@ final class ProbeForest {
         float[] leaf = new float[Math.max(1, classes)];
         for (int i = start; i < end; i++) {
             float label = rows.get(training[i]).label;
-            leaf[classes == 0 ? 0 : (int) label] += (classes == 0 ? label : 1) / (TREES * (end - start));
+            leaf[classes == 0 ? 0 : (int) label] += (classes == 0 ? label : 1) / (trees * (end - start));
         }
         for (int i = heldStart; i < heldEnd; i++) {
             for (int output = 0; output < leaf.length; output++) {

@@ -15,12 +15,12 @@ import java.util.Optional;
  * @param strict its value
  */
 record ScoreGap(String random, String strict) {
-    private static final double MIN_LOSS_RATIO = 1.2;
+    private static final double MIN_LOSS_RATIO = 1.15;
 
     /** The additional loss, relative to that of a constant prediction. */
     private static final double MIN_EXCESS = 0.03;
 
-    private static final double MIN_STANDARD_ERRORS = 3;
+    private static final double MIN_STANDARD_ERRORS = 2.5;
 
     /** A smaller difference in accuracy, as with a rare class, would hide the gap. */
     private static final double MIN_ACCURACY_GAP = 0.02;

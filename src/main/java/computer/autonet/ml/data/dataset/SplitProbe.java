@@ -34,9 +34,6 @@ final class SplitProbe {
     private static final int MAX_MEASURED = 2;
     private static final double MAX_GROUP_SHARE = 0.2;
 
-    /** Columns that are constant within the same groups have about the same contrast. An identifier's name then decides. */
-    private static final double NAME_BONUS = 0.1;
-
     private record Sampled(long line, ProbeRow row, List<String> cells) {}
 
     private record Column(int index, String key, GroupSample groups) {}
@@ -125,7 +122,7 @@ final class SplitProbe {
     private List<ScoreCaveat> measure(
             List<GroupProbe> groups, List<TimeProbe> times, Map<String, List<String>> cells, List<String> leaking, LeakAdvice advice) {
         List<String> timeKeys = times.stream().map(probe -> probe.column).toList();
-        groups.sort(Comparator.comparingDouble(probe -> probe.contrast() - (probe.isNamed() ? NAME_BONUS : 0)));
+        groups.sort(Comparator.comparingDouble(GroupProbe::rank));
         times.sort(Comparator.comparingDouble(TimeProbe::contrast));
         Optional<Map.Entry<String, ScoreGap>> byGroup = groups.stream()
                 .limit(MAX_MEASURED)
