@@ -27,7 +27,7 @@ record GroupProbe(RecordLayout layout, String column, List<List<ProbeRow>> group
     private static final double KEY_BONUS = 0.1;
     private static final int MANY_VALUES = 100;
     private static final int SEVERAL_VALUES = 30;
-    private static final int FEW_ROWS = 10;
+    private static final int FEW_ROWS = 8;
     private static final Pattern IDENTIFIER = Pattern.compile(
             "(.*_)?(id|uuid)|(patient|person|subject|participant|customer|client|user|account|session)_?(id|no|nr|number)?");
 

@@ -22,6 +22,9 @@ record ScoreGap(String random, String strict) {
 
     private static final double MIN_STANDARD_ERRORS = 2.5;
 
+    /** Applies if even the random split does not beat a constant prediction, so that there is little to flatter. */
+    private static final double MIN_STANDARD_ERRORS_WITHOUT_SKILL = 4;
+
     /** A smaller difference in accuracy, as with a rare class, would hide the gap. */
     private static final double MIN_ACCURACY_GAP = 0.02;
 
@@ -47,8 +50,10 @@ record ScoreGap(String random, String strict) {
             sumAndCount[0] += Math.sqrt(strict.loss(row)) - Math.sqrt(random.loss(row));
             sumAndCount[1]++;
         }
-        double excess = (strictLoss - randomLoss) / (layout.spread(rows) / 2);
-        if (!(strictLoss > MIN_LOSS_RATIO * randomLoss && Double.isFinite(excess) && excess > MIN_EXCESS && isSignificant(differences.values(), count))) {
+        double constant = layout.spread(rows) / 2;
+        boolean large = constant > 0 && Double.isFinite(strictLoss) && strictLoss > Math.max(MIN_LOSS_RATIO * randomLoss, randomLoss + MIN_EXCESS * constant);
+        double needed = randomLoss < constant ? MIN_STANDARD_ERRORS : MIN_STANDARD_ERRORS_WITHOUT_SKILL;
+        if (!large || !isSignificant(differences.values(), count, needed)) {
             return Optional.empty();
         }
         if (layout.classes() == 0) {
@@ -60,7 +65,7 @@ record ScoreGap(String random, String strict) {
                 : new ScoreGap("an accuracy of " + Math.round(100 * randomAccuracy) + "%", Math.round(100 * strictAccuracy) + "%"));
     }
 
-    private static boolean isSignificant(Collection<double[]> clusters, int rows) {
+    private static boolean isSignificant(Collection<double[]> clusters, int rows, double standardErrors) {
         double total = 0;
         for (double[] cluster : clusters) {
             total += cluster[0];
@@ -70,7 +75,7 @@ record ScoreGap(String random, String strict) {
             double deviation = cluster[0] - cluster[1] * total / rows;
             variance += deviation * deviation;
         }
-        return total > MIN_STANDARD_ERRORS * Math.sqrt(variance * clusters.size() / (clusters.size() - 1));
+        return total > standardErrors * Math.sqrt(variance * clusters.size() / (clusters.size() - 1));
     }
 
     private static String rounded(double value) {
