@@ -6,11 +6,11 @@ import computer.autonet.base.Hash;
 import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.ProgramLogs;
+import computer.autonet.protocol.message.Tag;
 import computer.autonet.protocol.program.ProgramState;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import computer.autonet.protocol.message.Tag;
 
 /**
  * A request to resolve a program's log (FUNC-05).
@@ -40,16 +40,21 @@ record LogRequest(Hash program, long message, Hash chain, long snapshot, long ga
 
     private static Query query(JsonNode json) {
         JsonNode tags = json.path("tags");
-        require(tags.isMissingNode() || (tags.isObject() && tags.valueStream().allMatch(JsonNode::isTextual)), "tags is not an object of strings");
+        require(
+                tags.isMissingNode() || (tags.isObject() && tags.valueStream().allMatch(JsonNode::isTextual)),
+                "tags is not an object of strings");
         require(!json.has("data") || json.get("data").isTextual(), "data is not a string");
         return new Query(
-                tags.propertyStream().map(tag -> new Tag(tag.getKey(), tag.getValue().textValue())).toList(),
+                tags.propertyStream()
+                        .map(tag -> new Tag(tag.getKey(), tag.getValue().textValue()))
+                        .toList(),
                 MeteredRows.utf8(json.path("data").asText()));
     }
 
     private static long number(JsonNode json, String key, long min, long max) {
         JsonNode value = json.path(key);
-        require((value.isInt() || value.isLong()) && value.longValue() >= min && value.longValue() <= max,
+        require(
+                (value.isInt() || value.isLong()) && value.longValue() >= min && value.longValue() <= max,
                 key + " is not a whole number from " + min + " to " + max);
         return value.longValue();
     }

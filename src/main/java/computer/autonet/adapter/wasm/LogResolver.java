@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 /** Fetches the log and the blobs that a request names, and has them computed (FUNC-05). */
 final class LogResolver extends MeteredRows {
     /** A program can name any blob as its module or model. */
@@ -54,20 +55,25 @@ final class LogResolver extends MeteredRows {
         ProgramLogs.History history = logs.read(request.program(), request.message(), request.snapshot());
         LogRequest.require(history.chain().equals(request.chain()), "the log has another chain hash at this message");
         ProgramLogs.Snapshot snapshot = history.snapshots().get(request.snapshot());
-        LogRequest.require(snapshot != null || request.snapshot() == 0, "the log has no snapshot at message " + request.snapshot());
+        LogRequest.require(
+                snapshot != null || request.snapshot() == 0,
+                "the log has no snapshot at message " + request.snapshot());
 
         Spawn spawn = history.state().spawn().orElseThrow();
         var shelf = new Fetched(new HashMap<>());
         Stream.concat(Stream.of(spawn.module()), spawn.model().map(TrainedModel::blob).stream())
-                .forEach(id -> logs.blob(id, MAX_MODULE_BYTES).ifPresent(content -> shelf.blobs().put(id, content)));
+                .forEach(id -> logs.blob(id, MAX_MODULE_BYTES)
+                        .ifPresent(content -> shelf.blobs().put(id, content)));
         CompiledModule code = Programs.checkedCode(spawn.module(), shelf)
-                .orElseThrow(() -> unsupported("the program's module cannot run safely", "check it with program publish"));
+                .orElseThrow(
+                        () -> unsupported("the program's module cannot run safely", "check it with program publish"));
         var replay = new MessageReplay(history, shelf, checkTime);
         ProgramComputer computer = snapshot == null
                 ? new ProgramComputer(code)
                 : load(code, snapshot)
                         .or(() -> WasmEnvironment.onOwnThread(() -> replay.rebuild(code, snapshot)))
-                        .orElseThrow(() -> unsupported("the snapshot does not follow from the log", "resolve with --from-start"));
+                        .orElseThrow(() ->
+                                unsupported("the snapshot does not follow from the log", "resolve with --from-start"));
         return WasmEnvironment.onOwnThread(() -> replay.resolve(computer, request));
     }
 

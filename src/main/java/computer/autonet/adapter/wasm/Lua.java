@@ -1,13 +1,13 @@
 package computer.autonet.adapter.wasm;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Locale;
-import java.util.Objects;
 import computer.autonet.base.Bytes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 
 /** The modules that run Lua programs. A program names its module by hash, so every released module stays (PROG-23). */
 final class Lua {
@@ -31,8 +31,7 @@ final class Lua {
                 script.append((char) b);
             }
         }
-        try (InputStream handlers =
-                Objects.requireNonNull(Lua.class.getResourceAsStream(resource))) {
+        try (InputStream handlers = Objects.requireNonNull(Lua.class.getResourceAsStream(resource))) {
             script.append("'\n").append(new String(handlers.readAllBytes(), StandardCharsets.UTF_8));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

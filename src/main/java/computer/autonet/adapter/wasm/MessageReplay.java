@@ -1,16 +1,17 @@
 package computer.autonet.adapter.wasm;
 
+import static computer.autonet.support.JsonMappers.JSON;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.port.Evaluator;
 import computer.autonet.port.market.Pieces;
 import computer.autonet.port.market.ProgramLogs;
-import java.util.Optional;
-import static computer.autonet.support.JsonMappers.JSON;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import computer.autonet.protocol.program.Answer;
 import computer.autonet.protocol.program.Letter;
+import java.util.Optional;
 
 /** Computes the messages of a program's history within a gas limit (FUNC-05). It needs a thread with a program's stack. */
 record MessageReplay(ProgramLogs.History history, Evaluator.Shelf shelf, Runnable checkTime) {
@@ -35,7 +36,9 @@ record MessageReplay(ProgramLogs.History history, Evaluator.Shelf shelf, Runnabl
             return outOfGas;
         }
         long gas = computed.get().gas();
-        ObjectNode output = JSON.createObjectNode().put("root", computer.root().toString()).put("reply", text(computed.get().last()));
+        ObjectNode output = JSON.createObjectNode()
+                .put("root", computer.root().toString())
+                .put("reply", text(computed.get().last()));
         if (request.query().isPresent()) {
             Answer answer = ask(computer, request.query().get(), request.gas() - gas);
             if (answer.fault().equals(ProgramComputer.OUT_OF_GAS)) {
@@ -44,7 +47,8 @@ record MessageReplay(ProgramLogs.History history, Evaluator.Shelf shelf, Runnabl
             output.put("query", text(answer));
             gas += answer.gas();
         }
-        return new MeteredRows.Result(Pieces.Row.of(MeteredRows.utf8(output.put("gas", gas).toString())), gas);
+        return new MeteredRows.Result(
+                Pieces.Row.of(MeteredRows.utf8(output.put("gas", gas).toString())), gas);
     }
 
     /** Empty if the messages need more than {@code limit}. */
@@ -54,7 +58,8 @@ record MessageReplay(ProgramLogs.History history, Evaluator.Shelf shelf, Runnabl
             checkTime.run();
             Answer answer;
             try {
-                answer = Programs.answer(computer, history.state(), number, history.messages().get((int) number), limit - gas, shelf);
+                answer = Programs.answer(
+                        computer, history.state(), number, history.messages().get((int) number), limit - gas, shelf);
             } catch (Programs.TurnOver exhausted) {
                 return Optional.empty();
             }
@@ -72,7 +77,16 @@ record MessageReplay(ProgramLogs.History history, Evaluator.Shelf shelf, Runnabl
     private Answer ask(ProgramComputer computer, LogRequest.Query query, long gas) {
         int number = history.messages().size();
         long millis = history.messages().get(number - 1).timestampMillis();
-        var letter = new Letter(NOBODY, NOBODY, Optional.empty(), Bytes.EMPTY, query.tags(), query.data(), Optional.empty(), millis, gas);
+        var letter = new Letter(
+                NOBODY,
+                NOBODY,
+                Optional.empty(),
+                Bytes.EMPTY,
+                query.tags(),
+                query.data(),
+                Optional.empty(),
+                millis,
+                gas);
         return computer.handle(AoMessages.message(history.state(), number, letter), gas);
     }
 

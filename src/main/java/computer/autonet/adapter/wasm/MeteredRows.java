@@ -1,5 +1,8 @@
 package computer.autonet.adapter.wasm;
 
+import static computer.autonet.support.JsonMappers.JSON;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,8 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
-import static computer.autonet.support.JsonMappers.JSON;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /** A function whose rows and outputs are JSON, and which charges for gas. A request that is not a piece is one row (FUNC-04). */
 abstract class MeteredRows implements MarketModel {
     /** Pays for passing a row and restoring the memory. */
@@ -32,7 +34,10 @@ abstract class MeteredRows implements MarketModel {
     public final Output answer(Bytes request, int maxUnits, BooleanSupplier cancelled) {
         boolean piece = Pieces.isPiece(request);
         List<Bytes> rows = piece ? Pieces.rows(request, maxRows()) : List.of(request);
-        Pieces.requireUnits(MarketFunction.unitsOfGas(rows.stream().mapToLong(this::gasLimit).sum()), maxUnits);
+        Pieces.requireUnits(
+                MarketFunction.unitsOfGas(
+                        rows.stream().mapToLong(this::gasLimit).sum()),
+                maxUnits);
         Runnable checkTime = () -> {
             if (cancelled.getAsBoolean()) {
                 throw new CancellationException("the function took too long");
@@ -53,9 +58,13 @@ abstract class MeteredRows implements MarketModel {
     }
 
     private static Bytes single(Pieces.Row row) {
-        return utf8(row.failed()
-                ? JSON.createObjectNode().put("error", row.code()).put("detail", row.text()).toString()
-                : "{\"output\":" + row.text() + "}");
+        return utf8(
+                row.failed()
+                        ? JSON.createObjectNode()
+                                .put("error", row.code())
+                                .put("detail", row.text())
+                                .toString()
+                        : "{\"output\":" + row.text() + "}");
     }
 
     static Bytes utf8(String text) {
@@ -65,7 +74,8 @@ abstract class MeteredRows implements MarketModel {
     /** A missing node unless the bytes are one JSON value in UTF-8. */
     static JsonNode parse(Bytes json) {
         try {
-            return JSON.reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(AoMessages.text(json).orElse(""));
+            return JSON.reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .readTree(AoMessages.text(json).orElse(""));
         } catch (JsonProcessingException e) {
             return JSON.missingNode();
         }

@@ -286,7 +286,8 @@ public final class Programs implements Evaluator {
     }
 
     /** The same for a message that the state may no longer hold. */
-    static Answer answer(ProgramComputer computer, ProgramState state, long nonce, Letter letter, long most, Shelf shelf) {
+    static Answer answer(
+            ProgramComputer computer, ProgramState state, long nonce, Letter letter, long most, Shelf shelf) {
         long limit = letter.gas();
         long begun = 0;
         if (nonce == 0) {
@@ -335,7 +336,9 @@ public final class Programs implements Evaluator {
 
     /** A module's code, if it passes the checks of PROG-24. It waits for the compiler. */
     static Optional<CompiledModule> checkedCode(BlobId module, Shelf shelf) {
-        return code(new MeteredModule(module, Metering.PROGRAM), shelf).join() instanceof CompiledModule code ? Optional.of(code) : Optional.empty();
+        return code(new MeteredModule(module, Metering.PROGRAM), shelf).join() instanceof CompiledModule code
+                ? Optional.of(code)
+                : Optional.empty();
     }
 
     /** Compiled once; a module that cannot be used is remembered, too. */

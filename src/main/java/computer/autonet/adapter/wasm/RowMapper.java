@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.Bytes;
 import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.Pieces;
+import computer.autonet.protocol.message.Tag;
 import computer.autonet.protocol.process.Result;
 import java.util.List;
 import java.util.Optional;
-import computer.autonet.protocol.message.Tag;
 
 /** Calls a started program once for each row, always from the same memory (FUNC-04). */
 final class RowMapper extends MeteredRows {

@@ -5,14 +5,8 @@ import computer.autonet.port.environment.Environment;
 import computer.autonet.port.environment.EnvironmentException;
 import computer.autonet.port.environment.EnvironmentProgram;
 import computer.autonet.port.environment.EnvironmentRuntime;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 
 /** Runs environments on the metered runtime of programs (GRPO-01). */
 public final class WasmEnvironments implements EnvironmentRuntime {

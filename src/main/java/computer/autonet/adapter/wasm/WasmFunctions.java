@@ -8,6 +8,7 @@ import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.ProgramLogs;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.BlobSource;
+
 /** Opens the functions of markets on the metered runtime of programs. */
 public final class WasmFunctions implements FunctionRuntime {
     /** The script includes the code that answers messages, so a later change to that code makes another function. */
@@ -20,15 +21,20 @@ public final class WasmFunctions implements FunctionRuntime {
     public MarketModel open(MarketFunction.RowProgram program, BlobSource blobs) {
         try {
             CompiledModule code = WasmEnvironments.compiled(read(program.module(), blobs));
-            return new RowMapper(new WasmEnvironment(code, read(program.script(), blobs), program.gas()), program.gas());
+            return new RowMapper(
+                    new WasmEnvironment(code, read(program.script(), blobs), program.gas()), program.gas());
         } catch (EnvironmentException e) {
             throw new MarketModel.InvalidRequestException(
-                    "MODULE_UNUSABLE", e.problem().replaceFirst("^the environment", "the function"), "correct it; see docs/program.md");
+                    "MODULE_UNUSABLE",
+                    e.problem().replaceFirst("^the environment", "the function"),
+                    "correct it; see docs/program.md");
         }
     }
 
     private static byte[] read(BlobRef blob, BlobSource blobs) {
-        return blob.size() == 0 ? new byte[0] : blobs.read(blob).toCompletableFuture().join();
+        return blob.size() == 0
+                ? new byte[0]
+                : blobs.read(blob).toCompletableFuture().join();
     }
 
     @Override

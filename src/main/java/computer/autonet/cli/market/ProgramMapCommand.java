@@ -1,10 +1,9 @@
 package computer.autonet.cli.market;
 
-import computer.autonet.port.training.ModelFiles;
 import computer.autonet.cli.program.FunctionFile;
-import computer.autonet.ml.data.FileOptions;
 import computer.autonet.port.environment.EnvironmentProgram;
 import computer.autonet.port.market.MarketFunction;
+import computer.autonet.port.training.ModelFiles;
 import computer.autonet.service.batch.BatchOrder;
 import computer.autonet.service.batch.BatchPurchase;
 import computer.autonet.service.batch.ProgramMap;
@@ -21,16 +20,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code autonet program map}: buys a function's outputs for the rows of a file. */
 @Command(
         name = "map",
         mixinStandardHelpOptions = true,
-        description = {"Run a Lua or WebAssembly function over the rows of a file, at the cheapest providers.", "The function becomes public, and providers read the rows. A unit is a million gas."},
+        description = {
+            "Run a Lua or WebAssembly function over the rows of a file, at the cheapest providers.",
+            "The function becomes public, and providers read the rows. A unit is a million gas."
+        },
         footer = "Example: autonet program map f.lua --input rows.csv --out out.jsonl --as alice --budget 5")
 public final class ProgramMapCommand implements Callable<Integer> {
     private final CliContext context;
@@ -47,10 +49,18 @@ public final class ProgramMapCommand implements Callable<Integer> {
     @Parameters(paramLabel = "FILE", description = "Lua source that defines map(row), or a WebAssembly module.")
     Path source = Path.of("");
 
-    @Option(names = "--input", required = true, paramLabel = "FILE", description = "A table or JSON Lines; - for standard input.")
+    @Option(
+            names = "--input",
+            required = true,
+            paramLabel = "FILE",
+            description = "A table or JSON Lines; - for standard input.")
     Path input = Path.of("");
 
-    @Option(names = "--out", required = true, paramLabel = "FILE", description = "Write one line of JSON for each row to this file.")
+    @Option(
+            names = "--out",
+            required = true,
+            paramLabel = "FILE",
+            description = "Write one line of JSON for each row to this file.")
     Path out = Path.of("");
 
     @Option(names = "--gas", paramLabel = "N", description = "The gas limit of one row (default: ${DEFAULT-VALUE}).")
@@ -59,7 +69,10 @@ public final class ProgramMapCommand implements Callable<Integer> {
     @Option(names = "--local", description = "Compute the same output on this machine, without a network.")
     boolean local;
 
-    @Option(names = "--encoding", paramLabel = "NAME", description = "The input's encoding, such as windows-1251. Default: detected.")
+    @Option(
+            names = "--encoding",
+            paramLabel = "NAME",
+            description = "The input's encoding, such as windows-1251. Default: detected.")
     @Nullable
     String encoding;
 
@@ -76,7 +89,8 @@ public final class ProgramMapCommand implements Callable<Integer> {
         requireGas(gas, MarketFunction.RowProgram.MAX_GAS);
         requireWritable();
         if (local && (batch.budget != null || batch.market != null)) {
-            throw CliException.users("USAGE", "--local buys nothing", "leave out either --local, or --budget and --market");
+            throw CliException.users(
+                    "USAGE", "--local buys nothing", "leave out either --local, or --budget and --market");
         }
         EnvironmentProgram program = FunctionFile.read(source);
         Optional<BatchOrder> order = local ? Optional.empty() : Optional.of(batch.order(context, gateway));
@@ -88,7 +102,15 @@ public final class ProgramMapCommand implements Callable<Integer> {
     }
 
     private ModelFiles.InputFile inputFile() {
-        return new ModelFiles.InputFile(input, Optional.empty(), Optional.empty(), Optional.empty(), Optional.ofNullable(encoding), Optional.ofNullable(sheet), Optional.empty(), List.of());
+        return new ModelFiles.InputFile(
+                input,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.ofNullable(encoding),
+                Optional.ofNullable(sheet),
+                Optional.empty(),
+                List.of());
     }
 
     private Report buy(ProgramMap map, BatchOrder order) {
@@ -104,14 +126,19 @@ public final class ProgramMapCommand implements Callable<Integer> {
                 throw CliException.users("FILE_NOT_WRITTEN", out + " is an input", "choose another --out");
             }
         }
-        if (Files.isDirectory(out) || !Files.isWritable(exists ? out : out.toAbsolutePath().resolveSibling(""))) {
-            throw CliException.users("FILE_NOT_WRITTEN", out + " cannot be written", "give --out a file in a writable folder");
+        if (Files.isDirectory(out)
+                || !Files.isWritable(exists ? out : out.toAbsolutePath().resolveSibling(""))) {
+            throw CliException.users(
+                    "FILE_NOT_WRITTEN", out + " cannot be written", "give --out a file in a writable folder");
         }
     }
 
     static void requireGas(long gas, long max) {
         if (gas < MarketFunction.GAS_PER_UNIT || gas > max) {
-            throw CliException.users("FLAG_INVALID", "--gas " + gas + " is out of range", "give " + MarketFunction.GAS_PER_UNIT + " to " + max);
+            throw CliException.users(
+                    "FLAG_INVALID",
+                    "--gas " + gas + " is out of range",
+                    "give " + MarketFunction.GAS_PER_UNIT + " to " + max);
         }
     }
 }

@@ -1,13 +1,12 @@
 package computer.autonet.cli.market;
 
-import computer.autonet.engine.batch.BatchPolicy;
-import computer.autonet.protocol.law.Law;
-import java.security.SecureRandom;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.Hash;
 import computer.autonet.cli.program.MessageOptions;
 import computer.autonet.cli.program.RemoteProgram;
+import computer.autonet.engine.batch.BatchPolicy;
 import computer.autonet.port.market.ProgramLogs;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.service.batch.BatchOrder;
 import computer.autonet.service.batch.BatchPurchase;
@@ -17,12 +16,13 @@ import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Session;
+import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code autonet program resolve}: buys a second opinion on a program's result. */
@@ -32,9 +32,12 @@ import picocli.CommandLine.Parameters;
         description = {
             "Have the cheapest staked provider recompute a program's reply and memory from its log.",
             "With --action, --tag or --data it also answers that query. A unit is a million gas.",
- "--check is the probability that this machine recomputes the answer."
+            "--check is the probability that this machine recomputes the answer."
         },
-        footer = {"Example: autonet program resolve ID 7 --as alice --budget 1", "Exit 1: the result differs from the host's."})
+        footer = {
+            "Example: autonet program resolve ID 7 --as alice --budget 1",
+            "Exit 1: the result differs from the host's."
+        })
 public final class ProgramResolveCommand implements Callable<Integer> {
     private final CliContext context;
 
@@ -57,7 +60,9 @@ public final class ProgramResolveCommand implements Callable<Integer> {
     @Nullable
     Long number;
 
-    @Option(names = "--from-start", description = "Pay for the whole log, instead of trusting the host's latest snapshot.")
+    @Option(
+            names = "--from-start",
+            description = "Pay for the whole log, instead of trusting the host's latest snapshot.")
     boolean fromStart;
 
     @Option(names = "--gas", paramLabel = "N", description = "The most gas to pay for (default: ${DEFAULT-VALUE}).")
@@ -79,15 +84,19 @@ public final class ProgramResolveCommand implements Callable<Integer> {
             ProgramState state = remote.state();
             long message = number == null ? state.next() - 1 : number;
             if (message < 0 || message >= state.next()) {
-                throw CliException.users("NO_SUCH_MESSAGE", "the program has no message " + message, "give 0 to " + (state.next() - 1));
+                throw CliException.users(
+                        "NO_SUCH_MESSAGE", "the program has no message " + message, "give 0 to " + (state.next() - 1));
             }
-            Optional<String> recorded = message < state.answered() ? Optional.of(remote.reply(message)) : Optional.empty();
-            LogPurchase.Resolved resolved = new LogPurchase(state.self(), message, state.answered(), fromStart, gas, query.tags(), query.dataAsText())
+            Optional<String> recorded =
+                    message < state.answered() ? Optional.of(remote.reply(message)) : Optional.empty();
+            LogPurchase.Resolved resolved = new LogPurchase(
+                            state.self(), message, state.answered(), fromStart, gas, query.tags(), query.dataAsText())
                     .buy(new BatchPurchase(session, order, output::progress));
             JsonNode result = resolved.output();
             Hash root = Hash.ofHex(result.path("root").asText());
-            Optional<Boolean> agrees = recorded.map(reply ->
-                    reply.equals(result.path("reply").asText()) && (message + 1 < state.answered() || root.equals(state.root())));
+            Optional<Boolean> agrees =
+                    recorded.map(reply -> reply.equals(result.path("reply").asText())
+                            && (message + 1 < state.answered() || root.equals(state.root())));
             output.print(resolved.purchase()
                     .with("number", message)
                     .with("computed from", resolved.snapshot())

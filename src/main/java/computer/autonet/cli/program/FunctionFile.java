@@ -1,5 +1,7 @@
 package computer.autonet.cli.program;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import computer.autonet.base.Bytes;
 import computer.autonet.port.environment.EnvironmentProgram;
 import computer.autonet.port.file.FileFormat;
@@ -7,7 +9,7 @@ import computer.autonet.port.market.FunctionRuntime;
 import computer.autonet.terminal.CliException;
 import java.nio.file.Path;
 import java.util.Optional;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /** Reads the function of {@code program map} from a user's file. */
 public final class FunctionFile {
     private FunctionFile() {}

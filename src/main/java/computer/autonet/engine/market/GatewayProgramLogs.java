@@ -1,18 +1,19 @@
 package computer.autonet.engine.market;
 
-import computer.autonet.base.Causes;
-import computer.autonet.client.RefusedException;
-import java.util.concurrent.CompletionException;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
+import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.client.RefusedException;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.ProgramLogs;
 import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Event;
+import computer.autonet.protocol.program.Answer;
+import computer.autonet.protocol.program.Letter;
 import computer.autonet.protocol.program.ProgramEvent;
 import computer.autonet.protocol.program.ProgramRequest;
 import computer.autonet.protocol.program.ProgramRules;
@@ -25,10 +26,9 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.apache.pekko.persistence.serialization.Snapshot;
-import computer.autonet.protocol.program.Answer;
-import computer.autonet.protocol.program.Letter;
 
 /** Reads programs' logs through a gateway, within the limits of FUNC-05. */
 public record GatewayProgramLogs(NetworkClient client) implements ProgramLogs {
@@ -52,13 +52,17 @@ public record GatewayProgramLogs(NetworkClient client) implements ProgramLogs {
         for (long slot = 0; state.next() <= message || state.answered() < answered; slot++) {
             if (page.isEmpty() && !page.addAll(await(client.stored(id, slot, PAGE_ENTRIES, PAGE_BYTES)))) {
                 throw new MarketModel.InvalidRequestException(
-                        "NO_SUCH_MESSAGE", "the program's log does not reach message " + message, "check the number and the program");
+                        "NO_SUCH_MESSAGE",
+                        "the program's log does not reach message " + message,
+                        "check the number and the program");
             }
             bytes += page.element().size();
             Draft entry = EntryCodec.read(id, page.remove()).draft();
             for (Event event : entry.events()) {
                 state = event instanceof ProgramEvent own ? rules.evolve(state, own, entry) : state;
-                messages.addAll(state.inbox().subMap((long) messages.size(), message + 1).values());
+                messages.addAll(state.inbox()
+                        .subMap((long) messages.size(), message + 1)
+                        .values());
             }
             for (ProgramRequest.Computed result : results.with(entry).stream().toList()) {
                 gas += result.answers().stream().mapToLong(Answer::gas).sum();
@@ -73,7 +77,8 @@ public record GatewayProgramLogs(NetworkClient client) implements ProgramLogs {
         if (!within) {
             throw new MarketModel.InvalidRequestException(
                     "TOO_LARGE",
-                    "the log has more than " + MAX_MESSAGES + " messages, " + (MAX_BYTES >> 20) + " MiB or " + MAX_GAS + " gas up to this message",
+                    "the log has more than " + MAX_MESSAGES + " messages, " + (MAX_BYTES >> 20) + " MiB or " + MAX_GAS
+                            + " gas up to this message",
                     "name an earlier message, or check the log with program export and verify");
         }
     }

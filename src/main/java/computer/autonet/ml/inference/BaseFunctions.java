@@ -1,18 +1,17 @@
 package computer.autonet.ml.inference;
 
-import computer.autonet.ml.model.bert.BertFamily;
-import computer.autonet.ml.model.vision.BaseBackbone;
-import computer.autonet.ml.model.vision.VisionFamily;
-import java.util.Optional;
-import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.hub.PretrainedModel;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.model.bert.BaseEncoder;
 import computer.autonet.ml.model.bert.BertConfig;
+import computer.autonet.ml.model.bert.BertFamily;
+import computer.autonet.ml.model.vision.BaseBackbone;
+import computer.autonet.ml.model.vision.VisionFamily;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.market.MarketFunction;
@@ -23,8 +22,10 @@ import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+
 /** Describes pretrained models as functions. The same files give the same description on every machine (FUNC-01). */
 public final class BaseFunctions {
     /** A frozen encoder, and the number of features that it gives for a row. */
@@ -38,10 +39,12 @@ public final class BaseFunctions {
         ModelFamily family = ModelFamily.named(manifest.family());
         if (family instanceof VisionFamily) {
             ModelFamily.Design backbone = BaseBackbone.of(model);
-            return Optional.of(new Encoder(local(backbone.manifest(), backbone.frozen(), Map.of()), BaseBackbone.width(manifest)));
+            return Optional.of(
+                    new Encoder(local(backbone.manifest(), backbone.frozen(), Map.of()), BaseBackbone.width(manifest)));
         }
         return family instanceof BertFamily && family.cachesEmbeddings(manifest)
-                ? Optional.of(new Encoder(local(BaseEncoder.of(manifest), model.frozen(), Map.of()), BaseEncoder.width(manifest)))
+                ? Optional.of(new Encoder(
+                        local(BaseEncoder.of(manifest), model.frozen(), Map.of()), BaseEncoder.width(manifest)))
                 : Optional.empty();
     }
 

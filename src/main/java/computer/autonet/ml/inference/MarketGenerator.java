@@ -1,13 +1,5 @@
 package computer.autonet.ml.inference;
 
-import computer.autonet.port.market.Pieces;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.Iterator;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
-import java.util.stream.IntStream;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -19,10 +11,18 @@ import computer.autonet.port.language.GenerationException;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.language.TextGenerator;
 import computer.autonet.port.market.MarketModel;
+import computer.autonet.port.market.Pieces;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** Answers requests for text. A unit is one token of the prompt or the completion. */
 record MarketGenerator(TextGenerator generator) implements MarketModel {
@@ -31,7 +31,8 @@ record MarketGenerator(TextGenerator generator) implements MarketModel {
     private static final int BYTES_PER_TOKEN = 16;
 
     /** Errors that lie in a row. Any other is a limit of this machine or release, and declines the whole piece. */
-    private static final Set<String> ROW_FAULTS = Set.of("INPUT_INVALID", "PROMPT_INVALID", "SETTINGS_INVALID", "CONTEXT_EXCEEDED");
+    private static final Set<String> ROW_FAULTS =
+            Set.of("INPUT_INVALID", "PROMPT_INVALID", "SETTINGS_INVALID", "CONTEXT_EXCEEDED");
 
     private record Call(TextGenerator.Prompt prompt, boolean listsTokens) {}
 
@@ -80,7 +81,8 @@ record MarketGenerator(TextGenerator generator) implements MarketModel {
                 errors.put(i, e.code());
             }
         }
-        Pieces.requireUnits(errors.size() + calls.stream().mapToLong(this::maxUnits).sum(), maxUnits);
+        Pieces.requireUnits(
+                errors.size() + calls.stream().mapToLong(this::maxUnits).sum(), maxUnits);
         Pieces.requireFits(calls.stream().mapToLong(this::reservedBytes).sum());
         Iterator<Output> outputs = generate(calls, cancelled);
         List<Pieces.Row> results = new ArrayList<>();
@@ -99,23 +101,39 @@ record MarketGenerator(TextGenerator generator) implements MarketModel {
 
     private Call parse(Bytes json) {
         JsonNode request = MarketJson.requireObject(
-                MarketJson.read(json), "the request", "prompt", "messages", "max_tokens", "temperature", "top_p", "seed", "stop", "logprobs");
+                MarketJson.read(json),
+                "the request",
+                "prompt",
+                "messages",
+                "max_tokens",
+                "temperature",
+                "top_p",
+                "seed",
+                "stop",
+                "logprobs");
         GenerationSettings settings = settings(request);
         return new Call(new TextGenerator.Prompt(prompt(request), settings), request.has("logprobs"));
     }
 
     private long maxUnits(Call call) {
-        return Math.min(generator.contextLength(), (long) call.prompt().tokens().length + call.prompt().settings().maxTokens());
+        return Math.min(
+                generator.contextLength(),
+                (long) call.prompt().tokens().length + call.prompt().settings().maxTokens());
     }
 
     /** Bounds the tokens and candidates that a piece holds in memory. */
     private long reservedBytes(Call call) {
-        return (maxUnits(call) - call.prompt().tokens().length) * (1 + call.prompt().settings().topLogprobs()) * BYTES_PER_TOKEN;
+        return (maxUnits(call) - call.prompt().tokens().length)
+                * (1 + call.prompt().settings().topLogprobs())
+                * BYTES_PER_TOKEN;
     }
 
     private Iterator<Output> generate(List<Call> calls, BooleanSupplier cancelled) {
-        List<GeneratedText> texts = generator.generateAll(calls.stream().map(Call::prompt).toList(), cancelled);
-        return IntStream.range(0, calls.size()).mapToObj(i -> output(calls.get(i), texts.get(i))).iterator();
+        List<GeneratedText> texts =
+                generator.generateAll(calls.stream().map(Call::prompt).toList(), cancelled);
+        return IntStream.range(0, calls.size())
+                .mapToObj(i -> output(calls.get(i), texts.get(i)))
+                .iterator();
     }
 
     private Output output(Call call, GeneratedText result) {
@@ -131,7 +149,8 @@ record MarketGenerator(TextGenerator generator) implements MarketModel {
         if (call.listsTokens()) {
             addTokens(result, answer.putArray("tokens"));
         }
-        return new Output(MarketJson.write(answer), promptTokens + result.tokens().size());
+        return new Output(
+                MarketJson.write(answer), promptTokens + result.tokens().size());
     }
 
     private int[] prompt(JsonNode request) {

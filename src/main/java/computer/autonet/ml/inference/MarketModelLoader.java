@@ -31,7 +31,9 @@ public record MarketModelLoader(ModelPredictor builtIn, int threads) implements 
 
     /** The same for a model on this machine. */
     public static MarketModel open(SavedModel model, int threads) {
-        return LanguageModels.generatesText(model.manifest()) ? new MarketGenerator(LanguageModels.open(model, threads)) : new MarketPredictor(model, threads);
+        return LanguageModels.generatesText(model.manifest())
+                ? new MarketGenerator(LanguageModels.open(model, threads))
+                : new MarketPredictor(model, threads);
     }
 
     /** Opens a model that {@link LanguageModels#generatesText}, which needs no other engine. */

@@ -1,8 +1,5 @@
 package computer.autonet.ml.inference;
 
-import computer.autonet.port.training.TagSets;
-import computer.autonet.port.market.Pieces;
-import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -15,16 +12,19 @@ import computer.autonet.ml.data.text.SentenceTokenizer;
 import computer.autonet.ml.data.text.TextTokenizer;
 import computer.autonet.ml.model.bert.SentenceEncoder;
 import computer.autonet.port.market.MarketModel;
+import computer.autonet.port.market.Pieces;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.TagSets;
 import computer.autonet.port.training.TrainableModel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +47,9 @@ final class MarketPredictor implements MarketModel {
     MarketPredictor(SavedModel saved, int threads) {
         schema = saved.manifest().schema();
         preprocessing = saved.preprocessing();
-        labels = !preprocessing.containsKey(Preprocessing.FILE) ? List.of() : new LocalModelFiles().labels(saved.manifest(), preprocessing);
+        labels = !preprocessing.containsKey(Preprocessing.FILE)
+                ? List.of()
+                : new LocalModelFiles().labels(saved.manifest(), preprocessing);
         model = saved.open(threads);
         parameters = saved.parameters().toArray();
         encoder = SentenceEncoder.of(model, parameters);
@@ -56,7 +58,8 @@ final class MarketPredictor implements MarketModel {
     @Override
     public Output answer(Bytes json, int maxUnits, BooleanSupplier cancelled) {
         if (Pieces.isPiece(json)) {
-            Optional<Supplier<SentenceTokenizer>> reader = encoder.filter(present -> preprocessing.containsKey(ModelHub.TOKENIZER))
+            Optional<Supplier<SentenceTokenizer>> reader = encoder.filter(
+                            present -> preprocessing.containsKey(ModelHub.TOKENIZER))
                     .map(sentences -> () -> sentenceTokenizer(sentences.maxTokens()));
             return new PredictedPieces(schema, model, parameters, reader).answer(json, maxUnits, cancelled);
         }
@@ -83,7 +86,8 @@ final class MarketPredictor implements MarketModel {
                     "give texts to a text encoder");
             answer = embed(encoder.orElseThrow(), inputs);
         } else if (request.has("texts")) {
-            MarketJson.require(preprocessing.containsKey(Preprocessing.FILE), "the model has no classes", "set embed to true");
+            MarketJson.require(
+                    preprocessing.containsKey(Preprocessing.FILE), "the model has no classes", "set embed to true");
             answer = classify(inputs);
         } else if (request.has(raw)) {
             answer = predictRaw(RequestInputs.raw(inputs, schema, preprocessing));
@@ -192,8 +196,14 @@ final class MarketPredictor implements MarketModel {
                         .put("label", labels.isEmpty() ? Integer.toString(best) : labels.get(best))
                         .putPOJO("probabilities", output);
             } else if (target instanceof ExampleSchema.Tags) {
-                List<String> names = labels.isEmpty() ? IntStream.range(0, output.length).mapToObj(Integer::toString).toList() : labels;
-                prediction.putPOJO("tags", TagSets.chosen(output, TagSets.THRESHOLD, names)).putPOJO("probabilities", output);
+                List<String> names = labels.isEmpty()
+                        ? IntStream.range(0, output.length)
+                                .mapToObj(Integer::toString)
+                                .toList()
+                        : labels;
+                prediction
+                        .putPOJO("tags", TagSets.chosen(output, TagSets.THRESHOLD, names))
+                        .putPOJO("probabilities", output);
             } else if (target instanceof ExampleSchema.Regression) {
                 prediction.put("value", output[0]);
             } else {

@@ -1,15 +1,17 @@
 package computer.autonet.ml.inference;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import computer.autonet.base.Bytes;
 import computer.autonet.ml.data.text.SentenceTokenizer;
 import computer.autonet.ml.model.FrozenEncoder;
 import computer.autonet.ml.model.bert.SentenceEncoder;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.PieceRows;
+import computer.autonet.port.market.Pieces;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.TrainableModel;
-import computer.autonet.port.market.Pieces;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -22,14 +24,18 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /**
  * Answers pieces for a model that does not generate (FUNC-03). A unit is one row.
  *
  * @param tokenizer present if the model embeds texts
  */
 @SuppressWarnings("ArrayRecordComponent") // Never compared.
-record PredictedPieces(ExampleSchema schema, TrainableModel model, float[] parameters, Optional<Supplier<SentenceTokenizer>> tokenizer) {
+record PredictedPieces(
+        ExampleSchema schema,
+        TrainableModel model,
+        float[] parameters,
+        Optional<Supplier<SentenceTokenizer>> tokenizer) {
     /** Rows between two checks of the answer's size and for cancellation. */
     private static final int BATCH = 64;
 
@@ -65,9 +71,10 @@ record PredictedPieces(ExampleSchema schema, TrainableModel model, float[] param
         return results;
     }
 
-    private void fillExamples(Pieces.Row[] results, List<Bytes> rows, byte kind, Function<EncodedExamples, List<float[]>> compute) {
-        SortedMap<Integer, EncodedExamples> valid =
-                parse(rows, row -> !row.isEmpty() && row.at(0) == kind ? PieceRows.example(row, schema) : Optional.empty());
+    private void fillExamples(
+            Pieces.Row[] results, List<Bytes> rows, byte kind, Function<EncodedExamples, List<float[]>> compute) {
+        SortedMap<Integer, EncodedExamples> valid = parse(
+                rows, row -> !row.isEmpty() && row.at(0) == kind ? PieceRows.example(row, schema) : Optional.empty());
         if (valid.isEmpty()) {
             return;
         }
@@ -77,12 +84,16 @@ record PredictedPieces(ExampleSchema schema, TrainableModel model, float[] param
         valid.keySet().forEach(index -> results[index] = result(outputs.next(), PieceRows::ofFloats));
     }
 
-    private void fillTexts(Pieces.Row[] results, List<Bytes> rows, Supplier<SentenceTokenizer> reader, Runnable checkTime) {
-        SortedMap<Integer, int[]> valid =
-                parse(rows, row -> text(row).map(text -> reader.get().encode(text)).filter(ids -> ids.length > 0));
-        Iterator<float[]> vectors = SentenceEncoder.of(model, parameters).orElseThrow().embed(List.copyOf(valid.values()), checkTime).iterator();
-        valid.forEach((index, ids) ->
-                results[index] = result(vectors.next(), vector -> new PieceRows.Embedding(ids.length, vector).toBytes()));
+    private void fillTexts(
+            Pieces.Row[] results, List<Bytes> rows, Supplier<SentenceTokenizer> reader, Runnable checkTime) {
+        SortedMap<Integer, int[]> valid = parse(
+                rows, row -> text(row).map(text -> reader.get().encode(text)).filter(ids -> ids.length > 0));
+        Iterator<float[]> vectors = SentenceEncoder.of(model, parameters)
+                .orElseThrow()
+                .embed(List.copyOf(valid.values()), checkTime)
+                .iterator();
+        valid.forEach((index, ids) -> results[index] =
+                result(vectors.next(), vector -> new PieceRows.Embedding(ids.length, vector).toBytes()));
     }
 
     private static <T> SortedMap<Integer, T> parse(List<Bytes> rows, Function<Bytes, Optional<T>> parser) {
@@ -92,7 +103,8 @@ record PredictedPieces(ExampleSchema schema, TrainableModel model, float[] param
     }
 
     private static Optional<String> text(Bytes row) {
-        return Optional.of(new String(row.toArray(), UTF_8)).filter(text -> PieceRows.text(text).equals(row));
+        return Optional.of(new String(row.toArray(), UTF_8))
+                .filter(text -> PieceRows.text(text).equals(row));
     }
 
     /** The bits of a NaN differ between processors. */

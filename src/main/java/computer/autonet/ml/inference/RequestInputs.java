@@ -1,6 +1,5 @@
 package computer.autonet.ml.inference;
 
-import computer.autonet.port.market.Pieces;
 import static computer.autonet.ml.inference.MarketJson.items;
 import static computer.autonet.ml.inference.MarketJson.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -15,6 +14,7 @@ import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.table.DecimalMark;
 import computer.autonet.port.file.FileFormat;
 import computer.autonet.port.file.PrivateFolder;
+import computer.autonet.port.market.Pieces;
 import computer.autonet.port.training.DataFileException;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;

@@ -158,7 +158,9 @@ record LlamaGenerator(
 
     @Override
     public List<GeneratedText> generateAll(List<Prompt> prompts, BooleanSupplier cancelled) {
-        List<CompletionTask> tasks = prompts.stream().map(prompt -> completion(prompt.tokens(), prompt.settings())).toList();
+        List<CompletionTask> tasks = prompts.stream()
+                .map(prompt -> completion(prompt.tokens(), prompt.settings()))
+                .toList();
         boolean complete = batch.runAll(tasks, cancelled);
         List<GeneratedText> results = new ArrayList<>();
         for (CompletionTask task : tasks) {
@@ -184,7 +186,7 @@ record LlamaGenerator(
         if (!prompt.settings().adjustments().bias().keySet().stream().allMatch(this::isToken)) {
             throw outOfRange(Reason.SETTINGS_INVALID, "a token id of the logit bias");
         }
-        }
+    }
 
     CompletionTask completion(int[] prompt, GenerationSettings settings) {
         check(new Prompt(prompt, settings));

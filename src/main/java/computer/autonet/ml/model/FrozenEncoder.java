@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+
 /** A network whose head reads the output of pretrained layers. */
 public interface FrozenEncoder {
     /** Whether training leaves those layers unchanged. */
@@ -22,7 +23,8 @@ public interface FrozenEncoder {
     static Optional<Function<EncodedExamples, List<float[]>>> of(TrainableModel model) {
         if (model instanceof CpuModel cpu && cpu.network() instanceof FrozenEncoder encoder && encoder.isFrozen()) {
             return Optional.of(examples -> cpu.backend()
-                    .run(ops -> encoder.features(ops, examples, IntStream.range(0, examples.count()).toArray())));
+                    .run(ops -> encoder.features(
+                            ops, examples, IntStream.range(0, examples.count()).toArray())));
         }
         return Optional.empty();
     }

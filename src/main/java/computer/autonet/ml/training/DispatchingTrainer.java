@@ -1,6 +1,5 @@
 package computer.autonet.ml.training;
 
-import java.util.function.BiConsumer;
 import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.CpuReference;
@@ -21,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;

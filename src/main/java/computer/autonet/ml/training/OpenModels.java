@@ -1,6 +1,5 @@
 package computer.autonet.ml.training;
 
-import java.util.function.BiConsumer;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.LazyBlobs;
@@ -20,6 +19,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;

@@ -1,6 +1,5 @@
 package computer.autonet.port.market;
 
-import java.util.Optional;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.port.training.BlobRef;
@@ -10,6 +9,8 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+
 /** The bytes of a {@link MarketFunction}: {@code AFN1}, a letter for its kind, and its components (FUNC-01). */
 final class FunctionEncoding {
     private static final int MAGIC = 0x41464e31;
@@ -19,7 +20,8 @@ final class FunctionEncoding {
     static byte[] write(MarketFunction function) {
         ByteBuffer out = ByteBuffer.allocate(MarketFunction.MAX_BYTES).putInt(MAGIC);
         if (function instanceof MarketFunction.Model model) {
-            model.trained().ifPresentOrElse(id -> out.put((byte) 'T').put(id.hash().toArray()), () -> out.put((byte) 'M'));
+            model.trained()
+                    .ifPresentOrElse(id -> out.put((byte) 'T').put(id.hash().toArray()), () -> out.put((byte) 'M'));
             out.put(model.manifest().toBytes());
         } else if (function instanceof MarketFunction.RowProgram program) {
             out.put((byte) 'P');
@@ -43,7 +45,8 @@ final class FunctionEncoding {
                 case 'M' -> new MarketFunction.Model(ModelManifest.parse(take(in, in.remaining())));
                 case 'T' -> {
                     var parameters = new BlobId(Hash.of(take(in, Hash.SIZE)));
-                    yield new MarketFunction.Model(ModelManifest.parse(take(in, in.remaining())), Optional.of(parameters));
+                    yield new MarketFunction.Model(
+                            ModelManifest.parse(take(in, in.remaining())), Optional.of(parameters));
                 }
                 case 'P' -> new MarketFunction.RowProgram(blob(in), blob(in), in.getInt());
                 case 'L' -> new MarketFunction.LogResolution();
@@ -70,6 +73,8 @@ final class FunctionEncoding {
 
     private static MarketModel.InvalidRequestException unknown() {
         return new MarketModel.InvalidRequestException(
-                "MODEL_UNSUPPORTED", "the blob describes no function that this release knows", "check its id, or upgrade Autonet");
+                "MODEL_UNSUPPORTED",
+                "the blob describes no function that this release knows",
+                "check its id, or upgrade Autonet");
     }
 }

@@ -3,6 +3,7 @@ package computer.autonet.port.market;
 import computer.autonet.port.environment.EnvironmentProgram;
 import computer.autonet.port.training.BlobSource;
 import java.util.ServiceLoader;
+
 /** Runs the functions that are {@link MarketFunction.Metered}. The implementation is found by {@link ServiceLoader}. */
 public interface FunctionRuntime {
     /** The program for a Lua source that defines {@code map(row)}. */
@@ -19,6 +20,8 @@ public interface FunctionRuntime {
     MarketModel resolver(ProgramLogs logs);
 
     static FunctionRuntime installed() {
-        return ServiceLoader.load(FunctionRuntime.class, FunctionRuntime.class.getClassLoader()).findFirst().orElseThrow();
+        return ServiceLoader.load(FunctionRuntime.class, FunctionRuntime.class.getClassLoader())
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -1,17 +1,16 @@
 package computer.autonet.port.market;
 
-import computer.autonet.port.training.BlobSource;
-import java.util.ArrayList;
-import java.util.Optional;
 import computer.autonet.base.BlobId;
 import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.MemoryAllowance;
 import computer.autonet.port.training.ModelManifest;
-import computer.autonet.protocol.project.DeclaredModel;
-import java.util.List;
-import java.util.stream.Stream;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.project.DeclaredModel;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * A function that a market can sell without a project (FUNC-01). It is identified by the hash of its description, so other
@@ -28,9 +27,6 @@ public sealed interface MarketFunction {
 
     /** An estimate of the heap that a provider needs. */
     long heapBytes();
-
-    /** The work of a typical unit, in multiply-adds or their equivalent in time. */
-    long costPerUnit();
 
     /** The canonical description. */
     default byte[] toBytes() {
@@ -72,7 +68,8 @@ public sealed interface MarketFunction {
         /** Waits for {@code source} if the model is trained. */
         public Parameters parameters(BlobSource source) {
             return parameterBlob()
-                    .map(blob -> Parameters.decode(source.read(blob).toCompletableFuture().join()))
+                    .map(blob -> Parameters.decode(
+                            source.read(blob).toCompletableFuture().join()))
                     .orElseGet(() -> Parameters.of(new float[manifest.parameterCount()]));
         }
 
@@ -97,12 +94,6 @@ public sealed interface MarketFunction {
                     + MemoryAllowance.forWeights(manifest.parameterCount(), 0)
                     + 4L * Pieces.MAX_BYTES;
         }
-
-        @Override
-        public long costPerUnit() {
-            int tokens = manifest.schema().input().textPart().map(ExampleSchema.Tokens::maxLength).orElse(1);
-            return Math.max(1, manifest.costPerExample() / (generates() ? tokens : 1));
-        }
     }
 
     /** A function on the WebAssembly runtime. A unit is a million gas. */
@@ -111,12 +102,6 @@ public sealed interface MarketFunction {
         @Override
         default long heapBytes() {
             return 256L << 20;
-        }
-
-        /** The vector kernels do tens of multiply-adds in the time of one metered instruction. */
-        @Override
-        default long costPerUnit() {
-            return 32L * GAS_PER_UNIT;
         }
     }
 
@@ -133,8 +118,12 @@ public sealed interface MarketFunction {
         private static final int MAX_SCRIPT_BYTES = 8 << 20;
 
         public RowProgram {
-            if (gas < GAS_PER_UNIT || gas > MAX_GAS || module.size() < 1 || module.size() > MAX_MODULE_BYTES
-                    || script.size() < 0 || script.size() > MAX_SCRIPT_BYTES) {
+            if (gas < GAS_PER_UNIT
+                    || gas > MAX_GAS
+                    || module.size() < 1
+                    || module.size() > MAX_MODULE_BYTES
+                    || script.size() < 0
+                    || script.size() > MAX_SCRIPT_BYTES) {
                 throw new IllegalArgumentException("a program's gas or size is out of range");
             }
         }

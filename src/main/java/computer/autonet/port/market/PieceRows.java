@@ -1,5 +1,7 @@
 package computer.autonet.port.market;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import computer.autonet.base.Bytes;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
@@ -9,7 +11,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /** Encodes the rows of a {@link Pieces} for a model that does not generate, and their outputs (FUNC-03). No row holds a label. */
 public final class PieceRows {
     /** The first byte of a row that asks for the model's output. No UTF-8 text starts with it. */
@@ -22,7 +24,8 @@ public final class PieceRows {
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     public record Embedding(int tokens, float[] vector) {
         public Bytes toBytes() {
-            return Bytes.join(Bytes.of(ByteBuffer.allocate(Integer.BYTES).putInt(tokens).array()), ofFloats(vector));
+            return Bytes.join(
+                    Bytes.of(ByteBuffer.allocate(Integer.BYTES).putInt(tokens).array()), ofFloats(vector));
         }
     }
 
@@ -39,14 +42,16 @@ public final class PieceRows {
         ByteBuffer out = ByteBuffer.allocate(1 + input.maxBytes()).put(SAMPLE);
         input.featurePart().ifPresent(columns -> {
             IntStream.range(0, columns.numeric()).forEach(i -> out.putFloat(examples.numeric(index, i)));
-            IntStream.range(0, columns.categories().size()).forEach(i -> out.putChar((char) examples.category(index, i)));
+            IntStream.range(0, columns.categories().size())
+                    .forEach(i -> out.putChar((char) examples.category(index, i)));
         });
         return withTextOrImage(out, examples, index);
     }
 
     /** Asks for the {@link #floats} that a frozen encoder gives for an example's text or image. Other columns are left out. */
     public static Bytes features(EncodedExamples examples, int index) {
-        return withTextOrImage(ByteBuffer.allocate(1 + examples.schema().input().maxBytes()).put(FEATURES), examples, index);
+        return withTextOrImage(
+                ByteBuffer.allocate(1 + examples.schema().input().maxBytes()).put(FEATURES), examples, index);
     }
 
     private static Bytes withTextOrImage(ByteBuffer out, EncodedExamples examples, int index) {
@@ -97,7 +102,9 @@ public final class PieceRows {
         if (columns.isEmpty()) {
             return example.addTokens(codes, 0);
         }
-        return schema.input().textPart().isPresent() ? example.addTextAndFeatures(numbers, codes, 0) : example.addFeatures(numbers, codes, 0);
+        return schema.input().textPart().isPresent()
+                ? example.addTextAndFeatures(numbers, codes, 0)
+                : example.addFeatures(numbers, codes, 0);
     }
 
     public static Bytes ofFloats(float[] values) {
@@ -113,7 +120,8 @@ public final class PieceRows {
 
     /** Reads an untrusted output for a {@link #text}; empty if it is malformed. */
     public static Optional<Embedding> embedding(Bytes output) {
-        return floatsFrom(output, Integer.BYTES).map(vector -> new Embedding(ByteBuffer.wrap(output.toArray()).getInt(), vector));
+        return floatsFrom(output, Integer.BYTES)
+                .map(vector -> new Embedding(ByteBuffer.wrap(output.toArray()).getInt(), vector));
     }
 
     private static Optional<float[]> floatsFrom(Bytes output, int offset) {

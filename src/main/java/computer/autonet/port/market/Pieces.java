@@ -1,5 +1,7 @@
 package computer.autonet.port.market;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import computer.autonet.base.Bytes;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -8,7 +10,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /** Encodes a request with many independent rows, and its answer (FUNC-02). */
 public final class Pieces {
     public static final int MAX_ROWS = 4_096;
@@ -51,8 +53,12 @@ public final class Pieces {
         public MarketModel.InvalidRequestException failure() {
             return switch (code) {
                 case "CONTEXT_EXCEEDED" -> failure("the prompt does not fit the model's context", "shorten it");
-                case "PROMPT_INVALID" -> failure("the prompt is empty, or the model's chat template rejects it", "correct it");
-                case "SETTINGS_INVALID" -> failure("a generation setting is out of range", "check max_tokens, temperature, top_p, stop and logprobs");
+                case "PROMPT_INVALID" ->
+                    failure("the prompt is empty, or the model's chat template rejects it", "correct it");
+                case "SETTINGS_INVALID" ->
+                    failure(
+                            "a generation setting is out of range",
+                            "check max_tokens, temperature, top_p, stop and logprobs");
                 case "OUT_OF_GAS" -> failure("the function ran out of gas", "raise --gas");
                 case "PROGRAM_FAILED" -> failure(text(), "correct the function or the row");
                 default -> failure("the row is not a valid input", "check its keys and values");
@@ -78,13 +84,18 @@ public final class Pieces {
 
     /** The rows of a request; throws INPUT_INVALID unless it is a piece with 1 to {@code maxRows} of them. */
     public static List<Bytes> rows(Bytes request, int maxRows) {
-        return split(request, maxRows).orElseThrow(() -> new MarketModel.InvalidRequestException(
-                "INPUT_INVALID", "the request is not a piece of 1 to " + maxRows + " rows", "see docs/spec/functions.md"));
+        return split(request, maxRows)
+                .orElseThrow(() -> new MarketModel.InvalidRequestException(
+                        "INPUT_INVALID",
+                        "the request is not a piece of 1 to " + maxRows + " rows",
+                        "see docs/spec/functions.md"));
     }
 
     /** Throws TOO_LARGE beyond {@link #MAX_BYTES}. */
     public static Bytes answer(List<Row> results) {
-        return join(results.stream().flatMap(row -> Stream.of(Bytes.of(row.code().getBytes(UTF_8)), row.bytes())).toList());
+        return join(results.stream()
+                .flatMap(row -> Stream.of(Bytes.of(row.code().getBytes(UTF_8)), row.bytes()))
+                .toList());
     }
 
     /** The results in an untrusted answer; empty unless it is well formed and has {@code count} of them. */
@@ -94,14 +105,17 @@ public final class Pieces {
                 .map(fields -> IntStream.range(0, count)
                         .mapToObj(i -> new Row(new String(fields.get(2 * i).toArray(), UTF_8), fields.get(2 * i + 1)))
                         .toList())
-                .filter(rows -> rows.stream().allMatch(row -> CODE.matcher(row.code()).matches()));
+                .filter(rows ->
+                        rows.stream().allMatch(row -> CODE.matcher(row.code()).matches()));
     }
 
     /** Throws TOO_LARGE beyond {@link #MAX_BYTES}, so that a growing answer can be given up early. */
     public static void requireFits(long bytes) {
         if (bytes > MAX_BYTES) {
             throw new MarketModel.InvalidRequestException(
-                    "TOO_LARGE", "a piece or its answer has more than " + MAX_BYTES + " bytes", "send fewer rows at a time");
+                    "TOO_LARGE",
+                    "a piece or its answer has more than " + MAX_BYTES + " bytes",
+                    "send fewer rows at a time");
         }
     }
 
@@ -109,12 +123,17 @@ public final class Pieces {
     public static void requireUnits(long needed, int paid) {
         if (needed > paid) {
             throw new MarketModel.InvalidRequestException(
-                    "INPUT_INVALID", "the request needs up to " + needed + " units and pays for " + paid, "pay for more");
+                    "INPUT_INVALID",
+                    "the request needs up to " + needed + " units and pays for " + paid,
+                    "pay for more");
         }
     }
 
     private static Bytes join(List<Bytes> fields) {
-        long size = Integer.BYTES + fields.stream().mapToLong(field -> (long) Integer.BYTES + field.size()).sum();
+        long size = Integer.BYTES
+                + fields.stream()
+                        .mapToLong(field -> (long) Integer.BYTES + field.size())
+                        .sum();
         requireFits(size);
         ByteBuffer out = ByteBuffer.allocate((int) size).putInt(MAGIC);
         fields.forEach(field -> out.putInt(field.size()).put(field.toArray()));

@@ -3,12 +3,12 @@ package computer.autonet.port.market;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
-import java.util.List;
-import java.util.NavigableMap;
-import java.util.Optional;
 import computer.autonet.protocol.program.Image;
 import computer.autonet.protocol.program.Letter;
 import computer.autonet.protocol.program.ProgramState;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
 
 /** Reads what the resolution of a program's log needs (FUNC-05). Methods block. */
 public interface ProgramLogs {

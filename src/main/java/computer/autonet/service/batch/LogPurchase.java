@@ -17,12 +17,12 @@ import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.ProgramLogs;
 import computer.autonet.port.training.BlobSource;
+import computer.autonet.protocol.message.Tag;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.terminal.Report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import computer.autonet.protocol.message.Tag;
 
 /**
  * Buys a program's reply and memory root after one message (FUNC-05).
@@ -30,9 +30,10 @@ import computer.autonet.protocol.message.Tag;
  * @param answered how many messages the program's host has computed
  * @param fromStart whether to pay for the whole log instead of trusting the host's latest snapshot
  */
-public record LogPurchase(Hash program, long message, long answered, boolean fromStart, long gas, List<Tag> queryTags, String queryData) {
-    private static final PieceFormat FORMAT =
-            new FramedPieces(new PieceFormat.Sizes(1, 1, 1, Integer.MAX_VALUE, FramedPieces.MAX_BYTES), LogPurchase::isWellFormed);
+public record LogPurchase(
+        Hash program, long message, long answered, boolean fromStart, long gas, List<Tag> queryTags, String queryData) {
+    private static final PieceFormat FORMAT = new FramedPieces(
+            new PieceFormat.Sizes(1, 1, 1, Integer.MAX_VALUE, FramedPieces.MAX_BYTES), LogPurchase::isWellFormed);
 
     /** The provider's output, and the report on its cost and checks. */
     public record Resolved(JsonNode output, long snapshot, Report purchase) {}
@@ -40,13 +41,15 @@ public record LogPurchase(Hash program, long message, long answered, boolean fro
     public Resolved buy(BatchPurchase purchase) {
         var logs = new GatewayProgramLogs(purchase.session().client());
         ProgramLogs.History history = logs.read(program, message, Math.min(message, answered));
-        long snapshot = fromStart ? 0 : Objects.requireNonNullElse(history.snapshots().floorKey(message), 0L);
+        long snapshot =
+                fromStart ? 0 : Objects.requireNonNullElse(history.snapshots().floorKey(message), 0L);
         var function = new LocalFunction(new MarketFunction.LogResolution(), BlobSource.of(List.of()));
         List<RowResult> results = new ArrayList<>();
         try (var rows = new RowSpool()) {
             rows.add(new BatchRow(request(history.chain(), snapshot), MarketFunction.unitsOfGas(gas), 0, Bytes.EMPTY));
             Report report = purchase.buy(
-                    SoldWork.function(function, FORMAT, () -> FunctionRuntime.installed().resolver(logs)),
+                    SoldWork.function(
+                            function, FORMAT, () -> FunctionRuntime.installed().resolver(logs)),
                     rows,
                     bought -> results.add(bought.results().next()));
             if (results.get(0).error().isPresent()) {
@@ -71,6 +74,8 @@ public record LogPurchase(Hash program, long message, long answered, boolean fro
 
     private static boolean isWellFormed(Bytes output) {
         JsonNode json = MarketJson.read(output);
-        return json.path("root").asText().matches("[0-9a-f]{64}") && json.path("reply").isTextual() && json.path("gas").isIntegralNumber();
+        return json.path("root").asText().matches("[0-9a-f]{64}")
+                && json.path("reply").isTextual()
+                && json.path("gas").isIntegralNumber();
     }
 }

@@ -1,6 +1,8 @@
 package computer.autonet.service.batch;
 
-import computer.autonet.port.training.ModelFiles;
+import static computer.autonet.support.JsonMappers.JSON;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,9 +14,6 @@ import computer.autonet.engine.batch.PieceFormat;
 import computer.autonet.engine.batch.RowFailedException;
 import computer.autonet.engine.batch.RowResult;
 import computer.autonet.engine.batch.RowSpool;
-import computer.autonet.ml.data.DataFile;
-import computer.autonet.ml.data.FileOptions;
-import computer.autonet.ml.data.ScratchFolder;
 import computer.autonet.ml.data.dataset.TextInputs;
 import computer.autonet.ml.data.table.RecordFile;
 import computer.autonet.ml.inference.MarketJson;
@@ -24,8 +23,7 @@ import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.Pieces;
-import computer.autonet.port.training.DataFileException;
-import computer.autonet.service.serve.Predictor;
+import computer.autonet.port.training.ModelFiles;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
@@ -42,8 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
-import static computer.autonet.support.JsonMappers.JSON;
-import static java.nio.charset.StandardCharsets.UTF_8;
+
 /** Runs a program over the rows of a file, here or at a market, and writes one line of JSON for each (FUNC-04). */
 public final class ProgramMap implements AutoCloseable {
     private static final int FIRST_ROWS = 8;
@@ -61,7 +58,8 @@ public final class ProgramMap implements AutoCloseable {
     /** Starts the program, so that a broken one is refused before anything is paid. */
     public ProgramMap(EnvironmentProgram program, int gas, boolean keepGoing) {
         this.function = LocalFunction.of(program, gas);
-        this.local = FunctionRuntime.installed().open((MarketFunction.RowProgram) function.function(), function.blobs());
+        this.local =
+                FunctionRuntime.installed().open((MarketFunction.RowProgram) function.function(), function.blobs());
         this.unitsPerRow = MarketFunction.unitsOfGas(gas);
         this.keepGoing = keepGoing;
         this.rows = new RowSpool();
@@ -81,7 +79,10 @@ public final class ProgramMap implements AutoCloseable {
             lines.add(new InputLines.Line(origin, "", Map.of(), 1, ""));
             return;
         }
-        var error = new UserError("INPUT_INVALID", "line " + line + (record.isMissingNode() ? " is not valid JSON" : " has more than 1 MiB"), "correct or remove it");
+        var error = new UserError(
+                "INPUT_INVALID",
+                "line " + line + (record.isMissingNode() ? " is not valid JSON" : " has more than 1 MiB"),
+                "correct or remove it");
         if (!keepGoing) {
             throw error;
         }
@@ -92,26 +93,38 @@ public final class ProgramMap implements AutoCloseable {
     public Report compute(Path out) {
         Iterator<BatchRow> inputs = rows.iterator();
         try (var meter = ProgressMeter.start("computing", rows.count(), "rows")) {
-            write(LongStream.range(0, rows.count()).mapToObj(index -> meter.part(1, () -> computeRow(index, inputs.next()))).iterator(), out);
+            write(
+                    LongStream.range(0, rows.count())
+                            .mapToObj(index -> meter.part(1, () -> computeRow(index, inputs.next())))
+                            .iterator(),
+                    out);
         }
         return summarize(new Report(), out);
     }
 
     private RowResult computeRow(long index, BatchRow row) {
-        Bytes answer = local.answer(Pieces.request(List.of(row.input())), unitsPerRow, () -> false).bytes();
+        Bytes answer = local.answer(Pieces.request(List.of(row.input())), unitsPerRow, () -> false)
+                .bytes();
         Pieces.Row result = Pieces.results(answer, 1).orElseThrow().get(0);
         if (result.failed() && !keepGoing) {
             throw failure(index, result.failure());
         }
-        return new RowResult(result.bytes(), Optional.of(result).filter(Pieces.Row::failed).map(Pieces.Row::failure));
+        return new RowResult(
+                result.bytes(), Optional.of(result).filter(Pieces.Row::failed).map(Pieces.Row::failure));
     }
 
     /** Buys every row. */
     public Report buy(BatchPurchase purchase, Path out) {
         var format = new FramedPieces(
-                new PieceFormat.Sizes(FIRST_ROWS, 1, Pieces.MAX_ROWS, Integer.MAX_VALUE, FramedPieces.MAX_BYTES), ProgramMap::isJson);
+                new PieceFormat.Sizes(FIRST_ROWS, 1, Pieces.MAX_ROWS, Integer.MAX_VALUE, FramedPieces.MAX_BYTES),
+                ProgramMap::isJson);
         try {
-            return summarize(purchase.buy(SoldWork.function(function, format, () -> local), rows, bought -> write(bought.results(), out)), out);
+            return summarize(
+                    purchase.buy(
+                            SoldWork.function(function, format, () -> local),
+                            rows,
+                            bought -> write(bought.results(), out)),
+                    out);
         } catch (RowFailedException e) {
             throw failure(e.row(), e.reason());
         }
@@ -119,14 +132,19 @@ public final class ProgramMap implements AutoCloseable {
 
     private static boolean isJson(Bytes output) {
         try {
-            return !JSON.reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).readTree(new String(output.toArray(), UTF_8)).isMissingNode();
+            return !JSON.reader(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .readTree(new String(output.toArray(), UTF_8))
+                    .isMissingNode();
         } catch (JsonProcessingException e) {
             return false;
         }
     }
 
     private UserError failure(long row, CodedException reason) {
-        return new UserError(reason.code(), lines.locate(row) + " of the input: " + reason.problem(), reason.remedy() + ", or add --keep-going");
+        return new UserError(
+                reason.code(),
+                lines.locate(row) + " of the input: " + reason.problem(),
+                reason.remedy() + ", or add --keep-going");
     }
 
     private void write(Iterator<RowResult> results, Path out) {
@@ -146,7 +164,10 @@ public final class ProgramMap implements AutoCloseable {
     private static void append(OutputStream file, InputLines.Line line, List<Bytes> outputs, Path out) {
         String field = outputs.isEmpty()
                 ? "\"error\":" + JSON.getNodeFactory().textNode(line.error())
-                : "\"output\":" + new String(outputs.get(0).toArray(), UTF_8).replace('\n', ' ').replace('\r', ' ');
+                : "\"output\":"
+                        + new String(outputs.get(0).toArray(), UTF_8)
+                                .replace('\n', ' ')
+                                .replace('\r', ' ');
         try {
             file.write(("{\"line\":" + line.origin() + "," + field + "}\n").getBytes(UTF_8));
         } catch (IOException e) {
@@ -155,7 +176,10 @@ public final class ProgramMap implements AutoCloseable {
     }
 
     private Report summarize(Report report, Path out) {
-        return report.with("function", function.function().id()).with("rows", lines.count()).with("failed", lines.failed()).with("file", out);
+        return report.with("function", function.function().id())
+                .with("rows", lines.count())
+                .with("failed", lines.failed())
+                .with("file", out);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package computer.autonet.service.train;
 
 import java.util.Locale;
+
 /** The number of distinct rows whose features a training bought, and how many of them the owner recomputed (FUNC-06). */
 record BoughtFeatures(long rows, long checked) {
     /** For the terminal and the model card. */
@@ -8,6 +9,8 @@ record BoughtFeatures(long rows, long checked) {
         return String.format(
                 Locale.ROOT,
                 "features   bought for %,d distinct rows, of which the owner recomputed %,d (%d%%); verify --data recomputes all",
-                rows, checked, 100 * checked / Math.max(1, rows));
+                rows,
+                checked,
+                100 * checked / Math.max(1, rows));
     }
 }

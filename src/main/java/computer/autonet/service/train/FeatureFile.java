@@ -25,6 +25,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+
 /**
  * Bought features on disk, with only their index in memory. The file has the number of recomputed rows (8 bytes), and then each
  * row's hash and features.
@@ -35,6 +36,7 @@ final class FeatureFile implements FeatureSource, AutoCloseable {
     private final Map<Hash, Long> offsets = new HashMap<>();
     private final long checked;
     private final Hash digest;
+    private long hits;
     private long misses;
 
     FeatureFile(Path path, int width) throws IOException {
@@ -99,6 +101,7 @@ final class FeatureFile implements FeatureSource, AutoCloseable {
             misses++;
             return Optional.empty();
         }
+        hits++;
         byte[] features = new byte[Float.BYTES * width];
         try {
             file.seek(offset);
@@ -116,6 +119,11 @@ final class FeatureFile implements FeatureSource, AutoCloseable {
     /** The hash of the rows and their features. */
     Hash digest() {
         return digest;
+    }
+
+    /** How often the file replaced a pass of the encoder. */
+    synchronized long hits() {
+        return hits;
     }
 
     /** How often a row was not in the file, and so went through the encoder here. */

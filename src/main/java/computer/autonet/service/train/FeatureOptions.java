@@ -10,13 +10,20 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+
 /** Splits the options of {@code train --buy-features} into those of a purchase and those of a local training. */
 record FeatureOptions(TrainSettings settings) {
     /** The options of the training that follows the purchase. */
     TrainSettings local() {
         return settings.without(
-                TrainOption.BUY_FEATURES, TrainOption.CHECK, TrainOption.MAX_PRICE, TrainOption.GATEWAY, TrainOption.AS,
-                TrainOption.BUDGET, TrainOption.PUBLISH_DATA, TrainOption.COURT);
+                TrainOption.BUY_FEATURES,
+                TrainOption.CHECK,
+                TrainOption.MAX_PRICE,
+                TrainOption.GATEWAY,
+                TrainOption.AS,
+                TrainOption.BUDGET,
+                TrainOption.PUBLISH_DATA,
+                TrainOption.COURT);
     }
 
     /** Checks all options of any training, before its data is read. */
@@ -28,11 +35,20 @@ record FeatureOptions(TrainSettings settings) {
         }
         refuse(
                 local(),
-                Stream.concat(TrainSettings.NETWORK_ONLY.stream(), Stream.of(TrainOption.FEDERATION, TrainOption.ESTIMATE, TrainOption.ENVIRONMENT, TrainOption.REWARD)),
+                Stream.concat(
+                        TrainSettings.NETWORK_ONLY.stream(),
+                        Stream.of(
+                                TrainOption.FEDERATION,
+                                TrainOption.ESTIMATE,
+                                TrainOption.ENVIRONMENT,
+                                TrainOption.REWARD)),
                 "does not apply to --buy-features, which trains a head on this machine");
         new OptionRules(local()).check();
         if (!settings.has(TrainOption.GATEWAY) || !settings.has(TrainOption.AS) || !settings.has(TrainOption.BUDGET)) {
-            throw new UserError("FLAG_MISSING", "--buy-features pays the providers of a network", "give --budget, and --profile or --gateway and --as");
+            throw new UserError(
+                    "FLAG_MISSING",
+                    "--buy-features pays the providers of a network",
+                    "give --budget, and --profile or --gateway and --as");
         }
         if (!settings.has(TrainOption.PUBLISH_DATA)) {
             throw new UserError(
@@ -41,7 +57,8 @@ record FeatureOptions(TrainSettings settings) {
                     "add --publish-data to allow that, or leave out --buy-features");
         }
         if (settings.budget().isZero() || maxPrice().filter(Amount::isZero).isPresent()) {
-            throw new UserError("FLAG_INVALID", "a --budget or --max-price of 0 pays nobody", "give a positive amount of ATN");
+            throw new UserError(
+                    "FLAG_INVALID", "a --budget or --max-price of 0 pays nobody", "give a positive amount of ATN");
         }
         double check = settings.find(TrainOption.CHECK).orElse(0.0);
         if (!(check >= 0 && check <= 1)) {
@@ -70,7 +87,9 @@ record FeatureOptions(TrainSettings settings) {
                 Optional.of(settings.budget()),
                 maxPrice(),
                 Set.of(),
-                settings.find(TrainOption.CHECK).stream().mapToLong(share -> Math.round(share * Law.WHOLE)).findFirst(),
+                settings.find(TrainOption.CHECK).stream()
+                        .mapToLong(share -> Math.round(share * Law.WHOLE))
+                        .findFirst(),
                 Optional.empty(),
                 settings.find(TrainOption.COURT),
                 false,

@@ -1,5 +1,7 @@
 package computer.autonet.service.train;
 
+import static computer.autonet.support.JsonMappers.JSON;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
@@ -38,7 +40,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import static computer.autonet.support.JsonMappers.JSON;
+
 /** Buys the features of each distinct row, and then runs the usual local training on them (FUNC-06). */
 record FeatureTraining(TrainWorkflow workflow, DispatchingTrainer trainer, FeatureOptions options, BatchOrder order) {
     private static final int FIRST_ROWS = 4;
@@ -56,10 +58,12 @@ record FeatureTraining(TrainWorkflow workflow, DispatchingTrainer trainer, Featu
         BaseFunctions.Encoder encoder = BaseFunctions.frozenEncoder(initial)
                 .orElseThrow(() -> new UserError(
                         "FLAG_INVALID",
-                        "--buy-features needs a frozen text encoder or image backbone, which this " + initial.manifest().family() + " model lacks",
+                        "--buy-features needs a frozen text encoder or image backbone, which this "
+                                + initial.manifest().family() + " model lacks",
                         "use a pretrained --model without --lora, or leave out --buy-features"));
         var report = new Report();
-        try (var features = new FeatureFile(obtain(encoder, prepared.order().first().data(), report), encoder.width())) {
+        try (var features =
+                new FeatureFile(obtain(encoder, prepared.order().first().data(), report), encoder.width())) {
             // The trials of a search and the refit differ only in their heads.
             trainer.setUpEach((manifest, model) -> {
                 if (manifest.frozen().equals(initial.manifest().frozen())) {
@@ -68,24 +72,38 @@ record FeatureTraining(TrainWorkflow workflow, DispatchingTrainer trainer, Featu
             });
             BoughtFeatures bought = features.summary();
             workflow.listener().info(bought.line());
-            Report result = withOwnJournal(prepared, features).embedded(new TrainWorkflow.Prepared(prepared.order(), prepared.inputs().with(bought)), planner);
-            return result.with("features", report.with("rows", bought.rows()).with("checked", bought.checked()).with("computed here", features.misses()));
+            Report result = withOwnJournal(prepared, features)
+                    .embedded(
+                            new TrainWorkflow.Prepared(
+                                    prepared.order(), prepared.inputs().with(bought)),
+                            planner);
+            return result.with(
+                    "features",
+                    report.with("rows", bought.rows())
+                            .with("checked", bought.checked())
+                            .with("reads", features.hits())
+                            .with("computed here", features.misses()));
         }
     }
 
     /** Unchecked features may be false, so no other training may continue from rounds that used them. */
     private TrainWorkflow withOwnJournal(TrainWorkflow.Prepared prepared, FeatureFile features) {
         TrainWorkflow.Locations given = workflow.locations();
-        Hash run = Hash.digest(prepared.order().fingerprint() + " " + features.digest() + " " + PathNames.portable(given.out().normalize()));
+        Hash run = Hash.digest(prepared.order().fingerprint() + " " + features.digest() + " "
+                + PathNames.portable(given.out().normalize()));
         Path journal = options.folder().resolve("train-" + run.brief());
         return new TrainWorkflow(
-                workflow.listener(), workflow.importer(), trainer, new TrainWorkflow.Locations(given.out(), given.test(), Optional.of(journal), given.probe()));
+                workflow.listener(),
+                workflow.importer(),
+                trainer,
+                new TrainWorkflow.Locations(given.out(), given.test(), Optional.of(journal), given.probe()));
     }
 
     /** The file with the features, which are bought unless an earlier run has saved them. */
     private Path obtain(BaseFunctions.Encoder encoder, ImportedData data, Report report) throws IOException {
         try (var rows = new RowSpool()) {
-            Hash name = Hash.digest(encoder.local().function().id() + " " + addDistinct(data, encoder.width(), rows) + " " + order.check().orElse(BatchPolicy.DEFAULT_CHECK));
+            Hash name = Hash.digest(encoder.local().function().id() + " " + addDistinct(data, encoder.width(), rows)
+                    + " " + order.check().orElse(BatchPolicy.DEFAULT_CHECK));
             Path file = options.folder().resolve("features-" + name.brief());
             report.with("file", file);
             if (FeatureFile.isComplete(file, rows.count(), encoder.width())) {
@@ -95,8 +113,14 @@ record FeatureTraining(TrainWorkflow workflow, DispatchingTrainer trainer, Featu
             }
             JsonNode purchase = JSON.readTree(buy(encoder, rows, file).json());
             FeatureFile.setChecked(file, purchase.required("checkedRows").asLong());
-            workflow.listener().line("purchase   %s ATN; %s", purchase.required("cost").asText(), purchase.required("assurance").asText());
-            report.with("cost", purchase.required("cost").asText()).with("market", purchase.required("market").asText()).with("repeated", purchase.required("repeated").asLong());
+            workflow.listener()
+                    .line(
+                            "purchase   %s ATN; %s",
+                            purchase.required("cost").asText(),
+                            purchase.required("assurance").asText());
+            report.with("cost", purchase.required("cost").asText())
+                    .with("market", purchase.required("market").asText())
+                    .with("repeated", purchase.required("repeated").asLong());
             return file;
         }
     }
@@ -104,13 +128,16 @@ record FeatureTraining(TrainWorkflow workflow, DispatchingTrainer trainer, Featu
     /** Returns a hash of the rows that does not depend on their split or order. */
     private Hash addDistinct(ImportedData data, int width, RowSpool rows) {
         workflow.listener().status("listing the distinct rows");
-        MemoryAllowance.require("the index of the features", INDEX_BYTES * (data.trainingCount() + data.validation().count() + data.testCount()));
+        MemoryAllowance.require(
+                "the index of the features",
+                INDEX_BYTES * (data.trainingCount() + data.validation().count() + data.testCount()));
         Set<Hash> seen = new TreeSet<>();
         for (List<EncodedExamples> part : List.of(data.shards(), List.of(data.validation()), data.test())) {
             for (EncodedExamples set : part) {
                 // In the order of their hashes, because a file may be sorted by its labels.
                 SortedMap<Hash, Integer> byHash = new TreeMap<>();
-                IntStream.range(0, set.count()).forEach(i -> byHash.put(FeatureFile.key(PieceRows.features(set, i)), i));
+                IntStream.range(0, set.count())
+                        .forEach(i -> byHash.put(FeatureFile.key(PieceRows.features(set, i)), i));
                 byHash.forEach((key, index) -> {
                     if (seen.add(key)) {
                         rows.add(new BatchRow(PieceRows.features(set, index), 1, Float.BYTES * width, Bytes.EMPTY));
@@ -131,11 +158,17 @@ record FeatureTraining(TrainWorkflow workflow, DispatchingTrainer trainer, Featu
         int maxRows = (int) Math.max(FIRST_ROWS, Math.min(Pieces.MAX_ROWS, rows.count() / MIN_PIECES));
         var format = new FramedPieces(
                 new PieceFormat.Sizes(FIRST_ROWS, 1, maxRows, maxRows, FramedPieces.MAX_BYTES),
-                output -> PieceRows.floats(output).filter(values -> values.length == encoder.width()).isPresent());
-        var work = SoldWork.function(encoder.local(), format, () -> MarketModelLoader.open(model.manifest(), model.parameters(blobs), blobs, threads));
+                output -> PieceRows.floats(output)
+                        .filter(values -> values.length == encoder.width())
+                        .isPresent());
+        var work = SoldWork.function(
+                encoder.local(),
+                format,
+                () -> MarketModelLoader.open(model.manifest(), model.parameters(blobs), blobs, threads));
         workflow.listener().status("buying the features");
         try (Session session = options.settings().get(TrainOption.GATEWAY).get()) {
-            return new BatchPurchase(session, order, workflow.listener()::relay).buy(work, rows, bought -> FeatureFile.write(file, bought));
+            return new BatchPurchase(session, order, workflow.listener()::relay)
+                    .buy(work, rows, bought -> FeatureFile.write(file, bought));
         }
     }
 }

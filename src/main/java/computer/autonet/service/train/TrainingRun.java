@@ -34,10 +34,10 @@ public record TrainingRun(TrainSettings settings, TrainingListener listener) {
             var locations = TrainWorkflow.Locations.of(settings);
             var workflow = new TrainWorkflow(listener, importer, trainer, locations);
             Report result = settings.has(TrainOption.BUY_FEATURES)
-                    ? new FeatureTraining(workflow, trainer, features, features.order(owner().orElseThrow())).run(settings.source().orElseThrow())
+                    ? new FeatureTraining(workflow, trainer, features, features.order(owner().orElseThrow()))
+                            .run(settings.source().orElseThrow())
                     : run(workflow);
-            return result
-                    .with("notes", (Object) importer.notes());
+            return result.with("notes", (Object) importer.notes());
         } finally {
             trainer.shutDown();
         }

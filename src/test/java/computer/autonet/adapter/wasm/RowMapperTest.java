@@ -1,5 +1,8 @@
 package computer.autonet.adapter.wasm;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import computer.autonet.base.Bytes;
 import computer.autonet.port.environment.EnvironmentProgram;
 import computer.autonet.port.market.FunctionRuntime;
@@ -12,8 +15,7 @@ import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 class RowMapperTest {
     private static final FunctionRuntime RUNTIME = FunctionRuntime.installed();
 
@@ -34,10 +36,12 @@ class RowMapperTest {
                   return { row * 2, Calls }
                 end
                 """));
-        Bytes piece = Pieces.request(Stream.of("1", "0", "-1", "2.5").map(PieceRows::text).toList());
+        Bytes piece = Pieces.request(
+                Stream.of("1", "0", "-1", "2.5").map(PieceRows::text).toList());
         MarketModel.Output output = function.answer(piece, 8, () -> false);
 
-        assertThat(Pieces.results(output.bytes(), 4).orElseThrow()).map(row -> row.code() + row.text())
+        assertThat(Pieces.results(output.bytes(), 4).orElseThrow())
+                .map(row -> row.code() + row.text())
                 .containsExactly("[2,1]", "OUT_OF_GAS", "PROGRAM_FAILEDfunction:6: negative", "[5.0,1]");
         assertThat(output.units()).isEqualTo(3);
         assertThat(function.answer(piece, 99, () -> false)).isEqualTo(output);
@@ -48,15 +52,22 @@ class RowMapperTest {
     @Test
     void func04ATrapOrAnEmptyReplyOfAModuleIsAnError() {
         int unreachable = 0;
-        Map.of("TRAPPED", new ModuleWriter().octets(unreachable), "REPLY_MALFORMED", new ModuleWriter().octets(Opcode.I64_CONST, 0))
+        Map.of(
+                        "TRAPPED",
+                        new ModuleWriter().octets(unreachable),
+                        "REPLY_MALFORMED",
+                        new ModuleWriter().octets(Opcode.I64_CONST, 0))
                 .forEach((detail, code) -> assertThat(
-                        open(new EnvironmentProgram(new TestModule().bytes(code), new byte[0])).answer(PieceRows.text("1"), 2, () -> false))
-                        .isEqualTo(new MarketModel.Output(PieceRows.text("{\"error\":\"PROGRAM_FAILED\",\"detail\":\"" + detail + "\"}"), 1)));
+                                open(new EnvironmentProgram(new TestModule().bytes(code), new byte[0]))
+                                        .answer(PieceRows.text("1"), 2, () -> false))
+                        .isEqualTo(new MarketModel.Output(
+                                PieceRows.text("{\"error\":\"PROGRAM_FAILED\",\"detail\":\"" + detail + "\"}"), 1)));
     }
 
     @Test
     void aScriptWithoutTheFunctionDoesNotOpen() {
         assertThatThrownBy(() -> open(RUNTIME.lua("x = 1")))
-                .hasMessageStartingWith("MODULE_UNUSABLE: the function does not start: it defines no global function map(row)");
+                .hasMessageStartingWith(
+                        "MODULE_UNUSABLE: the function does not start: it defines no global function map(row)");
     }
 }

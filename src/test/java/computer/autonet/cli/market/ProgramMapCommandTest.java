@@ -1,5 +1,9 @@
 package computer.autonet.cli.market;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import computer.autonet.cli.train.TrainRuns;
 import computer.autonet.terminal.CliContext;
 import java.io.IOException;
@@ -9,13 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.junit.jupiter.api.Tag;
 
 /** {@code program map --local}, which reads and writes as a purchase does. */
 @Tag("faults")
@@ -27,8 +28,16 @@ class ProgramMapCommandTest {
         Path source = Files.writeString(folder.resolve("f.lua"), "\uFEFFfunction map(row)\r\n" + body + " end");
         Path out = folder.resolve("out.jsonl");
         var command = new ProgramMapCommand(new CliContext(null, null, null, null, null, null, null));
-        new CommandLine(command).setOut(new PrintWriter(new StringWriter()))
-                .parseArgs(TrainRuns.words(source, "--local", "--input", Files.write(folder.resolve("rows"), rows), "--out", out, List.of(flags)));
+        new CommandLine(command)
+                .setOut(new PrintWriter(new StringWriter()))
+                .parseArgs(TrainRuns.words(
+                        source,
+                        "--local",
+                        "--input",
+                        Files.write(folder.resolve("rows"), rows),
+                        "--out",
+                        out,
+                        List.of(flags)));
         command.call();
         return Files.readString(out).replace('"', '\'').lines().toList();
     }
@@ -44,19 +53,26 @@ class ProgramMapCommandTest {
                 "name;n\r\nÅsa;1\r\nBo;2".getBytes(StandardCharsets.UTF_16),
                 bytes("\uFEFF\r\n{'name':'Åsa','n':1}\r\n{'name':'Bo','n':2}\r\n\r\n"),
                 bytes("[\n{'name':'Åsa','n':1},\n{'name':'Bo',\n'n':2}]"))) {
-            assertThat(map("return row.name .. row.n", rows)).containsExactly("{'line':2,'output':'Åsa1'}", "{'line':3,'output':'Bo2'}");
+            assertThat(map("return row.name .. row.n", rows))
+                    .containsExactly("{'line':2,'output':'Åsa1'}", "{'line':3,'output':'Bo2'}");
         }
     }
 
     @Test
     void aBadRowEndsTheJobOrGetsItsOwnError() throws IOException {
         String rows = "{'a':[9007199254740993]}\n{}\n";
-        assertThatThrownBy(() -> map("return row.a[1]", bytes(rows))).hasMessageStartingWith("PROGRAM_FAILED: line 2 of the input: function:2:");
+        assertThatThrownBy(() -> map("return row.a[1]", bytes(rows)))
+                .hasMessageStartingWith("PROGRAM_FAILED: line 2 of the input: function:2:");
         assertThatThrownBy(() -> map("", bytes(rows + "{'a"))).hasMessageStartingWith("INPUT_INVALID: line 3");
         assertThatThrownBy(() -> map("", bytes(rows), "--gas=5")).hasMessageStartingWith("FLAG_INVALID");
         assertThat(folder.resolve("out.jsonl")).doesNotExist();
 
-        assertThat(map("return row.a[1]", bytes(rows + "{'a\n{'a':[]}"), "--keep-going")).map(line -> line.replaceFirst(": .*", ""))
-                .containsExactly("{'line':1,'output':9007199254740993}", "{'line':2,'error':'PROGRAM_FAILED", "{'line':3,'error':'INPUT_INVALID", "{'line':4,'output':null}");
+        assertThat(map("return row.a[1]", bytes(rows + "{'a\n{'a':[]}"), "--keep-going"))
+                .map(line -> line.replaceFirst(": .*", ""))
+                .containsExactly(
+                        "{'line':1,'output':9007199254740993}",
+                        "{'line':2,'error':'PROGRAM_FAILED",
+                        "{'line':3,'error':'INPUT_INVALID",
+                        "{'line':4,'output':null}");
     }
 }

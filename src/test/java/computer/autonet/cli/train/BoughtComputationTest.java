@@ -1,23 +1,24 @@
 package computer.autonet.cli.train;
 
+import static computer.autonet.support.JsonMappers.JSON;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.model.bert.ByteLevelBert;
 import computer.autonet.ml.model.vision.TinyBackbone;
 import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.LocalModels;
+import computer.autonet.testkit.Printed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import static computer.autonet.support.JsonMappers.JSON;
-import static org.assertj.core.api.Assertions.assertThat;
-import computer.autonet.testkit.Printed;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Buys features, a function's outputs and a log's resolution from a new network that runs only {@code node --auto}. */
 @Tag("models")
@@ -28,13 +29,26 @@ class BoughtComputationTest {
 
     private Forked node() throws IOException {
         Printed.by(TrainRuns.words("network", "create", "--out", folder.resolve("net"), "--nodes", "a"));
-        return Forked.start(folder.resolve("node.txt"), List.of(),
-                TrainRuns.words("node", "--auto", "--config", folder.resolve("net/a.node.conf"), "--gateway-port", 0, "--operator-port", -1));
+        return Forked.start(
+                folder.resolve("node.txt"),
+                List.of(),
+                List.of(),
+                List.of("-Xmx1g"),
+                TrainRuns.words(
+                        "node",
+                        "--auto",
+                        "--config",
+                        folder.resolve("net/a.node.conf"),
+                        "--gateway-port",
+                        0,
+                        "--operator-port",
+                        -1));
     }
 
     private List<Object> owner(Forked node) throws Exception {
         node.await("joined", 300);
-        return List.of("--gateway", node.await("gateway", 1), TrainRuns.identity(folder.resolve("net"), "owner", "owner"));
+        return List.of(
+                "--gateway", node.await("gateway", 1), TrainRuns.identity(folder.resolve("net"), "owner", "owner"));
     }
 
     private static JsonNode program(Object... arguments) throws IOException {
@@ -43,9 +57,12 @@ class BoughtComputationTest {
 
     @Test
     void func06TextFeaturesGiveTheLocalModelAndAreBoughtOnce() throws Exception {
-        Path data = Files.writeString(folder.resolve("texts.csv"), IntStream.range(0, 700)
-                .mapToObj(i -> (i % 2 == 0 ? "good " : "bad ") + i % 600 + "," + i % 7 + "," + (i % 2 == 0 ? "up" : "down"))
-                .collect(Collectors.joining("\n", "text,x,y\n", "\n")));
+        Path data = Files.writeString(
+                folder.resolve("texts.csv"),
+                IntStream.range(0, 700)
+                        .mapToObj(i -> (i % 2 == 0 ? "good " : "bad ") + i % 600 + "," + i % 7 + ","
+                                + (i % 2 == 0 ? "up" : "down"))
+                        .collect(Collectors.joining("\n", "text,x,y\n", "\n")));
         Path encoder = ByteLevelBert.write(folder.resolve("bert"), 1);
         List<Object> job = List.of(data, "--text=text", "--label=y", "--model", encoder, "--rounds=2", "--steps=10");
         var runs = new TrainRuns(folder);
@@ -60,26 +77,39 @@ class BoughtComputationTest {
         JsonNode features = bought.get("features");
         assertThat(features.get("rows").asInt()).isEqualTo(600);
         assertThat(features.get("computedHere").asInt()).isZero();
-        assertThat(features.get("checked").asInt() + features.get("repeated").asInt()).as("further passes").isBetween(1, 90);
-        assertThat(folder.resolve("bought/README.md")).content().contains("the owner recomputed " + features.get("checked"));
+        assertThat(features.get("reads").asInt()).isGreaterThanOrEqualTo(600);
+        assertThat(features.get("checked").asInt() + features.get("repeated").asInt())
+                .as("further passes")
+                .isBetween(1, 90);
+        assertThat(folder.resolve("bought/README.md"))
+                .content()
+                .contains("the owner recomputed " + features.get("checked"));
         runs.assertReproduced("bought", data, "--base", encoder);
 
-        JsonNode searched = runs.train("bought", job, buying, "--search=2", "--seed=2", "--refit").get("features");
+        JsonNode searched = runs.train("bought", job, buying, "--search=2", "--seed=2", "--refit")
+                .get("features");
         assertThat(searched.get("cost").asText()).isEqualTo("0");
         assertThat(searched.get("checked")).isEqualTo(features.get("checked"));
         assertThat(searched.get("computedHere").asInt()).isZero();
+        assertThat(searched.get("reads").asInt()).isGreaterThanOrEqualTo(600);
     }
 
     @Test
     void func06ImageFeaturesGiveTheLocalModel() throws Exception {
-        List<Object> job = List.of(LocalModels.images(folder.resolve("images")), "--model", TinyBackbone.write(folder.resolve("vit")), "--rounds=1");
+        List<Object> job = List.of(
+                LocalModels.images(folder.resolve("images")),
+                "--model",
+                TinyBackbone.write(folder.resolve("vit")),
+                "--rounds=1");
         var runs = new TrainRuns(folder);
         try (Forked node = node()) {
-            JsonNode bought = runs.train("bought", job, "--buy-features", "--publish-data", "--budget=1", "--check=100%", owner(node));
+            JsonNode bought = runs.train(
+                    "bought", job, "--buy-features", "--publish-data", "--budget=1", "--check=100%", owner(node));
 
             assertThat(bought.get("model")).isEqualTo(runs.train("local", job).get("model"));
             assertThat(bought.at("/features/checked").asInt()).isEqualTo(20);
             assertThat(bought.at("/features/computedHere").asInt(-1)).isZero();
+            assertThat(bought.at("/features/reads").asInt()).isGreaterThanOrEqualTo(20);
         }
     }
 
@@ -95,8 +125,14 @@ class BoughtComputationTest {
         try (Forked node = node()) {
             program(map, folder.resolve("local.jsonl"), "--local");
             List<Object> buying = List.of(owner(node), "--budget=1", "--journal", folder.resolve("jobs"));
-            assertThat(program(map, folder.resolve("bought.jsonl"), buying).get("failed").asInt()).isEqualTo(2);
-            assertThat(folder.resolve("bought.jsonl")).hasSameBinaryContentAs(folder.resolve("local.jsonl")).content().contains("\"kilograms\":3.75");
+            assertThat(program(map, folder.resolve("bought.jsonl"), buying)
+                            .get("failed")
+                            .asInt())
+                    .isEqualTo(2);
+            assertThat(folder.resolve("bought.jsonl"))
+                    .hasSameBinaryContentAs(folder.resolve("local.jsonl"))
+                    .content()
+                    .contains("\"kilograms\":3.75");
 
             String id = program("spawn", source, owner(node)).get("program").asText();
             program("send", id, "--action=Ping", "--data=one", owner(node));

@@ -1,5 +1,8 @@
 package computer.autonet.engine.market;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.app.demo.LocalMarket;
@@ -21,6 +24,10 @@ import computer.autonet.client.market.PaidAnswer;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.engine.challenge.ChallengeFiler;
 import computer.autonet.engine.challenge.ComputingJuror;
+import computer.autonet.engine.work.SoftmaxTrainer;
+import computer.autonet.engine.work.Town;
+import computer.autonet.engine.work.WorkEngine;
+import computer.autonet.engine.work.training.WorkListener;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.port.Evaluators;
 import computer.autonet.port.market.FunctionRuntime;
@@ -41,6 +48,8 @@ import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.RequestSecret;
 import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.protocol.message.DataItem;
+import computer.autonet.protocol.message.Tag;
+import computer.autonet.protocol.program.Letter;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.testkit.VirtualNetwork;
 import java.time.Duration;
@@ -54,10 +63,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import computer.autonet.protocol.message.Tag;
-import computer.autonet.protocol.program.Letter;
 
 /** Markets for a Lua function and for the resolution of logs, with real providers and jurors on virtual time. */
 @org.junit.jupiter.api.Tag("faults")
@@ -65,7 +70,8 @@ class ComputeMarketTest {
     private static final SigningKey BUYER = LocalMarket.key("buyer");
     private static final SigningKey CHEAP = LocalMarket.key("cheap");
     private static final SigningKey DEAR = LocalMarket.key("dear");
-    private static final List<SigningKey> JURORS = Stream.of("a", "b", "c").<SigningKey>map(LocalMarket::key).toList();
+    private static final List<SigningKey> JURORS =
+            Stream.of("a", "b", "c").<SigningKey>map(LocalMarket::key).toList();
     private static final Amount STAKE = Amount.ofTokens(200);
     private static final int UNITS = 100;
     private static final String COUNTER = """
@@ -82,8 +88,16 @@ class ComputeMarketTest {
 
     private static Genesis genesis() {
         SortedMap<Identity, Amount> funds = new TreeMap<>();
-        Stream.concat(Stream.of(BUYER, CHEAP, DEAR), JURORS.stream()).forEach(key -> funds.put(key.identity(), Amount.ofTokens(1_000)));
-        return new Genesis("compute", KnownVersions.latest(), 1, funds, Tables.empty(), LocalMarket.key("treasury").identity(), List.of(BUYER.identity()));
+        Stream.concat(Stream.of(BUYER, CHEAP, DEAR), JURORS.stream())
+                .forEach(key -> funds.put(key.identity(), Amount.ofTokens(20_000)));
+        return new Genesis(
+                "compute",
+                KnownVersions.latest(),
+                10_080,
+                funds,
+                Tables.empty(),
+                LocalMarket.key("treasury").identity(),
+                List.of(BUYER.identity()));
     }
 
     private static PublishedModels models() {
@@ -94,9 +108,16 @@ class ComputeMarketTest {
 
     private MarketClient market(LocalFunction local) {
         List<BlobId> files = local.function().blobs().stream()
-                .map(blob -> network.result(client.putBlob(BUYER, network.result(local.blobs().read(blob))))).toList();
-        var sold = SoldFunction.of(network.result(client.putBlob(BUYER, local.function().toBytes())), files);
-        return MarketClient.create(client, BUYER, new MarketDirectory(client, court).defaultTerms(sold, BUYER.identity().address()));
+                .map(blob -> network.result(
+                        client.putBlob(BUYER, network.result(local.blobs().read(blob)))))
+                .toList();
+        var sold = SoldFunction.of(
+                network.result(client.putBlob(BUYER, local.function().toBytes())), files);
+        return MarketClient.create(
+                client,
+                BUYER,
+                new MarketDirectory(client, court)
+                        .defaultTerms(sold, BUYER.identity().address()));
     }
 
     private static LocalFunction square() {
@@ -104,20 +125,35 @@ class ComputeMarketTest {
     }
 
     private InferenceProvider serve(MarketClient market, SigningKey key, String price) {
-        return new InferenceProvider(market, key, new InferenceProvider.Listing(Amount.parseTokens(price), STAKE, 2, 0), models(), network.clock, line -> {}).start();
+        return new InferenceProvider(
+                        market,
+                        key,
+                        new InferenceProvider.Listing(Amount.parseTokens(price), STAKE, 2, 0),
+                        models(),
+                        network.clock,
+                        line -> {})
+                .start();
     }
 
     private ProcessId send(Optional<Hash> target, String data, Tag... own) {
-        List<Tag> tags = new ArrayList<>(List.of(new Tag("Data-Protocol", "ao"), new Tag("Number", Integer.toString(sent++))));
+        List<Tag> tags =
+                new ArrayList<>(List.of(new Tag("Data-Protocol", "ao"), new Tag("Number", Integer.toString(sent++))));
         tags.addAll(List.of(own));
-        ProcessId program = network.result(client.submit(DataItem.sign(BUYER, target, Optional.empty(), tags, PieceRows.text(data)))).process();
+        ProcessId program = network.result(
+                        client.submit(DataItem.sign(BUYER, target, Optional.empty(), tags, PieceRows.text(data))))
+                .process();
         network.runDue();
         return program;
     }
 
     private ProcessId spawn(String source) {
         String lua = ProgramState.text(Evaluators.library("lua").orElseThrow().hash());
-        return send(Optional.empty(), source, new Tag("Type", "Process"), new Tag("On-Boot", "Data"), new Tag("Module", lua));
+        return send(
+                Optional.empty(),
+                source,
+                new Tag("Type", "Process"),
+                new Tag("On-Boot", "Data"),
+                new Tag("Module", lua));
     }
 
     private ProgramState add(ProcessId program) {
@@ -135,43 +171,73 @@ class ComputeMarketTest {
     @ParameterizedTest
     @CsvSource({"map, output", "map, gas", "log, output", "log, gas"})
     void func04Func05TheCheaperProviderAnswersAndIsSlashedOnlyForALie(String function, String lie) {
+        var validators = new WorkEngine(
+                client,
+                new SoftmaxTrainer(network.clock),
+                new Town.Folder(),
+                network.clock,
+                () -> true,
+                WorkListener.NONE);
         for (SigningKey juror : JURORS) {
             NetworkInfo info = network.result(client.network());
-            network.result(client.submit(juror, info.owned(Kind.ACCOUNT, juror.identity().address()),
-                    CourtCommand.lock(court, CourtCommand.Enlist.PURPOSE, STAKE, info.nowMillis(), new CourtCommand.Enlist(""))));
+            validators.validator(juror, ProcessId.committee(info.id()));
+            network.result(client.submit(
+                    juror,
+                    info.owned(Kind.ACCOUNT, juror.identity().address()),
+                    CourtCommand.lock(
+                            court, CourtCommand.Enlist.PURPOSE, STAKE, info.nowMillis(), new CourtCommand.Enlist(""))));
         }
         network.elapse(10_000);
         boolean maps = function.equals("map");
-        MarketClient market = market(maps ? square() : new LocalFunction(new MarketFunction.LogResolution(), BlobSource.of(List.of())));
-        Bytes piece = Pieces.request(List.of(maps ? PieceRows.text("12") : MarketJson.write(request(add(spawn(COUNTER))))));
+        MarketClient market = market(
+                maps ? square() : new LocalFunction(new MarketFunction.LogResolution(), BlobSource.of(List.of())));
+        Bytes piece =
+                Pieces.request(List.of(maps ? PieceRows.text("12") : MarketJson.write(request(add(spawn(COUNTER))))));
         serve(market, DEAR, "0.002");
         InferenceProvider cheap = serve(market, CHEAP, "0.001");
         MarketBuyer buyer = MarketBuyer.open(market, BUYER, Amount.ofTokens(1));
 
         PaidAnswer honest = buyer.ask(piece.toArray(), UNITS);
         assertThat(honest.provider()).isEqualTo(CHEAP.identity().address());
-        assertThat(Pieces.results(honest.output(), 1).orElseThrow().get(0).text()).contains(maps ? "144" : "count 1");
+        assertThat(Pieces.results(honest.output(), 1).orElseThrow().get(0).text())
+                .contains(maps ? "144" : "count 1");
         assertThat(stakeAfterTrial(market, honest.request())).isEqualTo(STAKE);
 
         cheap.close();
-        var pending = buyer.send(honest.provider(), Tables.at(market.state().providers(), honest.provider()).offer(), piece, UNITS, salt -> {});
-        network.await("the request", () -> !((MarketState) network.state(market.id())).pending().isEmpty());
+        var pending = buyer.send(
+                honest.provider(),
+                Tables.at(market.state().providers(), honest.provider()).offer(),
+                piece,
+                UNITS,
+                salt -> {});
+        network.await(
+                "the request",
+                () -> !((MarketState) network.state(market.id())).pending().isEmpty());
         long number = market.state().pending().firstKey();
         MarketCommand.Ask ask = LoggedRequest.read(market, number).ask().orElseThrow();
-        var secret = RequestSecret.of(HybridKey.ofSeed(CHEAP.salt(market.id(), 0, "market-provider").toArray()).decapsulate(ask.envelope()), ask.tab());
+        var secret = RequestSecret.of(
+                HybridKey.ofSeed(CHEAP.salt(market.id(), 0, "market-provider").toArray())
+                        .decapsulate(ask.envelope()),
+                ask.tab());
         boolean inflates = lie.equals("gas");
         Bytes output = inflates ? honest.output() : Pieces.answer(List.of(Pieces.Row.error("OUT_OF_GAS")));
-        market.submit(CHEAP, new MarketCommand.Answer(number, honest.units() + (inflates ? 1 : 0), secret.seal(RequestSecret.Part.OUTPUT, output)));
+        market.submit(
+                CHEAP,
+                new MarketCommand.Answer(
+                        number, honest.units() + (inflates ? 1 : 0), secret.seal(RequestSecret.Part.OUTPUT, output)));
         market.await(pending);
 
         assertThat(stakeAfterTrial(market, number)).isLessThan(Amount.ofTokens(181));
     }
 
     private Amount stakeAfterTrial(MarketClient market, long request) {
-        new ChallengeFiler(client, BUYER).file(court, market.id(), LoggedRequest.read(market, request).challenge(market, BUYER));
+        new ChallengeFiler(client, BUYER)
+                .file(court, market.id(), LoggedRequest.read(market, request).challenge(market, BUYER));
         var examiner = new AnswerExaminer(client, models(), Duration.ofHours(1));
         List<String> log = new ArrayList<>();
-        List<ComputingJuror> jurors = JURORS.stream().map(key -> new ComputingJuror(client, key, court, List.of(examiner), log::add)).toList();
+        List<ComputingJuror> jurors = JURORS.stream()
+                .map(key -> new ComputingJuror(client, key, court, List.of(examiner), log::add))
+                .toList();
         assertThat(market.state().trials()).isNotEmpty();
         for (int turn = 0; !market.state().trials().isEmpty(); turn++) {
             assertThat(turn).as("%s", log).isLessThan(1_000);
@@ -187,11 +253,16 @@ class ComputeMarketTest {
         serve(market, DEAR, "0.002");
         serve(market, CHEAP, "0.001");
         ProcessId program = spawn("");
-        network.result(client.submit(BUYER, network.result(client.network()).owned(Kind.ACCOUNT, BUYER.identity().address()),
+        network.result(client.submit(
+                BUYER,
+                network.result(client.network())
+                        .owned(Kind.ACCOUNT, BUYER.identity().address()),
                 new AccountCommand.Transfer(program.hash(), Amount.ofTokens(1))));
 
-        send(Optional.of(program.hash()),
-                "Send({ Target = '" + ProgramState.text(market.id().hash()) + "', Action = 'Buy-Answer', Payment = '0.01', Data = '7' })",
+        send(
+                Optional.of(program.hash()),
+                "Send({ Target = '" + ProgramState.text(market.id().hash())
+                        + "', Action = 'Buy-Answer', Payment = '0.01', Data = '7' })",
                 new Tag("Action", "Eval"));
         network.elapse(1_000);
 
@@ -201,7 +272,10 @@ class ComputeMarketTest {
     }
 
     private static JsonNode resolve(ProgramLogs source, JsonNode request) {
-        return MarketJson.read(FunctionRuntime.installed().resolver(source).answer(MarketJson.write(request), UNITS, () -> false).bytes());
+        return MarketJson.read(FunctionRuntime.installed()
+                .resolver(source)
+                .answer(MarketJson.write(request), UNITS, () -> false)
+                .bytes());
     }
 
     @Test
@@ -215,16 +289,22 @@ class ComputeMarketTest {
         assertThat(resolve(logs, query)).isEqualTo(before);
         assertThat(before.at("/output/root").asText()).isEqualTo(first.root().toHex());
         assertThat(before.at("/output/query").asText()).contains("count 2");
-        assertThat(List.of(request(first).put("gas", 1_000_000), request(first).put("gas", 20_000_000).putPOJO("tags", Map.of("Action", "Spin"))))
-                .map(request -> resolve(logs, request).path("error").asText()).containsOnly("OUT_OF_GAS");
+        assertThat(List.of(
+                        request(first).put("gas", 1_000_000),
+                        request(first).put("gas", 20_000_000).putPOJO("tags", Map.of("Action", "Spin"))))
+                .map(request -> resolve(logs, request).path("error").asText())
+                .containsOnly("OUT_OF_GAS");
         Map.of(
-                request(first).put("message", 2), "INPUT_INVALID",
-                request(first).put("snapshot", 1), "INPUT_INVALID",
-                request(first).put("data", 1.5), "INPUT_INVALID",
-                request(first).put("message", 3), "NO_SUCH_MESSAGE",
-                request(first).put("message", 20_000), "TOO_LARGE")
-                .forEach((request, code) -> assertThatThrownBy(() -> resolve(logs, request)).hasMessageStartingWith(code));
-        assertThat(AnswerExaminer.REQUEST_FAULTS).as("a juror's gateway may lag").doesNotContain("NO_SUCH_MESSAGE");
+                        request(first).put("message", 2), "INPUT_INVALID",
+                        request(first).put("snapshot", 1), "INPUT_INVALID",
+                        request(first).put("data", 1.5), "INPUT_INVALID",
+                        request(first).put("message", 3), "NO_SUCH_MESSAGE",
+                        request(first).put("message", 20_000), "TOO_LARGE")
+                .forEach((request, code) ->
+                        assertThatThrownBy(() -> resolve(logs, request)).hasMessageStartingWith(code));
+        assertThat(AnswerExaminer.REQUEST_FAULTS)
+                .as("a juror's gateway may lag")
+                .doesNotContain("NO_SUCH_MESSAGE");
     }
 
     @Test
@@ -245,9 +325,23 @@ class ComputeMarketTest {
         // If the first message has no gas, only the stored snapshot can give the answer.
         ProgramLogs.History history = logs.read(program.hash(), 1_000, 1_000);
         Letter first = history.messages().get(0);
-        history.messages().set(0, new Letter(first.id(), first.from(), first.assigned(), first.anchor(), first.tags(), first.data(), first.paid(), first.timestampMillis(), 0));
-        assertThat(resolve(new FixedLogs(history, Map.of(image, Bytes.of(network.computedBlob(image)))), request)).isEqualTo(rebuilt);
-        assertThatThrownBy(() -> resolve(new FixedLogs(history, Map.of()), request)).hasMessageStartingWith("MODEL_UNSUPPORTED: the snapshot");
+        history.messages()
+                .set(
+                        0,
+                        new Letter(
+                                first.id(),
+                                first.from(),
+                                first.assigned(),
+                                first.anchor(),
+                                first.tags(),
+                                first.data(),
+                                first.paid(),
+                                first.timestampMillis(),
+                                0));
+        assertThat(resolve(new FixedLogs(history, Map.of(image, Bytes.of(network.computedBlob(image)))), request))
+                .isEqualTo(rebuilt);
+        assertThatThrownBy(() -> resolve(new FixedLogs(history, Map.of()), request))
+                .hasMessageStartingWith("MODEL_UNSUPPORTED: the snapshot");
     }
 
     private record FixedLogs(History history, Map<BlobId, Bytes> blobs) implements ProgramLogs {

@@ -13,6 +13,7 @@ import computer.autonet.ml.data.DataFile;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.ObjLongConsumer;
+
 /** Reads the rows of a file as JSON. JSON and Parquet keep their types and nesting; the cells of other tables are strings. */
 public final class RecordFile {
     private static final ObjectMapper EXACT = JsonMapper.builder()
@@ -32,7 +33,8 @@ public final class RecordFile {
             TableFile table = TableFile.open(file, List.of());
             table.forEachRecord(rows);
             table.skipped().forEach(skipped -> file.note(file.name() + ": " + skipped.describe()));
-        } else if (start.get(0).strip().startsWith("{") && start.stream().anyMatch(line -> parse(line).isObject())) {
+        } else if (start.get(0).strip().startsWith("{")
+                && start.stream().anyMatch(line -> parse(line).isObject())) {
             TextLines.forEach(file, (line, number) -> rows.accept(parse(line), number));
         } else {
             readDocument(file, rows);
@@ -52,7 +54,8 @@ public final class RecordFile {
         try (TableText text = TableText.open(file);
                 JsonParser json = EXACT.createParser(text)) {
             for (JsonToken token = json.nextToken(); token != null; token = json.nextToken()) {
-                boolean outer = token == JsonToken.START_ARRAY && json.getParsingContext().getNestingDepth() == 1;
+                boolean outer = token == JsonToken.START_ARRAY
+                        && json.getParsingContext().getNestingDepth() == 1;
                 if (!outer && token != JsonToken.END_ARRAY) {
                     int line = json.currentTokenLocation().getLineNr();
                     text.startRow(line);

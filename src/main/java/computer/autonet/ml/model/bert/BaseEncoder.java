@@ -10,6 +10,7 @@ import computer.autonet.port.training.ModelManifest;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
+
 /** Describes a text encoder independently of any data set, as a model with an unused head of two classes (FUNC-01). */
 public final class BaseEncoder {
     private static final int TYPICAL_TOKENS = 64;
@@ -31,7 +32,8 @@ public final class BaseEncoder {
     public static ModelManifest of(ModelManifest model) {
         var settings = new ModelSettings(model.settings());
         int length = model.schema().input().textPart().orElseThrow().maxLength();
-        return manifest(EncoderShape.read(settings), Pooling.read(settings), length).withFiles(model.frozen(), Map.of());
+        return manifest(EncoderShape.read(settings), Pooling.read(settings), length)
+                .withFiles(model.frozen(), Map.of());
     }
 
     /** The number of features of one text. */
@@ -46,8 +48,11 @@ public final class BaseEncoder {
                 Map.of("lora_rank", "0", "typical_tokens", Integer.toString(typical), "l2", Float.toHexString(0)));
         shape.toSettings().forEach((name, value) -> settings.put(name, value.toString()));
         pooling.toSettings().forEach((name, value) -> settings.put(name, value.toString()));
-        var schema = new ExampleSchema(new ExampleSchema.Tokens(shape.vocabulary(), length), new ExampleSchema.Classes(CLASSES));
-        NeuralNetwork network = new BertFamily().network(schema, new ModelSettings(settings), new FrozenWeights(Map.of()));
-        return new ModelManifest("bert", schema, settings, Map.of(), Map.of(), network.layout().size(), network.costPerExample());
+        var schema = new ExampleSchema(
+                new ExampleSchema.Tokens(shape.vocabulary(), length), new ExampleSchema.Classes(CLASSES));
+        NeuralNetwork network =
+                new BertFamily().network(schema, new ModelSettings(settings), new FrozenWeights(Map.of()));
+        return new ModelManifest(
+                "bert", schema, settings, Map.of(), Map.of(), network.layout().size(), network.costPerExample());
     }
 }

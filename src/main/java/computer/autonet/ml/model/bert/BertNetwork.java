@@ -1,8 +1,8 @@
 package computer.autonet.ml.model.bert;
 
+import computer.autonet.ml.model.FeatureCache;
 import computer.autonet.ml.model.FeatureSource;
 import computer.autonet.ml.model.FrozenEncoder;
-import computer.autonet.ml.model.FeatureCache;
 import computer.autonet.ml.model.NeuralNetwork;
 import computer.autonet.ml.model.ParameterLayout;
 import computer.autonet.ml.tensor.FloatMatrix;
@@ -102,7 +102,8 @@ final class BertNetwork implements NeuralNetwork, FrozenEncoder {
         int width = encoder.shape().width();
         List<float[]> rows = new ArrayList<>();
         for (int[] part : microBatches(examples, indices)) {
-            float[] values = pass(ops, Arrays.stream(part).mapToObj(examples::tokens).toList());
+            float[] values =
+                    pass(ops, Arrays.stream(part).mapToObj(examples::tokens).toList());
             for (int start = 0; start < values.length; start += width) {
                 rows.add(Arrays.copyOfRange(values, start, start + width));
             }
@@ -130,7 +131,10 @@ final class BertNetwork implements NeuralNetwork, FrozenEncoder {
             }
         }
         if (!missing.isEmpty()) {
-            List<float[]> computed = supplied.orCompute(examples, missing.stream().mapToInt(i -> indices[i]).toArray(), rest -> features(ops, examples, rest));
+            List<float[]> computed = supplied.orCompute(
+                    examples,
+                    missing.stream().mapToInt(i -> indices[i]).toArray(),
+                    rest -> features(ops, examples, rest));
             for (int i = 0; i < missing.size(); i++) {
                 System.arraycopy(computed.get(i), 0, rows.values(), missing.get(i) * width, width);
                 remember(sequences.get(missing.get(i)), computed.get(i));

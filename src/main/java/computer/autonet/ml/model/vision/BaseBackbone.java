@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+
 /** Describes an image backbone independently of any data set, as a model with an unused head of two classes (FUNC-01). */
 public final class BaseBackbone {
     private static final String CENTERING_BLOB = "centering.safetensors";
@@ -30,7 +31,8 @@ public final class BaseBackbone {
         settings.keySet().removeIf(unread::has);
         settings.put("l2", Float.toHexString(0));
 
-        byte[] zeros = Safetensors.write(List.of(new NamedTensor(VisionNetwork.CENTERING, new int[] {width}, new float[width])), Map.of());
+        byte[] zeros = Safetensors.write(
+                List.of(new NamedTensor(VisionNetwork.CENTERING, new int[] {width}, new float[width])), Map.of());
         Map<String, BlobRef> blobs = new TreeMap<>(model.manifest().frozen());
         blobs.put(CENTERING_BLOB, BlobRef.of(zeros));
         Map<String, Supplier<byte[]>> contents = new TreeMap<>();
@@ -38,9 +40,17 @@ public final class BaseBackbone {
         contents.put(CENTERING_BLOB, () -> zeros);
 
         var schema = new ExampleSchema(model.manifest().schema().input(), new ExampleSchema.Classes(2));
-        NeuralNetwork network = new VisionFamily().network(schema, new ModelSettings(settings), new FrozenWeights(Map.of()));
+        NeuralNetwork network =
+                new VisionFamily().network(schema, new ModelSettings(settings), new FrozenWeights(Map.of()));
         return new ModelFamily.Design(
-                new ModelManifest(VisionFamily.NAME, schema, settings, blobs, Map.of(), network.layout().size(), network.costPerExample()),
+                new ModelManifest(
+                        VisionFamily.NAME,
+                        schema,
+                        settings,
+                        blobs,
+                        Map.of(),
+                        network.layout().size(),
+                        network.costPerExample()),
                 LazyBlobs.of(contents));
     }
 

@@ -1,8 +1,8 @@
 package computer.autonet.ml.model.vision;
 
+import computer.autonet.ml.model.FeatureCache;
 import computer.autonet.ml.model.FeatureSource;
 import computer.autonet.ml.model.FrozenEncoder;
-import computer.autonet.ml.model.FeatureCache;
 import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.NeuralNetwork;
 import computer.autonet.ml.model.ParameterLayout;
@@ -122,7 +122,11 @@ final class VisionNetwork implements NeuralNetwork, FrozenEncoder {
     /** Standardizing each image's features lets one learning rate suit all backbones. */
     private <T> T standardized(Ops<T> ops, EncodedExamples examples, int[] indices) {
         FloatMatrix features = FloatMatrix.zeros(indices.length, backbone.width());
-        cache.get(ops, examples, indices, uncached -> supplied.orCompute(examples, uncached, missing -> features(ops, examples, missing)))
+        cache.get(
+                        ops,
+                        examples,
+                        indices,
+                        uncached -> supplied.orCompute(examples, uncached, missing -> features(ops, examples, missing)))
                 .forEach(FloatBuffer.wrap(features.values())::put);
         return ops.layerNorm(ops.constant(features), ops.constant(ones), ops.constant(weights.row(CENTERING)), EPSILON);
     }
