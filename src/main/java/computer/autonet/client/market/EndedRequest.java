@@ -1,21 +1,22 @@
 package computer.autonet.client.market;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import computer.autonet.protocol.process.Event;
 import computer.autonet.base.Hash;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.RefusedException;
 import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.MarketEvent;
 import computer.autonet.protocol.market.MarketRequest;
-import java.util.regex.Matcher;
-import computer.autonet.client.NetworkClient;
-import java.util.Optional;
-import java.util.regex.Pattern;
-import computer.autonet.client.RefusedException;
 import computer.autonet.protocol.market.RequestSecret;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import computer.autonet.protocol.process.Event;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** An encrypted request, and the event that answered, declined or expired it. */
 record EndedRequest(MarketRequest request, Event outcome) {
@@ -31,12 +32,15 @@ record EndedRequest(MarketRequest request, Event outcome) {
             return CompletableFuture.completedFuture(new RequestOutcome.Unpaid(reason(request.provider(), secret)));
         }
         Amount cost = request.price().share(answer.units(), 1);
-        var challenge = new MarketCommand.ChallengeAnswer(answer.request(), answer.slot(), Bytes.of(secret.salt().toArray()), Optional.empty());
-        return MarketPayload.of(answer).fetch(client).thenApply(found -> found
-                .flatMap(sealed -> secret.open(RequestSecret.Part.OUTPUT, sealed))
-                .map(output -> new PaidAnswer(answer.request(), request.provider(), request.round(), answer.units(), cost, output))
-                .<RequestOutcome>map(paid -> new RequestOutcome.Answered(paid, challenge))
-                .orElseGet(() -> new RequestOutcome.Unreadable(cost, challenge)));
+        var challenge = new MarketCommand.ChallengeAnswer(
+                answer.request(), answer.slot(), Bytes.of(secret.salt().toArray()), Optional.empty());
+        return MarketPayload.of(answer)
+                .fetch(client)
+                .thenApply(found -> found.flatMap(encrypted -> secret.open(RequestSecret.Part.OUTPUT, encrypted))
+                        .map(output -> new PaidAnswer(
+                                answer.request(), request.provider(), request.round(), answer.units(), cost, output))
+                        .<RequestOutcome>map(paid -> new RequestOutcome.Answered(paid, challenge))
+                        .orElseGet(() -> new RequestOutcome.Unreadable(cost, challenge)));
     }
 
     private RefusedException reason(Hash provider, RequestSecret secret) {
@@ -54,5 +58,4 @@ record EndedRequest(MarketRequest request, Event outcome) {
                 : new RefusedException(
                         "UNAVAILABLE", provider.brief() + " declined without a reason", "retry; nothing was charged");
     }
-
 }

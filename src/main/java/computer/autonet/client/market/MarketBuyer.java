@@ -1,13 +1,8 @@
 package computer.autonet.client.market;
 
-import java.util.function.BiFunction;
-import computer.autonet.base.Causes;
-import java.util.concurrent.CompletionStage;
-import computer.autonet.protocol.market.MarketTab;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
+import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.LruMap;
 import computer.autonet.client.Intent;
@@ -24,6 +19,7 @@ import computer.autonet.protocol.market.MarketProvider;
 import computer.autonet.protocol.market.MarketRequest;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketState;
+import computer.autonet.protocol.market.MarketTab;
 import computer.autonet.protocol.market.RequestSecret;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Event;
@@ -35,18 +31,19 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Buys answers on one tab from the cheapest provider that gives them (MARKET-11). Thread-safe; only {@link #send} does not block. */
 public final class MarketBuyer implements AutoCloseable {
     private static final long REFRESH_MILLIS = 5_000;
 
     /** After these, another provider may still take the request. */
-    private static final Set<String> FREE_REFUSALS = Set.of(SignedKeys.UNVERIFIED, Code.NO_CAPACITY.name(), Code.INSUFFICIENT_FUNDS.name());
+    private static final Set<String> FREE_REFUSALS =
+            Set.of(SignedKeys.UNVERIFIED, Code.NO_CAPACITY.name(), Code.INSUFFICIENT_FUNDS.name());
 
     private final MarketClient market;
     private final SigningKey key;
@@ -199,15 +196,23 @@ public final class MarketBuyer implements AutoCloseable {
         Bytes known = signedKeys.get(listing);
         return known != null
                 ? CompletableFuture.completedFuture(known)
-                : SignedKeys.offered(market.client(), market.id(), provider, offer).thenApply(signed -> {
-                    signedKeys.put(listing, signed);
-                    return signed;
-                });
+                : SignedKeys.offered(market.client(), market.id(), provider, offer)
+                        .thenApply(signed -> {
+                            signedKeys.put(listing, signed);
+                            return signed;
+                        });
     }
 
     /** Asks one provider. Reports to {@code unpaid} the failures that cost nothing, and throws all others. */
-    public Optional<PaidAnswer> attempt(Hash provider, MarketOffer offer, Bytes input, int units, Intent intent, Consumer<RefusedException> unpaid) {
-        RequestOutcome outcome = market.await(buy(provider, offer, input, units, intent, (secret, sealed) -> storeOrLog(sealed)));
+    public Optional<PaidAnswer> attempt(
+            Hash provider,
+            MarketOffer offer,
+            Bytes input,
+            int units,
+            Intent intent,
+            Consumer<RefusedException> unpaid) {
+        RequestOutcome outcome =
+                market.await(buy(provider, offer, input, units, intent, (secret, encrypted) -> storeOrLog(encrypted)));
         if (outcome instanceof RequestOutcome.Answered answered) {
             return Optional.of(answered.answer());
         }
@@ -223,41 +228,64 @@ public final class MarketBuyer implements AutoCloseable {
      *
      * @param journal gets the request's salt hash before anything is sent, by which {@link MarketClient#requests} finds it again
      */
-    public CompletionStage<RequestOutcome> send(Hash provider, MarketOffer offer, Bytes input, int units, Consumer<Hash> journal) {
-        return buy(provider, offer, input, units, new Intent(), (secret, sealed) -> {
+    public CompletionStage<RequestOutcome> send(
+            Hash provider, MarketOffer offer, Bytes input, int units, Consumer<Hash> journal) {
+        return buy(provider, offer, input, units, new Intent(), (secret, encrypted) -> {
             journal.accept(secret.salt().hash());
-            return store(sealed);
+            return store(encrypted);
         });
     }
 
-    private CompletionStage<MarketPayload> store(Bytes sealed) {
-        return MarketPayload.store(market.client(), key, account, sealed, blobs);
+    private CompletionStage<MarketPayload> store(Bytes encrypted) {
+        return MarketPayload.store(market.client(), key, account, encrypted, blobs);
     }
 
     /** An agent holds little more than the price of one answer, and so has almost no quota. */
-    private CompletionStage<MarketPayload> storeOrLog(Bytes sealed) {
-        return store(sealed).exceptionallyCompose(failure -> Causes.of(failure) instanceof RefusedException && MarketRules.oversized(sealed).isEmpty()
-                ? CompletableFuture.completedFuture(new MarketPayload(sealed, Optional.empty()))
-                : CompletableFuture.failedFuture(failure));
+    private CompletionStage<MarketPayload> storeOrLog(Bytes encrypted) {
+        return store(encrypted)
+                .exceptionallyCompose(failure -> Causes.of(failure) instanceof RefusedException
+                                && MarketRules.oversized(encrypted).isEmpty()
+                        ? CompletableFuture.completedFuture(new MarketPayload(encrypted, Optional.empty()))
+                        : CompletableFuture.failedFuture(failure));
     }
 
-    private CompletionStage<RequestOutcome> buy(Hash provider, MarketOffer offer, Bytes input, int units, Intent intent, BiFunction<RequestSecret, Bytes, CompletionStage<MarketPayload>> store) {
+    private CompletionStage<RequestOutcome> buy(
+            Hash provider,
+            MarketOffer offer,
+            Bytes input,
+            int units,
+            Intent intent,
+            BiFunction<RequestSecret, Bytes, CompletionStage<MarketPayload>> store) {
         return signedKey(provider, offer)
                 .thenCompose(providerKey -> {
                     byte[] entropy = new byte[HybridKey.ENTROPY_SIZE];
                     random.nextBytes(entropy);
-                    HybridKey.Encapsulated envelope = HybridKey.encapsulate(providerKey, entropy).orElseThrow();
+                    HybridKey.Encapsulated envelope =
+                            HybridKey.encapsulate(providerKey, entropy).orElseThrow();
                     RequestSecret secret = RequestSecret.of(envelope.secret(), tab);
                     Hash saltHash = secret.salt().hash();
-                    Bytes hint = Bytes.of(LoggedRequest.mask(key, market.id(), saltHash, secret.salt().toArray()));
+                    Bytes hint = Bytes.of(LoggedRequest.mask(
+                            key, market.id(), saltHash, secret.salt().toArray()));
                     return store.apply(secret, secret.seal(RequestSecret.Part.INPUT, input))
-                            .thenApply(payload -> new MarketCommand.Ask(tab, provider, offer.round(), offer.price(), units, envelope.ciphertext(), hint, saltHash, payload.inline(), payload.blob(), blobs))
+                            .thenApply(payload -> new MarketCommand.Ask(
+                                    tab,
+                                    provider,
+                                    offer.round(),
+                                    offer.price(),
+                                    units,
+                                    envelope.ciphertext(),
+                                    hint,
+                                    saltHash,
+                                    payload.inline(),
+                                    payload.blob(),
+                                    blobs))
                             .thenCompose(ask -> submit(ask, intent))
                             .thenCompose(ended -> ended.open(market.client(), secret));
                 })
-                .exceptionallyCompose(failure -> Causes.of(failure) instanceof RefusedException refused && FREE_REFUSALS.contains(refused.code())
-                        ? CompletableFuture.completedFuture(new RequestOutcome.Unpaid(refused))
-                        : CompletableFuture.failedFuture(failure));
+                .exceptionallyCompose(failure ->
+                        Causes.of(failure) instanceof RefusedException refused && FREE_REFUSALS.contains(refused.code())
+                                ? CompletableFuture.completedFuture(new RequestOutcome.Unpaid(refused))
+                                : CompletableFuture.failedFuture(failure));
     }
 
     private CompletionStage<EndedRequest> submit(MarketCommand.Ask ask, Intent intent) {

@@ -1,10 +1,5 @@
 package computer.autonet.engine.market;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.CompletionStage;
-import computer.autonet.protocol.market.SoldFunction;
-import computer.autonet.client.market.MarketPayload;
-import computer.autonet.protocol.market.MarketTerms;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import computer.autonet.base.Amount;
@@ -17,6 +12,7 @@ import computer.autonet.client.RefusedException;
 import computer.autonet.client.Subscription;
 import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.client.market.MarketClient;
+import computer.autonet.client.market.MarketPayload;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.protocol.crypto.HybridKey;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -26,8 +22,10 @@ import computer.autonet.protocol.market.MarketOffer;
 import computer.autonet.protocol.market.MarketProvider;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketState;
+import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.market.ProviderStatus;
 import computer.autonet.protocol.market.RequestSecret;
+import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Event;
@@ -36,9 +34,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -147,7 +147,8 @@ public final class InferenceProvider implements AutoCloseable {
     }
 
     private void announce(MarketOffer offer) {
-        log.accept("serving " + (sellsFunction ? "the function" : "round " + offer.round()) + " at " + offer.price() + " ATN per unit");
+        log.accept("serving " + (sellsFunction ? "the function" : "round " + offer.round()) + " at " + offer.price()
+                + " ATN per unit");
     }
 
     /**
@@ -183,7 +184,10 @@ public final class InferenceProvider implements AutoCloseable {
         if (stale.getAndSet(false) || known == null || known.status() != ProviderStatus.ACTIVE) {
             // Cleared first, so that a failed read is repeated.
             position = null;
-            known = market.observe(MarketRules.MAX_PROVIDERS).state().providers().get(address);
+            known = market.observe(MarketRules.MAX_PROVIDERS)
+                    .state()
+                    .providers()
+                    .get(address);
             position = known;
         }
         return known;
@@ -194,7 +198,9 @@ public final class InferenceProvider implements AutoCloseable {
                 .filter(request -> request.state().provider().equals(address))
                 .ifPresent(request -> accept(request, request.askedMillis() + answerMillis - network.nowMillis()));
         for (Event event : entry.events()) {
-            if (event instanceof MarketEvent.Adjudged || (event instanceof MarketEvent.Offered offered && offered.provider().equals(address))) {
+            if (event instanceof MarketEvent.Adjudged
+                    || (event instanceof MarketEvent.Offered offered
+                            && offered.provider().equals(address))) {
                 stale.set(true);
             }
             if (event instanceof MarketEvent.Missed missed && missed.provider().equals(address)) {
@@ -210,8 +216,7 @@ public final class InferenceProvider implements AutoCloseable {
         Optional<RequestSecret> secret =
                 request.ask().map(ask -> RequestSecret.of(decryption.decapsulate(ask.envelope()), ask.tab()));
         // With the hash of another salt, a buyer could later show jurors that a correct answer does not decrypt.
-        if (!secret.map(known -> known.salt().hash())
-                        .equals(request.state().saltHash())) {
+        if (!secret.map(known -> known.salt().hash()).equals(request.state().saltHash())) {
             send(number, new MarketCommand.Decline(number, Bytes.EMPTY));
             return;
         }
@@ -224,9 +229,16 @@ public final class InferenceProvider implements AutoCloseable {
                 .exceptionally(failure -> decline(number, secret, failure))
                 .thenAccept(command -> send(number, command));
         // Transfers are outside the queue, so the model computes one request while others arrive and leave.
-        failWith(reply, request.payload().fetch(market.client()).thenAccept(found -> found
-                .flatMap(sealed -> secret.isPresent() ? secret.get().open(RequestSecret.Part.INPUT, sealed) : found)
-                .ifPresentOrElse(input -> enqueue(() -> compute(request, input, secret, reply)), () -> reply.complete(decline(number, secret, UNREADABLE)))));
+        failWith(
+                reply,
+                request.payload()
+                        .fetch(market.client())
+                        .thenAccept(found -> found.flatMap(encrypted -> secret.isPresent()
+                                        ? secret.get().open(RequestSecret.Part.INPUT, encrypted)
+                                        : found)
+                                .ifPresentOrElse(
+                                        input -> enqueue(() -> compute(request, input, secret, reply)),
+                                        () -> reply.complete(decline(number, secret, UNREADABLE)))));
     }
 
     private static void failWith(CompletableFuture<MarketCommand> reply, CompletionStage<?> step) {
@@ -237,7 +249,11 @@ public final class InferenceProvider implements AutoCloseable {
         });
     }
 
-    private void compute(LoggedRequest request, Bytes input, Optional<RequestSecret> secret, CompletableFuture<MarketCommand> reply) {
+    private void compute(
+            LoggedRequest request,
+            Bytes input,
+            Optional<RequestSecret> secret,
+            CompletableFuture<MarketCommand> reply) {
         try {
             if (!reply.isDone()) {
                 failWith(reply, answer(request, input, secret, reply::isDone).thenAccept(reply::complete));
@@ -272,9 +288,15 @@ public final class InferenceProvider implements AutoCloseable {
             // No entry would name the blob, so it would never be pruned.
             throw new CancellationException("the request is already declined");
         }
-        Bytes sealed = seal(secret, RequestSecret.Part.OUTPUT, output.bytes());
-        return MarketPayload.store(market.client(), key, address, sealed, request.state().acceptsBlob())
-                .thenApply(stored -> new MarketCommand.Answer(request.number(), output.units(), stored.inline(), stored.blob()));
+        Bytes encrypted = seal(secret, RequestSecret.Part.OUTPUT, output.bytes());
+        return MarketPayload.store(
+                        market.client(),
+                        key,
+                        address,
+                        encrypted,
+                        request.state().acceptsBlob())
+                .thenApply(stored ->
+                        new MarketCommand.Answer(request.number(), output.units(), stored.inline(), stored.blob()));
     }
 
     private MarketCommand decline(long number, Optional<RequestSecret> secret, Throwable failure) {

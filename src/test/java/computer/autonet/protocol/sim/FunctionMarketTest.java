@@ -78,6 +78,7 @@ class FunctionMarketTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("faults")
     void market18Market19APieceOfAnySizeLogsUnder4Kilobytes(boolean function, @TempDir Path folder) {
         var sim = function ? SimulatedMarket.ofFunction(1) : SimulatedMarket.withBlobs(1);
         sim.serve(CHEAP, PRICE, ECHO);
@@ -121,6 +122,7 @@ class FunctionMarketTest {
     }
 
     @Test
+    @Tag("faults")
     void market19AnUnreadableInputIsDeclinedAndAnEarlierClientGetsNoBlob() {
         var sim = SimulatedMarket.ofFunction(1);
         InferenceProvider provider = sim.serve(CHEAP, PRICE, ECHO);
@@ -140,6 +142,7 @@ class FunctionMarketTest {
     }
 
     @Test
+    @Tag("faults")
     void market19AKilledBuyerFindsItsAnswerByTheSaltHash() {
         var sim = SimulatedMarket.ofFunction(1);
         sim.serve(CHEAP, PRICE, ECHO, 10_000);
@@ -202,6 +205,7 @@ class FunctionMarketTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
+    @Tag("faults")
     void market20ABuyerThatCallsAGoodAnswerUnreadableLosesTheFees(boolean hidesInput) {
         assertThat(new MarketCheating(1, MarketCheating.MAX_COST).callingUnreadable(1, hidesInput))
                 .isEqualTo(-3);
@@ -217,6 +221,7 @@ class FunctionMarketTest {
     }
 
     @Test
+    @Tag("faults")
     void market21ABuyerSkipsSquattersAndASellerNoticesNewFunds() {
         var sim = SimulatedMarket.ofFunction(1);
         MarketTerms fair = sim.market.terms();
