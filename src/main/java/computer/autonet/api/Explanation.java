@@ -2,6 +2,7 @@ package computer.autonet.api;
 
 import java.util.Map;
 import java.util.Optional;
+
 /**
  * One score of a tree model, as the sum of a base and each column's Shapley value. The score is a regression's value, the natural
  * logarithm of a count or amount, the log odds of a tag or of the second of two classes, or the logit of one of more classes.

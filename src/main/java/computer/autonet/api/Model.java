@@ -1,6 +1,5 @@
 package computer.autonet.api;
 
-import computer.autonet.ml.prediction.ModelStatistics;
 import static computer.autonet.api.AutonetException.guard;
 
 import computer.autonet.ml.data.Cancellation;
@@ -9,6 +8,7 @@ import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.folder.MergedFolder;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.ml.prediction.ModelStatistics;
 import computer.autonet.port.language.GeneratedText;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFiles;
@@ -123,7 +123,12 @@ public final class Model implements AutoCloseable {
             ModelFiles.InputFile file = options.file(input);
             Predictor.requireKeepable(file.keep(), readsImages());
             try (var scope = phases(progress)) {
-                shared.predict(options.computeEngine(), file, options.details(), lines(progress), result -> results.accept(new Prediction(result, task, classes)));
+                shared.predict(
+                        options.computeEngine(),
+                        file,
+                        options.details(),
+                        lines(progress),
+                        result -> results.accept(new Prediction(result, task, classes)));
             }
         }));
     }

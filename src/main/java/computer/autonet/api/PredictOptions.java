@@ -1,15 +1,15 @@
 package computer.autonet.api;
 
-import computer.autonet.service.batch.PromptSettings;
-import computer.autonet.ml.prediction.DecisionThreshold;
-import computer.autonet.ml.prediction.DetailRequest;
 import computer.autonet.ml.data.column.DateOrder;
 import computer.autonet.ml.data.table.DecimalMark;
+import computer.autonet.ml.prediction.DecisionThreshold;
+import computer.autonet.ml.prediction.DetailRequest;
 import computer.autonet.ml.training.ComputeEngine;
 import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.language.TextGenerator;
 import computer.autonet.port.training.ModelFiles;
+import computer.autonet.service.batch.PromptSettings;
 import computer.autonet.support.UserError;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,9 +1,8 @@
 package computer.autonet.api;
 
+import computer.autonet.ml.data.dataset.LearningTask;
 import computer.autonet.port.training.PredictionDetails;
 import computer.autonet.port.training.TagSets;
-import computer.autonet.ml.data.dataset.LearningTask;
-import computer.autonet.port.training.TrainableModel;
 import computer.autonet.service.serve.Predictor;
 import java.util.Arrays;
 import java.util.Collections;
@@ -41,7 +40,9 @@ public final class Prediction {
 
     /** Classification and tags: a new array in the order of {@link Model#classes}. */
     public float[] probabilities() {
-        return (task == LearningTask.TAGS ? result : of(LearningTask.CLASSIFICATION)).output().clone();
+        return (task == LearningTask.TAGS ? result : of(LearningTask.CLASSIFICATION))
+                .output()
+                .clone();
     }
 
     /** Tags: those with a probability above one half, or above {@link PredictOptions#threshold}. */
@@ -51,7 +52,9 @@ public final class Prediction {
 
     /** Tags: the input's own, if it has a label. */
     public Optional<List<String>> trueTags() {
-        return Optional.of(of(LearningTask.TAGS).truth()).filter(truth -> !truth.isEmpty()).map(TagSets::split);
+        return Optional.of(of(LearningTask.TAGS).truth())
+                .filter(truth -> !truth.isEmpty())
+                .map(TagSets::split);
     }
 
     /** Classification: the input's own label, or the name of an image's folder. It need not be one of the classes. */
@@ -86,7 +89,9 @@ public final class Prediction {
 
     /** One for a regression or two classes, otherwise one for each of {@link Model#classes}. Empty without {@link PredictOptions#explain}. */
     public List<Explanation> explanations() {
-        return result.details().explanations().stream().map(score -> new Explanation(score.label(), score.base(), score.byColumn())).toList();
+        return result.details().explanations().stream()
+                .map(score -> new Explanation(score.label(), score.base(), score.byColumn()))
+                .toList();
     }
 
     /** Embedding: the vector, as a new array. */
@@ -95,7 +100,9 @@ public final class Prediction {
     }
 
     private PredictionDetails.Bounds interval() {
-        return result.details().interval().orElseThrow(() -> new IllegalStateException("the options ask for no interval"));
+        return result.details()
+                .interval()
+                .orElseThrow(() -> new IllegalStateException("the options ask for no interval"));
     }
 
     private Predictor.Value number() {

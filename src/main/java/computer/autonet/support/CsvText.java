@@ -1,8 +1,9 @@
 package computer.autonet.support;
 
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.StringJoiner;
+import java.util.regex.Pattern;
+
 /** Writes RFC 4180 CSV. Text that a spreadsheet would run as a formula gets a leading apostrophe. */
 public final class CsvText {
     private static final Pattern FORMULA = Pattern.compile("(?s)[\\s\\p{Z}]*+[=+@-].+");
@@ -11,8 +12,9 @@ public final class CsvText {
     private static final Pattern LITERAL = Pattern.compile("\\s*+([+-][\\d.,]++([eE][+-]?\\d++)?%?|[+-]++)\\s*+");
 
     /** A leading equals sign, cell reference or arithmetic, a function call, or a link to a program. */
-    private static final Pattern COMPUTES = Pattern.compile("^[\\s\\p{Z}]*+(=|[+-]\\$?[A-Z]{1,3}\\$?\\d++\\b|[+-][\\d.()\\s]++[+*^&])"
-            + "|\\p{L}[\\d\\s]*+\\(|\\|[^|!]*+!");
+    private static final Pattern COMPUTES =
+            Pattern.compile("^[\\s\\p{Z}]*+(=|[+-]\\$?[A-Z]{1,3}\\$?\\d++\\b|[+-][\\d.()\\s]++[+*^&])"
+                    + "|\\p{L}[\\d\\s]*+\\(|\\|[^|!]*+!");
 
     private CsvText() {}
 

@@ -1,9 +1,11 @@
 package computer.autonet.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
 class CsvTextTest {
     @ParameterizedTest
     @ValueSource(strings = {"=1+1", " =A1", "\t=1", "+1+1", "-2*3", "-A1", "@SUM(1)", "-a|b!c", "=\n1"})

@@ -41,7 +41,15 @@ record DataTools(AgentRoot root) {
     static final List<ToolParameter> READING = Stream.concat(
                     Stream.of(
                             text("label", "The column to predict."),
-                            choice("task", "Default: from the label.", "classification", "regression", "count", "amount", "tags", "generation"),
+                            choice(
+                                    "task",
+                                    "Default: from the label.",
+                                    "classification",
+                                    "regression",
+                                    "count",
+                                    "amount",
+                                    "tags",
+                                    "generation"),
                             list("ignore", "string", "Columns to leave out."),
                             list("categorical", "string", "Columns to read as categories."),
                             list("numeric", "string", "Columns to read as numbers."),
@@ -64,9 +72,12 @@ record DataTools(AgentRoot root) {
                             PROMPT,
                             MAX_TOKENS,
                             ToolParameter.of("chat", "Send the prompt as a chat message.", Map.of("type", "boolean")),
-                            ToolParameter.of("explain", "Trees: add each column's contribution.", Map.of("type", "boolean")),
+                            ToolParameter.of(
+                                    "explain", "Trees: add each column's contribution.", Map.of("type", "boolean")),
                             integer("interval", 50, 99, "Regression: add a range with this percentage of true values."),
-                            text("threshold", "Two classes or tags: the probability that decides, as \"0.3\" or \"CLASS=0.3\"."),
+                            text(
+                                    "threshold",
+                                    "Two classes or tags: the probability that decides, as \"0.3\" or \"CLASS=0.3\"."),
                             list("keep", "string", "Columns to copy to the result.")),
                     FORMAT.stream())
             .toList();

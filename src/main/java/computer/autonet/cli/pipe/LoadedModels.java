@@ -1,12 +1,12 @@
 package computer.autonet.cli.pipe;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import computer.autonet.ml.prediction.ModelStatistics;
 import computer.autonet.api.Model;
 import computer.autonet.base.Hash;
 import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.prediction.ModelStatistics;
 import computer.autonet.terminal.CliException;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -65,7 +65,8 @@ final class LoadedModels {
 
     private static long statisticsWritten(Path folder) {
         try {
-            return Files.getLastModifiedTime(folder.resolve(ModelStatistics.FILE)).toMillis();
+            return Files.getLastModifiedTime(folder.resolve(ModelStatistics.FILE))
+                    .toMillis();
         } catch (IOException absent) {
             return 0;
         }

@@ -1,6 +1,5 @@
 package computer.autonet.cli.pipe;
 
-import computer.autonet.cli.project.InferCommand;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.api.Model;
 import computer.autonet.api.PredictOptions;
@@ -8,6 +7,7 @@ import computer.autonet.api.Prediction;
 import computer.autonet.api.Progress;
 import computer.autonet.cli.ClientCommands;
 import computer.autonet.cli.audit.VerifyCommand;
+import computer.autonet.cli.project.InferCommand;
 import computer.autonet.cli.train.ModelVerifyFlags;
 import computer.autonet.cli.train.PredictCommand;
 import computer.autonet.cli.train.TrainCommand;
@@ -75,7 +75,10 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
                 models.makeRoomForTraining();
                 line.getOut()
                         .println(flags.run(verify.modelFolder(), call::report).json());
-            } else if (line.getCommand() instanceof InferCommand infer) { models.makeRoomForTraining(); return infer.call(); } else {
+            } else if (line.getCommand() instanceof InferCommand infer) {
+                models.makeRoomForTraining();
+                return infer.call();
+            } else {
                 predict(line.getCommand(), line.getOut());
             }
             return 0;
@@ -98,7 +101,12 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
                 folder.getFileSystem().equals(FileSystems.getDefault()) ? () -> {} : call::fetchModel;
         models.use(folder, fetch, model -> {
             if (request.path("outputs").asBoolean()) {
-                printOutputs(model, command.input().orElseThrow(), options, command.detailedRows(model).orElseGet(() -> vectors(model)), out);
+                printOutputs(
+                        model,
+                        command.input().orElseThrow(),
+                        options,
+                        command.detailedRows(model).orElseGet(() -> vectors(model)),
+                        out);
             } else {
                 command.print(model, options);
             }
@@ -114,7 +122,8 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
     }
 
     /** Streams each input's vector or row. The command's own result is held in memory, and so has a limit. */
-    private void printOutputs(Model model, Path input, PredictOptions options, Function<Prediction, String> json, PrintWriter out) {
+    private void printOutputs(
+            Model model, Path input, PredictOptions options, Function<Prediction, String> json, PrintWriter out) {
         Set<String> warnings = new LinkedHashSet<>();
         var started = new AtomicBoolean();
         out.print("{\"outputs\":[");

@@ -1,32 +1,17 @@
 package computer.autonet.cli.project;
 
-import computer.autonet.service.serve.PredictionCsv;
-import computer.autonet.service.serve.PredictionOutput;
-import computer.autonet.service.serve.PredictionTable;
-import computer.autonet.service.serve.PrintLimits;
-import computer.autonet.port.training.ExampleSchema;
-import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.ModelFiles;
+import computer.autonet.service.serve.PredictionOutput;
+import computer.autonet.service.serve.PredictionOutput.ResultSource;
+import computer.autonet.service.serve.PredictionOutput.Shape;
 import computer.autonet.service.serve.Predictor;
-import computer.autonet.service.serve.RemoteModel;
-import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.OutputFile;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
-import java.io.BufferedOutputStream;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import computer.autonet.service.serve.PredictionOutput.Shape;
-import computer.autonet.service.serve.PredictionOutput.ResultSource;
 import picocli.CommandLine.Option;
 
 /** The flags and the output that {@code predict} and {@code infer} share. */

@@ -1,21 +1,23 @@
 package computer.autonet.cli.train;
 
-import computer.autonet.service.serve.PredictionOutput;
-import java.util.List;
 import computer.autonet.api.Model;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
-import java.util.Optional;
 import computer.autonet.api.PredictOptions;
 import computer.autonet.api.Prediction;
 import computer.autonet.port.training.PredictionDetails;
-import computer.autonet.cli.project.PredictionOptions;
-import computer.autonet.service.serve.Predictor;
 import computer.autonet.port.training.TagSets;
+import computer.autonet.service.serve.PredictionOutput;
+import computer.autonet.service.serve.Predictor;
 import computer.autonet.support.UserError;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
 /** The flags of {@code predict} that add to each prediction. */
 final class DetailFlags {
-    @Option(names = "--explain", description = "For trees: add each column's contribution to the prediction (SHAP values).")
+    @Option(
+            names = "--explain",
+            description = "For trees: add each column's contribution to the prediction (SHAP values).")
     boolean explain;
 
     @Option(
@@ -28,7 +30,8 @@ final class DetailFlags {
     @Option(
             names = "--threshold",
             paramLabel = "[CLASS=]P",
-            description = "For two classes or tags: predict CLASS from this probability on. Without CLASS: the second class, or each tag.")
+            description =
+                    "For two classes or tags: predict CLASS from this probability on. Without CLASS: the second class, or each tag.")
     @Nullable
     String threshold;
 
@@ -44,16 +47,25 @@ final class DetailFlags {
         int equals = threshold.lastIndexOf('=');
         try {
             double probability = Double.parseDouble(threshold.substring(equals + 1));
-            return equals < 0 ? options.threshold(probability) : options.threshold(threshold.substring(0, equals), probability);
+            return equals < 0
+                    ? options.threshold(probability)
+                    : options.threshold(threshold.substring(0, equals), probability);
         } catch (NumberFormatException e) {
-            throw new UserError("OPTIONS_INVALID", "--threshold is '" + threshold + "'", "write it as 0.3, or with a class as yes=0.3", e);
+            throw new UserError(
+                    "OPTIONS_INVALID",
+                    "--threshold is '" + threshold + "'",
+                    "write it as 0.3, or with a class as yes=0.3",
+                    e);
         }
     }
 
     /** The threshold with the class that it applies to. */
     Optional<String> describeThreshold(Model model) {
-        boolean twoClasses = model.task().equals("classification") && model.classes().size() == 2;
-        return Optional.ofNullable(threshold).map(given -> twoClasses && !given.contains("=") ? model.classes().get(1) + "=" + given : given);
+        boolean twoClasses =
+                model.task().equals("classification") && model.classes().size() == 2;
+        return Optional.ofNullable(threshold)
+                .map(given ->
+                        twoClasses && !given.contains("=") ? model.classes().get(1) + "=" + given : given);
     }
 
     /** A prediction in the form that {@code infer} also prints. */
@@ -65,7 +77,8 @@ final class DetailFlags {
                 Optional.ofNullable(threshold).map(given -> shape.tags() ? each.tags() : List.of(each.label())),
                 Optional.ofNullable(interval).map(given -> new PredictionDetails.Bounds(each.low(), each.high())),
                 each.explanations().stream()
-                        .map(score -> new PredictionDetails.Contributions(score.label(), score.base(), score.contributions()))
+                        .map(score ->
+                                new PredictionDetails.Contributions(score.label(), score.base(), score.contributions()))
                         .toList());
         if (shape.labels().isEmpty()) {
             var value = new Predictor.Value(each.value(), each.trueValue(), each.residual());
@@ -74,6 +87,8 @@ final class DetailFlags {
         Optional<String> truth = shape.tags()
                 ? each.trueTags().map(tags -> tags.isEmpty() ? TagSets.NONE : String.join(TagSets.SEPARATOR, tags))
                 : each.trueLabel();
-        return new Predictor.Result(each.origin(), truth.orElse(""), each.kept(), each.probabilities(), Optional.empty()).with(details);
+        return new Predictor.Result(
+                        each.origin(), truth.orElse(""), each.kept(), each.probabilities(), Optional.empty())
+                .with(details);
     }
 }

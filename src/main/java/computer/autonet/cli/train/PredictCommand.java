@@ -1,8 +1,5 @@
 package computer.autonet.cli.train;
 
-import computer.autonet.service.serve.PredictionOutput;
-import java.util.function.Function;
-import computer.autonet.support.UserError;
 import computer.autonet.api.Model;
 import computer.autonet.api.PredictOptions;
 import computer.autonet.api.Prediction;
@@ -11,15 +8,17 @@ import computer.autonet.base.Hash;
 import computer.autonet.cli.project.PredictionOptions;
 import computer.autonet.ml.training.ComputeEngine;
 import computer.autonet.port.training.ModelFiles;
-import computer.autonet.service.serve.Predictor;
+import computer.autonet.service.serve.PredictionOutput;
 import computer.autonet.support.Activity;
 import computer.autonet.support.ProgressScope;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -61,14 +60,16 @@ public final class PredictCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             paramLabel = "MODEL",
-            description = "The folder that train wrote, the console's zip, or a Hugging Face language model or text encoder.")
+            description =
+                    "The folder that train wrote, the console's zip, or a Hugging Face language model or text encoder.")
     Path folder = Path.of("");
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "INPUT",
-            description = "A table with the model's columns, OpenAI batch lines, an image, a folder of images, or - for standard input.")
+            description =
+                    "A table with the model's columns, OpenAI batch lines, an image, a folder of images, or - for standard input.")
     @Nullable
     Path input;
 
@@ -76,9 +77,9 @@ public final class PredictCommand implements Callable<Integer> {
     public Integer call() {
         PredictOptions options = options();
         if (input != null && prompting.runsInPieces(folder)) {
- runInPieces(input);
- return 0;
- }
+            runInPieces(input);
+            return 0;
+        }
         try (Model model = input == null
                 ? Model.loadLanguageModel(folder.toString(), shown(output::progress))
                 : Model.load(folder)) {
@@ -103,7 +104,10 @@ public final class PredictCommand implements Callable<Integer> {
         PredictOptions options = prompting.options().engine(engine.name());
         if (input == null) {
             if (details.anyGiven()) {
-                throw new UserError("OPTIONS_INVALID", "--explain, --interval and --threshold do not apply to a prompt", "leave them out");
+                throw new UserError(
+                        "OPTIONS_INVALID",
+                        "--explain, --interval and --threshold do not apply to a prompt",
+                        "leave them out");
             }
             return options;
         }
@@ -126,21 +130,31 @@ public final class PredictCommand implements Callable<Integer> {
             prompting.generate(model, options, output);
             return;
         }
-if (model.task().equals("generation") || prompting.runsInPieces(folder)) { runInPieces(file); return; }
- prompting.refuseSampling(output.command);
+        if (model.task().equals("generation") || prompting.runsInPieces(folder)) {
+            runInPieces(file);
+            return;
+        }
+        prompting.refuseSampling(output.command);
         PredictionOutput.Shape shape = shape(model);
         prediction.run(
                 shape,
                 (progress, results) ->
                         model.predict(file, options, shown(progress), each -> results.accept(details.row(shape, each))),
                 file,
-                new Report().with("model", Hash.ofHex(model.hash())).with("shape", model.toString()).with("interval", Optional.ofNullable(details.interval)).with("threshold", details.describeThreshold(model)),
+                new Report()
+                        .with("model", Hash.ofHex(model.hash()))
+                        .with("shape", model.toString())
+                        .with("interval", Optional.ofNullable(details.interval))
+                        .with("threshold", details.describeThreshold(model)),
                 output);
     }
 
     private void runInPieces(Path file) {
         if (details.anyGiven() || engine != ComputeEngine.CPU) {
-            throw new UserError("OPTIONS_INVALID", "--explain, --interval, --threshold and --engine do not apply to prompts, pretrained encoders, --embed or --keep-going", "leave them out");
+            throw new UserError(
+                    "OPTIONS_INVALID",
+                    "--explain, --interval, --threshold and --engine do not apply to prompts, pretrained encoders, --embed or --keep-going",
+                    "leave them out");
         }
         prompting.runFile(folder, file, prediction, output);
     }
@@ -167,6 +181,10 @@ if (model.task().equals("generation") || prompting.runsInPieces(folder)) { runIn
     }
 
     private static PredictionOutput.Shape shape(Model model) {
-        return new PredictionOutput.Shape(model.classes(), model.task().equals("embedding"), model.readsImages(), model.task().equals("tags"));
+        return new PredictionOutput.Shape(
+                model.classes(),
+                model.task().equals("embedding"),
+                model.readsImages(),
+                model.task().equals("tags"));
     }
 }

@@ -1,13 +1,14 @@
 package computer.autonet.ml.prediction;
 
 import computer.autonet.ml.data.Cancellation;
-import java.util.function.Consumer;
-import computer.autonet.port.training.EncodedExamples;
-import java.util.stream.IntStream;
-import java.util.List;
 import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.port.training.EncodedExamples;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
 /**
  * How far a numeric column reached below and above its mean in {@code rows} training rows, in standard deviations. Both are rounded
  * up to 2, 3, 4, 6, 8, 12 and so on, so that they give no row's value.
@@ -16,7 +17,8 @@ public record ColumnRange(double below, double above, long rows) {
     /** Fewer rows do not show what is ordinary. */
     private static final int MIN_ROWS = 20;
 
-    static SortedMap<String, ColumnRange> measure(Preprocessing.TableInput table, List<EncodedExamples> training, List<EncodedExamples> validation) {
+    static SortedMap<String, ColumnRange> measure(
+            Preprocessing.TableInput table, List<EncodedExamples> training, List<EncodedExamples> validation) {
         int[] inputs = inputs(table);
         float[] lowest = new float[inputs.length];
         float[] highest = new float[inputs.length];
@@ -39,7 +41,9 @@ public record ColumnRange(double below, double above, long rows) {
         SortedMap<String, ColumnRange> ranges = new TreeMap<>();
         for (int i = 0; i < inputs.length; i++) {
             if (present[i] >= MIN_ROWS) {
-                ranges.put(table.numeric().get(i).column(), new ColumnRange(roundedUp(-lowest[i]), roundedUp(highest[i]), present[i]));
+                ranges.put(
+                        table.numeric().get(i).column(),
+                        new ColumnRange(roundedUp(-lowest[i]), roundedUp(highest[i]), present[i]));
             }
         }
         return ranges;

@@ -1,14 +1,15 @@
 package computer.autonet.ml.prediction;
 
-import computer.autonet.ml.data.table.Cells;
-import java.util.function.Function;
-import java.util.stream.IntStream;
 import computer.autonet.ml.data.dataset.LearningTask;
-import java.util.List;
-import java.util.Optional;
 import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.table.Cells;
 import computer.autonet.port.training.TagSets;
 import computer.autonet.support.UserError;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
 /**
  * The probability from which a class or a tag is predicted.
  *
@@ -17,7 +18,8 @@ import computer.autonet.support.UserError;
 public record DecisionThreshold(Optional<String> label, double probability) {
     public DecisionThreshold {
         if (!(probability >= 0 && probability <= 1)) {
-            throw new UserError("OPTIONS_INVALID", "--threshold is " + probability, "give a probability from 0 to 1, such as 0.3");
+            throw new UserError(
+                    "OPTIONS_INVALID", "--threshold is " + probability, "give a probability from 0 to 1, such as 0.3");
         }
     }
 
@@ -26,14 +28,16 @@ public record DecisionThreshold(Optional<String> label, double probability) {
         List<String> names = model.outputNames();
         if (model.task() == LearningTask.TAGS) {
             if (label.isPresent()) {
-                throw new UserError("OPTIONS_INVALID", "one threshold applies to all tags", "give --threshold " + probability);
+                throw new UserError(
+                        "OPTIONS_INVALID", "one threshold applies to all tags", "give --threshold " + probability);
             }
             return output -> TagSets.chosen(output, probability, names);
         }
         if (names.size() != 2) {
             throw new UserError(
                     "OPTIONS_INVALID",
-                    "--threshold needs a model of two classes or of tags, and this one has " + (names.isEmpty() ? "no" : names.size()) + " classes",
+                    "--threshold needs a model of two classes or of tags, and this one has "
+                            + (names.isEmpty() ? "no" : names.size()) + " classes",
                     "leave it out");
         }
         int positive = label.map(name -> indexOf(name, names)).orElse(1);
@@ -47,6 +51,8 @@ public record DecisionThreshold(Optional<String> label, double probability) {
                         .filter(i -> names.get(i).equalsIgnoreCase(name))
                         .findFirst()
                         .orElseThrow(() -> new UserError(
-                                "OPTIONS_INVALID", "--threshold names " + Cells.quote(name) + ", which is not a class", "name one of " + Cells.list(names)));
+                                "OPTIONS_INVALID",
+                                "--threshold names " + Cells.quote(name) + ", which is not a class",
+                                "name one of " + Cells.list(names)));
     }
 }

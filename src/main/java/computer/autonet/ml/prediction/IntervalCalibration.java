@@ -1,18 +1,19 @@
 package computer.autonet.ml.prediction;
 
-import java.util.Arrays;
-import java.math.BigDecimal;
+import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
-import java.util.function.Function;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.math.MathContext;
 import computer.autonet.port.training.ModelPredictor;
 import computer.autonet.port.training.PredictionDetails;
-import computer.autonet.ml.data.dataset.Preprocessing;
-import java.math.RoundingMode;
 import computer.autonet.support.UserError;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
 /**
  * A regression's intervals, by split conformal prediction with normalized errors. Half of the held-out rows show where errors are
  * large, and the other half give the quantiles of error divided by that spread. If the spread is constant, all rows give them.
@@ -39,13 +40,15 @@ public record IntervalCalibration(int rows, List<SpreadRule> spread, List<Margin
         if (!Arrays.stream(errors).allMatch(Double::isFinite)) {
             return NONE;
         }
-        List<SpreadRule> rules = errors.length < MIN_ROWS_TO_HALVE ? List.of() : fitEvenRows(heldOut, predicted, errors);
+        List<SpreadRule> rules =
+                errors.length < MIN_ROWS_TO_HALVE ? List.of() : fitEvenRows(heldOut, predicted, errors);
         double[] scores = IntStream.range(0, errors.length)
                 .filter(row -> rules.isEmpty() || row % 2 == 1)
                 .mapToDouble(row -> errors[row] / SpreadRule.spread(rules, heldOut, row, predicted[row]))
                 .sorted()
                 .toArray();
-        // A new score is below the k-th lowest of n with probability k / (n + 1), and each side may miss half of the rest.
+        // A new score is below the k-th lowest of n with probability k / (n + 1), and each side may miss half of the
+        // rest.
         List<Margins> levels = IntStream.rangeClosed(MIN_PERCENT, MAX_PERCENT)
                 .map(percent -> (scores.length + 1) * (100 - percent) / 200)
                 .takeWhile(k -> k > 0)
@@ -72,7 +75,8 @@ public record IntervalCalibration(int rows, List<SpreadRule> spread, List<Margin
         for (int i = 0; i < even.length; i++) {
             values[i] = predicted[even[i]];
         }
-        return new SpreadFit(rows.select(even), values).rules(Arrays.stream(even).mapToDouble(row -> errors[row]).toArray());
+        return new SpreadFit(rows.select(even), values)
+                .rules(Arrays.stream(even).mapToDouble(row -> errors[row]).toArray());
     }
 
     /** An interval always contains its prediction. */
@@ -83,8 +87,11 @@ public record IntervalCalibration(int rows, List<SpreadRule> spread, List<Margin
     /** Checks the stored numbers, and returns the margins of the next whole percentage. */
     Margins margins(double percent, ExampleSchema schema) {
         if (spread.size() > SpreadFit.MAX_RULES
-                || !spread.stream().allMatch(rule -> rule.input() >= SpreadRule.PREDICTION
-                        && rule.input() < SpreadRule.inputs(schema) && rule.matching() > 0 && rule.other() > 0)
+                || !spread.stream()
+                        .allMatch(rule -> rule.input() >= SpreadRule.PREDICTION
+                                && rule.input() < SpreadRule.inputs(schema)
+                                && rule.matching() > 0
+                                && rule.other() > 0)
                 || !levels.stream().allMatch(level -> level.below >= 0 && level.above >= 0)) {
             throw StatisticsJson.malformed();
         }
@@ -93,12 +100,14 @@ public record IntervalCalibration(int rows, List<SpreadRule> spread, List<Margin
             throw new UserError(
                     "OPTIONS_INVALID",
                     "the model was calibrated on " + rows + " held-out rows, too few for an interval of " + whole + "%",
-                    (levels.isEmpty() ? "" : "give --interval " + (MIN_PERCENT + levels.size() - 1) + " or less, or ") + "train on more rows");
+                    (levels.isEmpty() ? "" : "give --interval " + (MIN_PERCENT + levels.size() - 1) + " or less, or ")
+                            + "train on more rows");
         }
         return levels.get(whole - MIN_PERCENT);
     }
 
-    PredictionDetails.Bounds bounds(Margins margins, EncodedExamples inputs, int row, float predicted, Preprocessing preprocessing) {
+    PredictionDetails.Bounds bounds(
+            Margins margins, EncodedExamples inputs, int row, float predicted, Preprocessing preprocessing) {
         double factor = SpreadRule.spread(spread, inputs, row, predicted);
         double least = inputs.schema().hasLogLink() ? 0 : -Float.MAX_VALUE;
         return new PredictionDetails.Bounds(

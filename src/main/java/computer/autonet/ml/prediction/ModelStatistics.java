@@ -1,26 +1,28 @@
 package computer.autonet.ml.prediction;
 
-import computer.autonet.ml.data.folder.ModelFolder;
-import java.util.Arrays;
-import computer.autonet.port.training.EncodedExamples;
-import computer.autonet.port.training.ExampleSchema;
-import java.util.function.Function;
-import java.util.List;
-import java.util.Optional;
 import computer.autonet.ml.data.dataset.Preprocessing;
-import computer.autonet.port.training.SavedModel;
-import java.util.SortedMap;
-import computer.autonet.protocol.learning.TreeEnsemble;
-import java.util.TreeMap;
+import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.model.trees.TreeShap;
 import computer.autonet.ml.model.trees.TreesFamily;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.protocol.learning.TreeEnsemble;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
 /**
  * What training measures for later predictions. It is a file beside the model, and no part of the model's hash.
  *
  * @param covers for each leaf of each tree, its sampled training rows in units of {@link #ROWS_PER_COVER}; empty for other families
  * @param ranges by numeric column; empty if too few training rows were known
  */
-public record ModelStatistics(List<int[]> covers, IntervalCalibration intervals, SortedMap<String, ColumnRange> ranges) {
+public record ModelStatistics(
+        List<int[]> covers, IntervalCalibration intervals, SortedMap<String, ColumnRange> ranges) {
     public static final String FILE = ModelFolder.STATISTICS;
 
     /** Exact counts of small leaves would describe single rows. */
@@ -39,16 +41,22 @@ public record ModelStatistics(List<int[]> covers, IntervalCalibration intervals,
      * @param heldOut a regression's predictions, by a model that has not learned the validation rows
      */
     public static Optional<byte[]> measure(
-            SavedModel model, List<EncodedExamples> training, List<EncodedExamples> validation, Function<EncodedExamples, float[][]> heldOut) {
+            SavedModel model,
+            List<EncodedExamples> training,
+            List<EncodedExamples> validation,
+            Function<EncodedExamples, float[][]> heldOut) {
         var intervals = model.manifest().schema().target() instanceof ExampleSchema.Regression && !validation.isEmpty()
                 ? IntervalCalibration.fit(validation.get(0), heldOut)
                 : IntervalCalibration.NONE;
-        SortedMap<String, ColumnRange> ranges = Preprocessing.from(model.preprocessing()).input().tablePart()
+        SortedMap<String, ColumnRange> ranges = Preprocessing.from(model.preprocessing())
+                .input()
+                .tablePart()
                 .filter(table -> !training.isEmpty())
                 .map(table -> ColumnRange.measure(table, training, validation))
                 .orElseGet(TreeMap::new);
         List<EncodedExamples> known = training.isEmpty() ? validation : training;
-        List<int[]> covers = TreeExplainer.supports(model) && !known.isEmpty() ? measureCovers(model, known) : List.of();
+        List<int[]> covers =
+                TreeExplainer.supports(model) && !known.isEmpty() ? measureCovers(model, known) : List.of();
         return covers.isEmpty() && ranges.isEmpty() && intervals.rows() == 0
                 ? Optional.empty()
                 : Optional.of(StatisticsJson.write(model, new ModelStatistics(covers, intervals, ranges)));
@@ -61,7 +69,8 @@ public record ModelStatistics(List<int[]> covers, IntervalCalibration intervals,
 
     /** Shards are shuffled, so their first rows are a random sample. */
     private static List<int[]> measureCovers(SavedModel model, List<EncodedExamples> shards) {
-        TreeEnsemble ensemble = TreesFamily.read(model.manifest(), model.parameters().toArray());
+        TreeEnsemble ensemble =
+                TreesFamily.read(model.manifest(), model.parameters().toArray());
         ExampleSchema schema = model.manifest().schema();
         int size = Math.min(
                 Math.min(MAX_SAMPLE, EncodedExamples.maxCount(schema) / 2),

@@ -1,17 +1,18 @@
 package computer.autonet.ml.prediction;
 
-import java.util.function.Function;
-import computer.autonet.port.training.InputBatch;
-import java.util.stream.IntStream;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import computer.autonet.port.training.PredictionDetails;
 import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.port.training.InputBatch;
+import computer.autonet.port.training.PredictionDetails;
 import computer.autonet.port.training.SavedModel;
-import java.util.TreeMap;
 import computer.autonet.support.UserError;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
 /** Adds the requested details to one model's predictions, and checks their rows against the training data. Threads can share it. */
 public final class PredictionAnnotator {
     private final SavedModel model;
@@ -41,9 +42,12 @@ public final class PredictionAnnotator {
 
         private Pass(DetailRequest request) {
             decision = request.threshold().map(threshold -> threshold.rule(preprocessing));
-            margins = request.interval().map(percent -> calibration().margins(percent, model.manifest().schema()));
+            margins = request.interval()
+                    .map(percent ->
+                            calibration().margins(percent, model.manifest().schema()));
             explainer = request.explain() ? Optional.of(explainer()) : Optional.empty();
-            ranges = new RangeCheck(preprocessing, statistics.map(ModelStatistics::ranges).orElseGet(TreeMap::new));
+            ranges = new RangeCheck(
+                    preprocessing, statistics.map(ModelStatistics::ranges).orElseGet(TreeMap::new));
         }
 
         /** Passes on each row's details with its index in the batch, in order. */
@@ -52,7 +56,8 @@ public final class PredictionAnnotator {
             ObjIntConsumer<List<PredictionDetails.Contributions>> complete = (explanations, row) -> results.accept(
                     new PredictionDetails(
                             decision.map(rule -> rule.apply(outputs[row])),
-                            margins.map(level -> calibration().bounds(level, batch.inputs(), row, outputs[row][0], preprocessing)),
+                            margins.map(level ->
+                                    calibration().bounds(level, batch.inputs(), row, outputs[row][0], preprocessing)),
                             explanations),
                     row);
             if (explainer.isPresent()) {
@@ -82,11 +87,13 @@ public final class PredictionAnnotator {
         if (!TreeExplainer.supports(model)) {
             throw new UserError(
                     "OPTIONS_INVALID",
-                    "--explain needs trees, and this model's family is " + model.manifest().family(),
+                    "--explain needs trees, and this model's family is "
+                            + model.manifest().family(),
                     "train on a table with --model trees");
         }
         if (prepared == null) {
-            prepared = new TreeExplainer(model, preprocessing, require("--explain").covers(), threads);
+            prepared =
+                    new TreeExplainer(model, preprocessing, require("--explain").covers(), threads);
         }
         return prepared;
     }

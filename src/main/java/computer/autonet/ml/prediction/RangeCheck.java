@@ -1,13 +1,14 @@
 package computer.autonet.ml.prediction;
 
-import java.util.ArrayList;
+import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.table.Cells;
-import java.util.stream.Collectors;
 import computer.autonet.port.training.InputBatch;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import computer.autonet.ml.data.dataset.Preprocessing;
+import java.util.stream.Collectors;
+
 /**
  * Finds the columns in which the rows of one input lie outside the training data. Of rows like the n training rows, one in n sets a
  * new record on each side, so a warning needs clearly more of them, or values far beyond the record.
@@ -62,7 +63,8 @@ final class RangeCheck {
     }
 
     Optional<String> warning() {
-        List<String> found = columns.stream().flatMap(column -> finding(column).stream()).toList();
+        List<String> found =
+                columns.stream().flatMap(column -> finding(column).stream()).toList();
         if (found.isEmpty()) {
             return Optional.empty();
         }
@@ -81,6 +83,7 @@ final class RangeCheck {
     }
 
     private String describe(Column column, Tally tally) {
-        return Cells.quote(column.name) + " (" + tally.count + " of " + rows + " rows, first at line " + tally.firstLine + ")";
+        return Cells.quote(column.name) + " (" + tally.count + " of " + rows + " rows, first at line " + tally.firstLine
+                + ")";
     }
 }

@@ -1,13 +1,14 @@
 package computer.autonet.ml.prediction;
 
+import computer.autonet.port.training.EncodedExamples;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.stream.DoubleStream;
-import computer.autonet.port.training.EncodedExamples;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+
 /** Learns where a regression's errors are large, by boosting {@link SpreadRule stumps} on the likelihood of Laplace errors. */
 final class SpreadFit {
     static final int MAX_RULES = 48;
@@ -33,7 +34,9 @@ final class SpreadFit {
     SpreadFit(EncodedExamples rows, float[] predicted) {
         this.rows = rows;
         this.predicted = predicted;
-        inputs = IntStream.range(SpreadRule.PREDICTION, SpreadRule.inputs(rows.schema())).mapToObj(this::binned).toList();
+        inputs = IntStream.range(SpreadRule.PREDICTION, SpreadRule.inputs(rows.schema()))
+                .mapToObj(this::binned)
+                .toList();
     }
 
     /** Empty if the errors are equally large everywhere, as far as these rows show. */
@@ -42,7 +45,11 @@ final class SpreadFit {
         List<SpreadRule> rules = new ArrayList<>();
         while (rules.size() < MAX_RULES && total(sizes) > 0) {
             double mean = total(sizes) / sizes.length;
-            List<SpreadRule> next = best(Arrays.stream(sizes).map(size -> Math.max(MIN_ERROR, Math.min(MAX_ERROR, size / mean))).toArray()).stream().toList();
+            List<SpreadRule> next = best(Arrays.stream(sizes)
+                            .map(size -> Math.max(MIN_ERROR, Math.min(MAX_ERROR, size / mean)))
+                            .toArray())
+                    .stream()
+                    .toList();
             if (next.isEmpty()) {
                 break;
             }
@@ -54,7 +61,8 @@ final class SpreadFit {
 
     /** By chance alone, the best of k candidates gains less than about ln k. */
     private Optional<SpreadRule> best(double[] sizes) {
-        double bestGain = StrictMath.log(inputs.stream().mapToInt(input -> input.thresholds.size()).sum());
+        double bestGain = StrictMath.log(
+                inputs.stream().mapToInt(input -> input.thresholds.size()).sum());
         Optional<SpreadRule> best = Optional.empty();
         double mean = total(sizes) / sizes.length;
         for (Binned input : inputs) {
@@ -76,7 +84,8 @@ final class SpreadFit {
                     double gain = -counts[bin] * StrictMath.log(matching) - others * StrictMath.log(other);
                     if (gain > bestGain) {
                         bestGain = gain;
-                        best = Optional.of(new SpreadRule(input.input, input.thresholds.get(bin), (float) matching, (float) other));
+                        best = Optional.of(new SpreadRule(
+                                input.input, input.thresholds.get(bin), (float) matching, (float) other));
                     }
                 }
             }
@@ -92,9 +101,11 @@ final class SpreadFit {
         DoubleStream candidates = input < numbers
                 ? IntStream.range(1, BINS)
                         .map(bin -> bin * (sorted.length - THRESHOLD_ROWS) / BINS)
-                        .mapToDouble(from -> total(Arrays.copyOfRange(sorted, from, from + THRESHOLD_ROWS)) / THRESHOLD_ROWS)
+                        .mapToDouble(
+                                from -> total(Arrays.copyOfRange(sorted, from, from + THRESHOLD_ROWS)) / THRESHOLD_ROWS)
                 : Arrays.stream(sorted);
-        List<Float> thresholds = candidates.mapToObj(value -> (float) value).distinct().toList();
+        List<Float> thresholds =
+                candidates.mapToObj(value -> (float) value).distinct().toList();
         int[] bins = Arrays.stream(values)
                 .mapToInt(value -> Collections.binarySearch(thresholds, (float) value))
                 .map(found -> found < 0 ? ~found : found)

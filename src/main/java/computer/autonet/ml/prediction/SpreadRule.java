@@ -3,6 +3,7 @@ package computer.autonet.ml.prediction;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import java.util.List;
+
 /**
  * One factor in the expected size of a row's error.
  *
@@ -13,7 +14,10 @@ public record SpreadRule(int input, float threshold, float matching, float other
     static final int PREDICTION = -1;
 
     static int inputs(ExampleSchema schema) {
-        return schema.input().featurePart().map(row -> row.numeric() + row.categories().size()).orElse(0);
+        return schema.input()
+                .featurePart()
+                .map(row -> row.numeric() + row.categories().size())
+                .orElse(0);
     }
 
     static int numbers(ExampleSchema schema) {

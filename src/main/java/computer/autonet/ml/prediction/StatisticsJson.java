@@ -1,17 +1,18 @@
 package computer.autonet.ml.prediction;
 
-import computer.autonet.ml.data.DataException;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import computer.autonet.base.Hash;
-import java.io.IOException;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.Optional;
-import computer.autonet.port.training.SavedModel;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamWriteFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import computer.autonet.base.Hash;
+import computer.autonet.ml.data.DataException;
+import computer.autonet.port.training.SavedModel;
+import java.io.IOException;
+import java.util.Optional;
+
 /**
  * The stored form of {@link ModelStatistics}.
  *
@@ -30,7 +31,8 @@ record StatisticsJson(int version, String model, String manifest, ModelStatistic
 
     static byte[] write(SavedModel model, ModelStatistics statistics) {
         try {
-            return JSON.writeValueAsBytes(new StatisticsJson(VERSION, model.id().hash().toHex(), manifestHash(model), statistics));
+            return JSON.writeValueAsBytes(
+                    new StatisticsJson(VERSION, model.id().hash().toHex(), manifestHash(model), statistics));
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("statistics always have a JSON form", e);
         }

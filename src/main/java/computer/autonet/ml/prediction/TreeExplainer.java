@@ -1,24 +1,25 @@
 package computer.autonet.ml.prediction;
 
-import java.util.Arrays;
 import computer.autonet.ml.data.Cancellation;
-import java.util.Collections;
+import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.model.trees.TreeShap;
+import computer.autonet.ml.model.trees.TreesFamily;
+import computer.autonet.ml.tensor.ParallelLoop;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
-import java.util.stream.IntStream;
+import computer.autonet.port.training.PredictionDetails;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.protocol.learning.Tree;
+import computer.autonet.protocol.learning.TreeEnsemble;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import computer.autonet.ml.tensor.ParallelLoop;
-import computer.autonet.port.training.PredictionDetails;
-import computer.autonet.ml.data.dataset.Preprocessing;
-import computer.autonet.port.training.SavedModel;
-import computer.autonet.protocol.learning.Tree;
-import computer.autonet.protocol.learning.TreeEnsemble;
-import computer.autonet.ml.model.trees.TreeShap;
-import computer.autonet.ml.model.trees.TreesFamily;
 import java.util.function.ObjIntConsumer;
+import java.util.stream.IntStream;
+
 /** Gives a tree model's Shapley values by the table's columns, and for a plain regression in the label's unit. Threads can share it. */
 final class TreeExplainer {
     /** Bounds the contributions that are in memory at once. */
@@ -32,11 +33,13 @@ final class TreeExplainer {
     private final ParallelLoop loop;
 
     TreeExplainer(SavedModel model, Preprocessing preprocessing, List<int[]> covers, int threads) {
-        TreeEnsemble ensemble = TreesFamily.read(model.manifest(), model.parameters().toArray());
+        TreeEnsemble ensemble =
+                TreesFamily.read(model.manifest(), model.parameters().toArray());
         requireCovers(ensemble.trees(), covers);
         List<String> sources = preprocessing.input().tablePart().orElseThrow().sources();
         columns = sources.stream().distinct().toList();
-        shap = new TreeShap(ensemble, covers, sources.stream().mapToInt(columns::indexOf).toArray());
+        shap = new TreeShap(
+                ensemble, covers, sources.stream().mapToInt(columns::indexOf).toArray());
         bases = shap.bases();
         loop = new ParallelLoop(threads);
         List<String> names = preprocessing.outputNames();
@@ -59,7 +62,8 @@ final class TreeExplainer {
 
     private static void requireCovers(List<Tree> trees, List<int[]> covers) {
         if (covers.size() != trees.size()
-                || IntStream.range(0, trees.size()).anyMatch(i -> covers.get(i).length != trees.get(i).splits() + 1)
+                || IntStream.range(0, trees.size())
+                        .anyMatch(i -> covers.get(i).length != trees.get(i).splits() + 1)
                 || covers.stream().flatMapToInt(Arrays::stream).anyMatch(cover -> cover < 1)) {
             throw StatisticsJson.malformed();
         }
@@ -70,11 +74,16 @@ final class TreeExplainer {
         int step = Math.max(1, MAX_VALUES / bases.length / columns.size());
         for (int from = 0; from < rows.count(); from += step) {
             Cancellation.check();
-            int[] part = IntStream.range(from, Math.min(rows.count(), from + step)).toArray();
+            int[] part =
+                    IntStream.range(from, Math.min(rows.count(), from + step)).toArray();
             double[][][] values = shap.contributions(rows.select(part), loop);
             for (int row : part) {
                 double[][] outputs = values[row - from];
-                results.accept(IntStream.range(0, bases.length).mapToObj(output -> named(output, outputs[output])).toList(), row);
+                results.accept(
+                        IntStream.range(0, bases.length)
+                                .mapToObj(output -> named(output, outputs[output]))
+                                .toList(),
+                        row);
             }
         }
     }
@@ -85,6 +94,8 @@ final class TreeExplainer {
             byColumn.put(columns.get(i), values[i] * unit);
         }
         return new PredictionDetails.Contributions(
-                labels.isEmpty() ? Optional.empty() : Optional.of(labels.get(output)), bases[output], Collections.unmodifiableMap(byColumn));
+                labels.isEmpty() ? Optional.empty() : Optional.of(labels.get(output)),
+                bases[output],
+                Collections.unmodifiableMap(byColumn));
     }
 }

@@ -3,13 +3,15 @@ package computer.autonet.port.training;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+
 /**
  * What a user asked to know about one prediction besides the model's output.
  *
  * @param chosen the class or the tags that a threshold selects
  * @param explanations one for a regression or two classes, otherwise one for each class or tag; empty if not asked for
  */
-public record PredictionDetails(Optional<List<String>> chosen, Optional<Bounds> interval, List<Contributions> explanations) {
+public record PredictionDetails(
+        Optional<List<String>> chosen, Optional<Bounds> interval, List<Contributions> explanations) {
     public static final PredictionDetails NONE = new PredictionDetails(Optional.empty(), Optional.empty(), List.of());
 
     /** In the label's unit. */

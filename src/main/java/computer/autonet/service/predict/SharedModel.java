@@ -1,22 +1,22 @@
 package computer.autonet.service.predict;
 
-import java.util.function.Consumer;
-import computer.autonet.ml.prediction.DetailRequest;
-import computer.autonet.port.training.ModelFiles;
-import computer.autonet.ml.prediction.ModelStatistics;
-import java.util.Optional;
-import computer.autonet.ml.prediction.PredictionAnnotator;
 import computer.autonet.ml.data.Cancellation;
 import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.ml.prediction.DetailRequest;
+import computer.autonet.ml.prediction.ModelStatistics;
+import computer.autonet.ml.prediction.PredictionAnnotator;
 import computer.autonet.ml.training.ComputeEngine;
 import computer.autonet.port.language.TextGenerator;
+import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.service.serve.Predictor;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A saved model that threads can share. It is opened on first use, once for each engine. */
@@ -41,13 +41,22 @@ public final class SharedModel implements AutoCloseable {
     }
 
     /** Streams the predictions with the requested details. Each call has its own readers and tokenizer. */
-    public void predict(ComputeEngine engine, ModelFiles.InputFile input, DetailRequest request, Consumer<String> progress, Consumer<Predictor.Result> results) {
+    public void predict(
+            ComputeEngine engine,
+            ModelFiles.InputFile input,
+            DetailRequest request,
+            Consumer<String> progress,
+            Consumer<Predictor.Result> results) {
         Predictor predictor = predictor(engine);
         PredictionAnnotator.Pass pass = annotator.start(request);
         Function<Float, Number> values = predictor.values();
         predictor.read(input, progress, batch -> {
             float[][] outputs = predictor.outputs().apply(batch.inputs());
-            pass.add(batch, outputs, (details, row) -> results.accept(Predictor.Result.of(batch, row, outputs[row], values).with(details)));
+            pass.add(
+                    batch,
+                    outputs,
+                    (details, row) -> results.accept(Predictor.Result.of(batch, row, outputs[row], values)
+                            .with(details)));
         });
         pass.warning().ifPresent(progress);
     }

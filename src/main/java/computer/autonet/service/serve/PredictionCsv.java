@@ -1,13 +1,11 @@
 package computer.autonet.service.serve;
 
-import java.util.ArrayList;
 import computer.autonet.support.CsvText;
-import java.util.List;
 import computer.autonet.terminal.Report;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
-import java.util.StringJoiner;
-import java.util.regex.Pattern;
 
 /** Formats predictions as RFC 4180 CSV. Text that a spreadsheet would run gets a leading apostrophe. */
 public final class PredictionCsv {

@@ -1,25 +1,26 @@
 package computer.autonet.service.serve;
 
-import java.util.ArrayList;
-import java.io.BufferedOutputStream;
-import computer.autonet.terminal.CliException;
-import java.util.function.Consumer;
 import computer.autonet.port.training.ExampleSchema;
-import java.nio.file.Files;
-import java.util.function.Function;
-import java.io.IOException;
-import java.util.List;
 import computer.autonet.port.training.ModelFiles;
-import java.util.Optional;
+import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.OutputFile;
-import java.nio.file.Path;
 import computer.autonet.terminal.Report;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
 /**
  * Where the predictions of {@code predict} and {@code infer} go, and in which form.
  *
  * @param out a CSV file; without it the rows become part of the report
- * @param errors whether rows may have failed, so that the table has a column {@code error}
+ * @param errors whether rows may have failed, so that the table has a column for the reason
  */
 public record PredictionOutput(Optional<Path> out, boolean probabilities, boolean json, boolean errors) {
     /** Produces the predictions in the order of their inputs. */
@@ -31,7 +32,11 @@ public record PredictionOutput(Optional<Path> out, boolean probabilities, boolea
     public record Shape(List<String> labels, boolean embeddings, boolean images, boolean tags) {
         public static Shape of(Predictor model) {
             ExampleSchema schema = model.manifest().schema();
-            return new Shape(model.labels(), schema.learnsEmbeddings(), schema.input() instanceof ExampleSchema.Pixels, schema.hasTags());
+            return new Shape(
+                    model.labels(),
+                    schema.learnsEmbeddings(),
+                    schema.input() instanceof ExampleSchema.Pixels,
+                    schema.hasTags());
         }
     }
 
@@ -42,7 +47,8 @@ public record PredictionOutput(Optional<Path> out, boolean probabilities, boolea
     }
 
     /** Adds the score to {@code report}, and the rows or the file that they were written to. */
-    public void deliver(Shape model, ModelFiles.InputFile input, Report report, Consumer<String> progress, ResultSource source) {
+    public void deliver(
+            Shape model, ModelFiles.InputFile input, Report report, Consumer<String> progress, ResultSource source) {
         requireApplicable(model, input.keep());
         var table = new PredictionTable(model, probabilities, errors, progress);
         if (out.isPresent()) {

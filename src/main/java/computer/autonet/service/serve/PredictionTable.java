@@ -1,9 +1,8 @@
 package computer.autonet.service.serve;
 
+import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.PredictionDetails;
 import computer.autonet.port.training.TagSets;
-import computer.autonet.port.training.Metric;
-import computer.autonet.port.training.TrainableModel;
 import computer.autonet.terminal.Report;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -14,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** Turns a model's outputs into result rows, and scores them against the labels that the input has. */
@@ -46,7 +44,8 @@ public final class PredictionTable {
     private long covered;
 
     /** With {@code probabilities}, text and CSV have a column for each class, and with {@code errors} one for a failure. */
-    public PredictionTable(PredictionOutput.Shape model, boolean probabilities, boolean errors, Consumer<String> progress) {
+    public PredictionTable(
+            PredictionOutput.Shape model, boolean probabilities, boolean errors, Consumer<String> progress) {
         this.labels = model.labels();
         this.probabilities = probabilities;
         this.errors = errors;
@@ -72,7 +71,11 @@ public final class PredictionTable {
                 .forEach((column, cell) -> row.with(column, Optional.of(cell).filter(each -> !each.equals(""))));
         if (tags) {
             row.with("tags", (Object) result.details().tags(output, labels));
-            row.with("truth", Optional.of(result.truth()).filter(truth -> !truth.isEmpty()).map(TagSets::split));
+            row.with(
+                    "truth",
+                    Optional.of(result.truth())
+                            .filter(truth -> !truth.isEmpty())
+                            .map(TagSets::split));
         }
         if (tags || output.length > 1) {
             row.with(embeddings ? "embedding" : "probabilities", (Object)
@@ -178,7 +181,10 @@ public final class PredictionTable {
         row.put("high", bounds.high());
         truth.map(Number::doubleValue).ifPresent(value -> {
             intervals++;
-            covered += value >= bounds.low().doubleValue() && value <= bounds.high().doubleValue() ? 1 : 0;
+            covered += value >= bounds.low().doubleValue()
+                            && value <= bounds.high().doubleValue()
+                    ? 1
+                    : 0;
         });
     }
 

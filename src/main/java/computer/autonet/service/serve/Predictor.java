@@ -1,12 +1,12 @@
 package computer.autonet.service.serve;
 
-import computer.autonet.port.training.PredictionDetails;
 import computer.autonet.port.training.DataFileException;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.InputBatch;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.PredictionDetails;
 import computer.autonet.support.Notice;
 import computer.autonet.terminal.CliException;
 import java.util.List;
@@ -20,7 +20,14 @@ import java.util.function.Function;
 public record Predictor(
         ModelManifest manifest, Map<String, byte[]> preprocessing, Function<EncodedExamples, float[][]> outputs) {
     /** An input's origin, label and kept cells, as in {@link InputBatch}, with the model's output. */
-    public record Result(String origin, String truth, Map<String, String> kept, float[] output, Optional<Value> value, PredictionDetails details, Optional<String> error) {
+    public record Result(
+            String origin,
+            String truth,
+            Map<String, String> kept,
+            float[] output,
+            Optional<Value> value,
+            PredictionDetails details,
+            Optional<String> error) {
         public Result(String origin, String truth, Map<String, String> kept, float[] output, Optional<Value> value) {
             this(origin, truth, kept, output, value, PredictionDetails.NONE, Optional.empty());
         }
@@ -32,7 +39,14 @@ public record Predictor(
         /** An input without a prediction. The length of the model's output decides how many empty cells its row has. */
         public static Result failed(String origin, Map<String, String> kept, int outputs, String error) {
             var none = new Value(0, Optional.empty(), OptionalDouble.empty());
-            return new Result(origin, "", kept, new float[outputs], Optional.of(none), PredictionDetails.NONE, Optional.of(error));
+            return new Result(
+                    origin,
+                    "",
+                    kept,
+                    new float[outputs],
+                    Optional.of(none),
+                    PredictionDetails.NONE,
+                    Optional.of(error));
         }
 
         /** @param values from {@link Predictor#values} */

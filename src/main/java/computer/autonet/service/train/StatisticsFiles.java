@@ -1,12 +1,13 @@
 package computer.autonet.service.train;
 
+import computer.autonet.ml.prediction.ModelStatistics;
 import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.Trainer;
 import computer.autonet.support.Interruptibly;
 import java.util.List;
 import java.util.Map;
-import computer.autonet.ml.prediction.ModelStatistics;
-import computer.autonet.port.training.SavedModel;
-import computer.autonet.port.training.Trainer;
+
 /** Adds the {@link ModelStatistics} to a model's folder. */
 final class StatisticsFiles {
     private StatisticsFiles() {}
@@ -17,7 +18,8 @@ final class StatisticsFiles {
      * @param validated the project's model, which has not learned the validation rows
      * @param saved the same model, or the refitted one
      */
-    static Map<String, byte[]> of(Trainer trainer, SavedModel validated, SavedModel saved, ModelDelivery.LocalInputs inputs) {
+    static Map<String, byte[]> of(
+            Trainer trainer, SavedModel validated, SavedModel saved, ModelDelivery.LocalInputs inputs) {
         if (!saved.manifest().schema().hasLabels()) {
             return Map.of();
         }
@@ -25,8 +27,12 @@ final class StatisticsFiles {
                 .map(read -> read.refit().map(Refit::all).orElse(read.data()).shards())
                 .orElse(List.of());
         Trainer predictor = trainer.withBlobs(validated.frozenSource());
-        return ModelStatistics.measure(saved, training, inputs.validation(),
-                        part -> Interruptibly.join(predictor.predict(validated.manifest(), validated.parameters().toArray(), part)))
+        return ModelStatistics.measure(
+                        saved,
+                        training,
+                        inputs.validation(),
+                        part -> Interruptibly.join(predictor.predict(
+                                validated.manifest(), validated.parameters().toArray(), part)))
                 .map(content -> Map.of(ModelStatistics.FILE, content))
                 .orElse(Map.of());
     }

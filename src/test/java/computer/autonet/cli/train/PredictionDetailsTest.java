@@ -1,26 +1,27 @@
 package computer.autonet.cli.train;
 
+import static computer.autonet.testkit.LocalModels.predict;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
-import java.util.Arrays;
-import java.nio.file.Files;
-import java.util.function.Function;
-import java.io.IOException;
+
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.time.LocalDate;
-import computer.autonet.testkit.LocalModels;
+import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.prediction.ModelStatistics;
-import java.util.Optional;
+import computer.autonet.testkit.LocalModels;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
 import java.util.Random;
-import computer.autonet.ml.data.dataset.ReadOptions;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.Test;
-import static computer.autonet.testkit.LocalModels.predict;
+import org.junit.jupiter.api.io.TempDir;
 
 /** {@code predict --explain}, {@code --interval} and {@code --threshold} on folders that {@code train} wrote. */
 class PredictionDetailsTest {
@@ -37,10 +38,12 @@ class PredictionDetailsTest {
         var table = new StringBuilder("x,day,kind,y\n");
         for (int row = 0; row < 300; row++) {
             double x = random.nextInt(1_000) / 100.0;
-            table.append(x + "," + LocalDate.ofEpochDay(19_000L + random.nextInt(400)) + ",k" + random.nextInt(3) + "," + label.apply(x + random.nextGaussian()) + "\n");
+            table.append(x + "," + LocalDate.ofEpochDay(19_000L + random.nextInt(400)) + ",k" + random.nextInt(3) + ","
+                    + label.apply(x + random.nextGaussian()) + "\n");
         }
         Files.writeString(data(), table);
-        new TrainRuns(temp).train("model", data(), "--label=y", "--model=trees", "--rounds=1", "--solvers=1", List.of(flags));
+        new TrainRuns(temp)
+                .train("model", data(), "--label=y", "--model=trees", "--rounds=1", "--solvers=1", List.of(flags));
         return temp.resolve("model");
     }
 
@@ -50,7 +53,11 @@ class PredictionDetailsTest {
     }
 
     private static double sum(JsonNode score) {
-        return score.get("base").asDouble() + score.get("contributions").valueStream().mapToDouble(JsonNode::asDouble).sum();
+        return score.get("base").asDouble()
+                + score.get("contributions")
+                        .valueStream()
+                        .mapToDouble(JsonNode::asDouble)
+                        .sum();
     }
 
     private static void assertLogOdds(JsonNode score, JsonNode probability) {
@@ -61,9 +68,12 @@ class PredictionDetailsTest {
     void aRegressionIsExplainedInItsUnitWithARangeAndAWarningForDistantRows() throws IOException {
         Path model = train(x -> 1_000_000_000_000L + Math.round(100 * x));
         JsonNode result = predict(model, data(), "--explain", "--interval=80");
-        assertThat(result.get("predictions")).hasSize(300).allSatisfy(row -> assertThat(row.get("value").asDouble())
-                .isCloseTo(sum(row), within(0.01))
-                .isStrictlyBetween(row.get("low").asDouble(), row.get("high").asDouble()));
+        assertThat(result.get("predictions"))
+                .hasSize(300)
+                .allSatisfy(row -> assertThat(row.get("value").asDouble())
+                        .isCloseTo(sum(row), within(0.01))
+                        .isStrictlyBetween(
+                                row.get("low").asDouble(), row.get("high").asDouble()));
         assertThat(result.get("coverage").asDouble()).isBetween(0.7, 0.95);
         assertThat(result.has("warnings")).isFalse();
         assertThat(csv(model).get(0)).isEqualTo("input,line,value,truth");
@@ -78,8 +88,10 @@ class PredictionDetailsTest {
         assertThatThrownBy(() -> predict(model, data(), "--threshold=0.3")).hasMessageContaining("two classes");
 
         byte[] statistics = Files.readAllBytes(model.resolve(ModelStatistics.FILE));
-        assertThat(ModelStatistics.parse(statistics, LocalModels.trees(data(), "kind"))).isEmpty();
-        assertThatThrownBy(() -> ModelStatistics.parse(Arrays.copyOf(statistics, 200), ModelFolder.read(model))).hasMessageContaining("MODEL_MALFORMED");
+        assertThat(ModelStatistics.parse(statistics, LocalModels.trees(data(), "kind")))
+                .isEmpty();
+        assertThatThrownBy(() -> ModelStatistics.parse(Arrays.copyOf(statistics, 200), ModelFolder.read(model)))
+                .hasMessageContaining("MODEL_MALFORMED");
     }
 
     @Test
@@ -87,14 +99,18 @@ class PredictionDetailsTest {
         Path model = train(x -> x > 5 ? "=1+1" : "plain");
         JsonNode result = predict(model, data(), "--explain", "--threshold=0.3");
         assertThat(result.get("threshold").asText()).isEqualTo("plain=0.3");
-        assertThat(result.get("predictions")).allSatisfy(row -> {
-            assertLogOdds(row, row.at("/probabilities/1"));
-            assertThat(row.get("explained").asText()).isEqualTo("plain");
-            assertThat(row.get("class").asText()).isEqualTo(row.at("/probabilities/1").asDouble() >= 0.3 ? "plain" : "=1+1");
-        }).anyMatch(row -> row.get("probability").asDouble() < 0.5);
+        assertThat(result.get("predictions"))
+                .allSatisfy(row -> {
+                    assertLogOdds(row, row.at("/probabilities/1"));
+                    assertThat(row.get("explained").asText()).isEqualTo("plain");
+                    assertThat(row.get("class").asText())
+                            .isEqualTo(row.at("/probabilities/1").asDouble() >= 0.3 ? "plain" : "=1+1");
+                })
+                .anyMatch(row -> row.get("probability").asDouble() < 0.5);
         assertThat(csv(model, "--threshold", "=1+1=0", "--keep=y").stream().skip(1))
                 .allMatch(line -> line.matches("\\d+,\\d+,'=1\\+1,.*") && !line.contains(",="));
-        for (String flag : List.of("--threshold=30", "--threshold=NaN", "--threshold=0,3", "--threshold=other=0.3", "--interval=90")) {
+        for (String flag : List.of(
+                "--threshold=30", "--threshold=NaN", "--threshold=0,3", "--threshold=other=0.3", "--interval=90")) {
             assertThatThrownBy(() -> predict(model, data(), flag)).hasMessageContaining("OPTIONS_INVALID");
         }
     }
@@ -103,21 +119,29 @@ class PredictionDetailsTest {
     @Tag("models")
     void theSumsOfSeveralClassesGiveTheirProbabilities() throws IOException {
         Path model = train(x -> x < 3 ? "a" : x < 7 ? "b" : "c");
-        assertThat(predict(model, data(), "--explain").get("predictions")).hasSize(300).allSatisfy(row -> {
-            double total = row.get("explanations").valueStream().mapToDouble(each -> Math.exp(sum(each))).sum();
-            assertThat(row.get("explained")).isEqualTo(row.get("class"));
-            assertThat(Math.exp(sum(row)) / total).isCloseTo(row.get("probability").asDouble(), within(1e-4));
-        });
+        assertThat(predict(model, data(), "--explain").get("predictions"))
+                .hasSize(300)
+                .allSatisfy(row -> {
+                    double total = row.get("explanations")
+                            .valueStream()
+                            .mapToDouble(each -> Math.exp(sum(each)))
+                            .sum();
+                    assertThat(row.get("explained")).isEqualTo(row.get("class"));
+                    assertThat(Math.exp(sum(row)) / total)
+                            .isCloseTo(row.get("probability").asDouble(), within(1e-4));
+                });
     }
 
     @Test
     @Tag("models")
     void aRefittedCountIsExplainedOnTheLogScaleAndItsRangeIsNotNegative() throws IOException {
         Path model = train(x -> Math.max(0, Math.round(x - 4)), "--task=count", "--refit");
-        assertThat(predict(model, data(), "--explain", "--interval=90").get("predictions")).hasSize(300).allSatisfy(row -> {
-            assertThat(Math.exp(sum(row))).isCloseTo(row.get("value").asDouble(), within(1e-4));
-            assertThat(row.get("low").asDouble()).isNotNegative();
-        });
+        assertThat(predict(model, data(), "--explain", "--interval=90").get("predictions"))
+                .hasSize(300)
+                .allSatisfy(row -> {
+                    assertThat(Math.exp(sum(row))).isCloseTo(row.get("value").asDouble(), within(1e-4));
+                    assertThat(row.get("low").asDouble()).isNotNegative();
+                });
         new TrainRuns(temp).assertReproduced("model", data());
     }
 
@@ -127,10 +151,12 @@ class PredictionDetailsTest {
         Path model = train(x -> x < 3 ? "a" : x < 7 ? "a;b" : "b", "--task=tags");
         assertThat(predict(model, data()).get("f1").asDouble()).isGreaterThan(0.85);
         assertThat(csv(model).get(0)).isEqualTo("input,line,tags,truth");
-        assertThat(predict(model, data(), "--explain", "--threshold=0").get("predictions")).hasSize(300).allSatisfy(row -> {
-            assertThat(row.get("tags")).hasSize(2);
-            assertLogOdds(row.at("/explanations/0"), row.at("/probabilities/0"));
-        });
+        assertThat(predict(model, data(), "--explain", "--threshold=0").get("predictions"))
+                .hasSize(300)
+                .allSatisfy(row -> {
+                    assertThat(row.get("tags")).hasSize(2);
+                    assertLogOdds(row.at("/explanations/0"), row.at("/probabilities/0"));
+                });
     }
 
     @Test
@@ -138,9 +164,11 @@ class PredictionDetailsTest {
         Path penguins = LocalModels.PENGUINS;
         ModelFolder.write(temp, LocalModels.trees(penguins, "body_mass_g"), LocalModels.CARD);
         for (String flag : List.of("--explain", "--interval=90")) {
-            assertThatThrownBy(() -> predict(temp, penguins, flag)).hasMessageContainingAll("MODEL_UNSUPPORTED", ModelStatistics.FILE, "run train");
+            assertThatThrownBy(() -> predict(temp, penguins, flag))
+                    .hasMessageContainingAll("MODEL_UNSUPPORTED", ModelStatistics.FILE, "run train");
         }
-        ModelFolder.write(temp, LocalModels.train(penguins, ReadOptions.labelled("sex"), Optional.empty()), LocalModels.CARD);
+        ModelFolder.write(
+                temp, LocalModels.train(penguins, ReadOptions.labelled("sex"), Optional.empty()), LocalModels.CARD);
         assertThatThrownBy(() -> predict(temp, penguins, "--explain")).hasMessageContaining("--model trees");
         assertThatThrownBy(() -> predict(temp, "--prompt=a", "--explain")).hasMessageContaining("prompt");
     }

@@ -3,16 +3,19 @@ package computer.autonet.ml.prediction;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
+
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
-import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Random;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+
 /** The model here always predicts 0, so only the inputs can show where it errs. */
 class IntervalCalibrationTest {
-    private static final ExampleSchema SCHEMA = new ExampleSchema(new ExampleSchema.Features(2, List.of(3)), new ExampleSchema.Regression(0, 1));
+    private static final ExampleSchema SCHEMA =
+            new ExampleSchema(new ExampleSchema.Features(2, List.of(3)), new ExampleSchema.Regression(0, 1));
 
     private final Random random = new Random(1);
 
@@ -22,7 +25,8 @@ class IntervalCalibrationTest {
         for (int i = 0; i < count; i++) {
             float x = (float) random.nextGaussian();
             int code = random.nextInt(3);
-            rows.addFeatures(new float[] {x, random.nextFloat()}, new int[] {code}, (float) (random.nextGaussian() * (x > 0 ? factor : 1) * (code == 1 ? factor : 1)));
+            rows.addFeatures(new float[] {x, random.nextFloat()}, new int[] {code}, (float)
+                    (random.nextGaussian() * (x > 0 ? factor : 1) * (code == 1 ? factor : 1)));
         }
         return rows.build();
     }
@@ -46,14 +50,21 @@ class IntervalCalibrationTest {
         IntervalCalibration calibration = fit(rows(5_000, 5));
         EncodedExamples test = rows(6_000, 5);
         assertThat(coverage(calibration, test, row -> true)).isBetween(0.88, 0.92);
-        assertThat(coverage(calibration, test, row -> test.numeric(row, 0) > 0 && test.category(row, 0) == 1)).isBetween(0.85, 0.95);
-        assertThat(coverage(calibration, test, row -> test.numeric(row, 0) < 0 && test.category(row, 0) != 1)).isBetween(0.85, 0.95);
+        assertThat(coverage(calibration, test, row -> test.numeric(row, 0) > 0 && test.category(row, 0) == 1))
+                .isBetween(0.85, 0.95);
+        assertThat(coverage(calibration, test, row -> test.numeric(row, 0) < 0 && test.category(row, 0) != 1))
+                .isBetween(0.85, 0.95);
     }
 
     @Test
     void fewRowsStillCoverOnAverageAndRefuseAHigherLevel() {
-        assertThat(IntStream.range(0, 300).mapToDouble(trial -> coverage(fit(rows(39, 1)), rows(50, 1), row -> true)).sum() / 300).isBetween(0.885, 0.915);
-        assertThatThrownBy(() -> fit(rows(39, 1)).margins(96, SCHEMA)).hasMessageContainingAll("39 held-out rows", "--interval 95 or less");
+        assertThat(IntStream.range(0, 300)
+                                .mapToDouble(trial -> coverage(fit(rows(39, 1)), rows(50, 1), row -> true))
+                                .sum()
+                        / 300)
+                .isBetween(0.885, 0.915);
+        assertThatThrownBy(() -> fit(rows(39, 1)).margins(96, SCHEMA))
+                .hasMessageContainingAll("39 held-out rows", "--interval 95 or less");
     }
 
     @Test

@@ -1,7 +1,8 @@
 package computer.autonet.ml.model.trees;
 
-import java.util.stream.IntStream;
 import java.util.List;
+import java.util.stream.IntStream;
+
 /** A point of a Gauss-Legendre rule on [0, 1]. A rule of n points integrates every polynomial of degree below 2n exactly. */
 record GaussLegendre(double position, double weight) {
     private static final int NEWTON_STEPS = 8;

@@ -1,7 +1,8 @@
 package computer.autonet.ml.model.trees;
 
-import java.util.Arrays;
 import computer.autonet.protocol.learning.Tree;
+import java.util.Arrays;
+
 /**
  * A tree as {@link TreeShap} walks it. Splits come first and leaves after them, so a node follows its parent. Every array has one
  * entry per node, which describes the edge that leads to it.

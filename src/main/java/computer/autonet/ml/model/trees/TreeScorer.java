@@ -76,7 +76,8 @@ final class TreeScorer {
 
     /** The number of rows in each leaf of each tree. */
     static List<int[]> leafCounts(List<Tree> trees, EncodedExamples examples) {
-        List<int[]> counts = trees.stream().map(tree -> new int[tree.splits() + 1]).toList();
+        List<int[]> counts =
+                trees.stream().map(tree -> new int[tree.splits() + 1]).toList();
         for (int first = 0; first < examples.count(); first += BLOCK_ROWS) {
             var scorer = new TreeScorer(examples, first);
             for (int i = 0; i < trees.size(); i++) {
@@ -102,7 +103,12 @@ final class TreeScorer {
         int[] keys = column(tree.input(node));
         float threshold = tree.threshold(node);
         return tree.input(node) < numeric
-                ? partition(keys, from, to, BinnedColumn.orderKey(threshold), tree.missingLeft(node) == (threshold >= 0) ? Integer.MAX_VALUE : 0)
+                ? partition(
+                        keys,
+                        from,
+                        to,
+                        BinnedColumn.orderKey(threshold),
+                        tree.missingLeft(node) == (threshold >= 0) ? Integer.MAX_VALUE : 0)
                 : partition(keys, from, to, -1, BinnedColumn.orderKey((float) (int) threshold));
     }
 

@@ -1,12 +1,13 @@
 package computer.autonet.ml.model.trees;
 
-import java.util.Arrays;
+import computer.autonet.ml.tensor.ParallelLoop;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
-import java.util.stream.IntStream;
-import java.util.List;
-import computer.autonet.ml.tensor.ParallelLoop;
 import computer.autonet.protocol.learning.TreeEnsemble;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
 /**
  * The exact Shapley values of boosted trees, where an absent input follows both sides of a split in proportion to their covers
  * (path-dependent TreeSHAP). Threads can share it.
@@ -38,7 +39,8 @@ public final class TreeShap {
         trees = IntStream.range(0, covers.size())
                 .mapToObj(i -> new ShapTree(ensemble.trees().get(i), covers.get(i)))
                 .toList();
-        rules = IntStream.rangeClosed(0, trees.stream().mapToInt(TreeShap::points).max().orElse(0))
+        rules = IntStream.rangeClosed(
+                        0, trees.stream().mapToInt(TreeShap::points).max().orElse(0))
                 .mapToObj(GaussLegendre::rule)
                 .toList();
         this.columnOfInput = columnOfInput.clone();
@@ -151,8 +153,14 @@ public final class TreeShap {
                 double replaced = value / ((1 - t) * tree.share[previous] + t);
                 double failedEarlier = value * tree.share[node] / tree.share[previous];
                 double failedHere = (1 - t) * tree.share[node] * replaced;
-                multiply(products[node], products[tree.parent[node]], failedEarlier,
-                        failedHere - failedEarlier, passes[previous], t * replaced, passes[node]);
+                multiply(
+                        products[node],
+                        products[tree.parent[node]],
+                        failedEarlier,
+                        failedHere - failedEarlier,
+                        passes[previous],
+                        t * replaced,
+                        passes[node]);
             }
         }
 
@@ -163,8 +171,13 @@ public final class TreeShap {
                     sum(products[node], products[tree.left(node)], products[tree.right(node)]);
                 }
                 int previous = tree.previous[node];
-                accumulate(sums[columnOfInput[tree.input(node)]], products[node],
-                        -gain(tree.share[previous], point), passes[previous], gain(tree.share[node], point), passes[node]);
+                accumulate(
+                        sums[columnOfInput[tree.input(node)]],
+                        products[node],
+                        -gain(tree.share[previous], point),
+                        passes[previous],
+                        gain(tree.share[node], point),
+                        passes[node]);
             }
         }
     }
@@ -175,7 +188,8 @@ public final class TreeShap {
         return point.weight() / ((1 - t) * ((1 - t) * share + t));
     }
 
-    private static void multiply(double[] out, double[] in, double constant, double a, double[] x, double b, double[] y) {
+    private static void multiply(
+            double[] out, double[] in, double constant, double a, double[] x, double b, double[] y) {
         for (int i = 0; i < out.length; i++) {
             out[i] = in[i] * (constant + a * x[i] + b * y[i]);
         }

@@ -2,16 +2,18 @@ package computer.autonet.ml.model.trees;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
-import java.util.Arrays;
+
+import computer.autonet.ml.tensor.ParallelLoop;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
-import java.util.stream.IntStream;
-import java.util.List;
-import computer.autonet.ml.tensor.ParallelLoop;
-import java.util.SplittableRandom;
-import org.junit.jupiter.api.Test;
 import computer.autonet.protocol.learning.Tree;
 import computer.autonet.protocol.learning.TreeEnsemble;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
 /** Compares {@link TreeShap} with Shapley's definition, a sum over all subsets of the inputs. */
 class TreeShapTest {
     private static final int NUMBERS = 4;
@@ -28,7 +30,8 @@ class TreeShapTest {
 
     /** Few distinct values, so that many are missing or equal to a threshold. */
     private EncodedExamples rows() {
-        var table = EncodedExamples.builder(new ExampleSchema(new ExampleSchema.Features(NUMBERS, List.of(3, 3)), new ExampleSchema.Classes(OUTPUTS)));
+        var table = EncodedExamples.builder(new ExampleSchema(
+                new ExampleSchema.Features(NUMBERS, List.of(3, 3)), new ExampleSchema.Classes(OUTPUTS)));
         for (int row = 0; row < 300; row++) {
             float[] numbers = new float[NUMBERS];
             for (int i = 0; i < NUMBERS; i++) {
@@ -47,7 +50,11 @@ class TreeShapTest {
             values[leaf] = (float) random.nextDouble(-1, 1);
             if (leaf > 0) {
                 int input = random.nextInt(INPUTS);
-                tree.split(leaves % 2 == 0 ? leaf - 1 : random.nextInt(leaf), input, random.nextInt(input < NUMBERS ? -3 : 0, 3), random.nextBoolean());
+                tree.split(
+                        leaves % 2 == 0 ? leaf - 1 : random.nextInt(leaf),
+                        input,
+                        random.nextInt(input < NUMBERS ? -3 : 0, 3),
+                        random.nextBoolean());
             }
         }
         return tree.build(values);
@@ -55,7 +62,9 @@ class TreeShapTest {
 
     @Test
     void contributionsAreTheShapleyValuesAndAddUpToTheScore() {
-        List<int[]> covers = ensemble.trees().stream().map(tree -> random.ints(tree.splits() + 1, 1, 500).toArray()).toList();
+        List<int[]> covers = ensemble.trees().stream()
+                .map(tree -> random.ints(tree.splits() + 1, 1, 500).toArray())
+                .toList();
         var shap = new TreeShap(ensemble, covers, COLUMNS);
         double[][][] found = shap.contributions(rows, new ParallelLoop(2));
         float[][] scores = scores();
@@ -66,7 +75,9 @@ class TreeShapTest {
             }
             for (int output = 0; output < OUTPUTS; output++) {
                 assertThat(found[row][output]).containsExactly(expected[output], within(1e-12));
-                assertThat(shap.bases()[output] + Arrays.stream(found[row][output]).sum()).isCloseTo(scores[output][row], within(1e-5));
+                assertThat(shap.bases()[output]
+                                + Arrays.stream(found[row][output]).sum())
+                        .isCloseTo(scores[output][row], within(1e-5));
             }
         }
     }
@@ -75,12 +86,19 @@ class TreeShapTest {
     void withTheRowsOwnCountsTheBaseIsTheirMeanScore() {
         float[] scores = scores()[1];
         assertThat(new TreeShap(ensemble, TreeShap.leafCounts(ensemble, rows), COLUMNS).bases()[1])
-                .isCloseTo(IntStream.range(0, scores.length).mapToDouble(row -> scores[row]).sum() / scores.length, within(1e-6));
+                .isCloseTo(
+                        IntStream.range(0, scores.length)
+                                        .mapToDouble(row -> scores[row])
+                                        .sum()
+                                / scores.length,
+                        within(1e-6));
     }
 
     @Test
     void theQuadratureIsExactForTheDeepestPossibleTree() {
-        assertThat(GaussLegendre.rule(128).stream().mapToDouble(point -> point.weight() * Math.pow(point.position(), 255)).sum())
+        assertThat(GaussLegendre.rule(128).stream()
+                        .mapToDouble(point -> point.weight() * Math.pow(point.position(), 255))
+                        .sum())
                 .isCloseTo(1.0 / 256, within(1e-14));
     }
 
@@ -96,7 +114,10 @@ class TreeShapTest {
         for (int input = 0; input < INPUTS; input++) {
             for (int known = 0; known < worth.length; known++) {
                 int size = Integer.bitCount(known);
-                sums[COLUMNS[input]] += (worth[known | (1 << input)] - worth[known]) * factorial(size) * factorial(INPUTS - size - 1) / factorial(INPUTS);
+                sums[COLUMNS[input]] += (worth[known | (1 << input)] - worth[known])
+                        * factorial(size)
+                        * factorial(INPUTS - size - 1)
+                        / factorial(INPUTS);
             }
         }
     }
@@ -108,7 +129,8 @@ class TreeShapTest {
         double left = (known & (1 << tree.input(node))) == 0
                 ? cover(tree, covers, tree.left(node)) / cover(tree, covers, node)
                 : goesLeft(tree, node, row) ? 1 : 0;
-        return left * expectation(tree, covers, tree.left(node), row, known) + (1 - left) * expectation(tree, covers, tree.right(node), row, known);
+        return left * expectation(tree, covers, tree.left(node), row, known)
+                + (1 - left) * expectation(tree, covers, tree.right(node), row, known);
     }
 
     private boolean goesLeft(Tree tree, int node, int row) {
