@@ -17,5 +17,5 @@ for column in onnx.load(graph).graph.input:
     if "since 1970" in column.doc_string:
         cells = (pd.to_datetime(cells) - pd.Timestamp(0)).dt.total_seconds()
     is_text = column.type.tensor_type.elem_type == onnx.TensorProto.STRING
-    inputs[column.name] = cells.to_numpy(str if is_text else float).reshape(-1, 1)
+    inputs[column.name] = cells.to_numpy().astype(str if is_text else float).reshape(-1, 1)
 print(json.dumps([output.tolist() for output in session.run(None, inputs)]))

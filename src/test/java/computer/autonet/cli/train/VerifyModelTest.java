@@ -276,7 +276,7 @@ class VerifyModelTest {
             resave(ModelStatement.FILE, charset, text -> "\uFEFF" + text.replace("\n", "\r\n"));
             assertThat(Autonet.verify(model.path(), DATA).problem()).isEmpty();
         }
-        resave(ModelStatement.FILE, StandardCharsets.ISO_8859_1, text -> text.replace("Adelie", "Adélie"));
+        resave(ModelStatement.FILE, StandardCharsets.ISO_8859_1, text -> text.replace("species", "espèce"));
         assertThat(refused()).contains("is not UTF-8 text in line");
         resave(ModelStatement.FILE, StandardCharsets.UTF_8, text -> text.replaceFirst(",", ",,"));
         assertThat(refused()).contains("is not valid JSON in line 2");
@@ -490,7 +490,7 @@ class VerifyModelTest {
                 .as("fields on which this model does not depend")
                 .allMatch(
                         pointer -> pointer.matches(
-                                "/data/inputs/0/digest.*|/figures|/withdrawnRounds|/data/treesAllowed|.*/(momentum|averaged|eightBit|samples|hiddenTasks|challengeMillis)"));
+                                "/data/inputs/0/digest.*|/figures|/withdrawnRounds|/data/treesAllowed|.*/(momentum|averaged|eightBit|patience|proposers|samples|hiddenTasks|challengeMillis)"));
     }
 
     @Test

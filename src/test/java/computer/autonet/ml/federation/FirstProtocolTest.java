@@ -52,7 +52,7 @@ class FirstProtocolTest {
         String card = Files.readString(out.resolve("README.md"));
         String all = sums.totals().stream().map(Arrays::toString).toList()
                 + Files.readString(out.resolve("config.json"))
-                + card.substring(card.indexOf("# Model card"), card.indexOf("## ONNX"));
+                + card.substring(card.indexOf("# Model card")).replaceFirst("(?s)## ONNX.*", "");
         assertThat(Hash.digest(all).toHex().substring(0, 16)).isEqualTo(expected);
     }
 

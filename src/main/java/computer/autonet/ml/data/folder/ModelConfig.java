@@ -30,11 +30,20 @@ record ModelConfig(ModelManifest manifest, BlobId model, Preprocessing preproces
                         .put("family", manifest.family())
                         .put("task", preprocessing.task().toString())
                         .putPOJO("labels", preprocessing.outputNames())
-                        .putPOJO("schema", manifest.schema())
+                        .putPOJO("schema", schemaJson())
                         .putPOJO("preprocessing", preprocessing.toJson())
                         .putPOJO("settings", manifest.settings())
                         .put("manifest", Base64.getEncoder().encodeToString(manifest.toBytes())))
                 + "\n";
+    }
+
+    /** Records bind the config's bytes, so it leaves out the default that earlier releases did not name. */
+    private JsonNode schemaJson() {
+        JsonNode schema = JSON.valueToTree(manifest.schema());
+        if (!manifest.schema().hasLogLink()) {
+            schema.withObjectProperty("target").remove("distribution");
+        }
+        return schema;
     }
 
     /** Empty unless the content is a config that {@link #toJson} wrote. */

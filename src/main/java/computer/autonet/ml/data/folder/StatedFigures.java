@@ -17,7 +17,7 @@ final class StatedFigures {
 
     /** A page's text without its charts. */
     static String textOf(String html) {
-        return MARKUP.matcher(html).replaceAll(" ");
+        return MARKUP.matcher(html.replace("</p>", "\n")).replaceAll(" ");
     }
 
     /** A line of {@code expected} in place of which {@code found} has the same words with other numbers. Warnings are estimates, which may improve. */
