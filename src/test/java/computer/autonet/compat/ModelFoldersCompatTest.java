@@ -1,6 +1,5 @@
 package computer.autonet.compat;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -24,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Saved models and an interrupted training give the results that their release recorded. */
 @Tag("compat")
@@ -114,7 +114,11 @@ class ModelFoldersCompatTest {
     @ParameterizedTest
     @ValueSource(strings = {"weighted", "regression"})
     void prov04StoredFoldersKeepTheirUnweightedScoresAndWarnings(String name) {
-        assertThat(Autonet.verify(Path.of("src/test/resources/provenance/training-v1-" + name + ".zip"), LocalModels.PENGUINS).problem()).isEmpty();
+        assertThat(Autonet.verify(
+                                Path.of("src/test/resources/provenance/training-v1-" + name + ".zip"),
+                                LocalModels.PENGUINS)
+                        .problem())
+                .isEmpty();
     }
 
     /** The card has a linear probe's accuracy, so the probe's arithmetic must stay too. The conv-jepa has width 8, which keeps it small. */

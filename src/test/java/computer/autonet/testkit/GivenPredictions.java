@@ -1,12 +1,12 @@
 package computer.autonet.testkit;
 
-import computer.autonet.ml.report.ModelEvaluation;
-import computer.autonet.ml.evaluation.PermutationImportance;
 import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.folder.RecordVersion;
 import computer.autonet.ml.evaluation.ClassificationMetrics;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
+import computer.autonet.ml.evaluation.PermutationImportance;
 import computer.autonet.ml.evaluation.RegressionMetrics;
+import computer.autonet.ml.report.ModelEvaluation;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import java.util.List;
@@ -33,8 +33,13 @@ public final class GivenPredictions {
     }
 
     /** Their evaluation on a test set. */
-    public static ModelEvaluation evaluation(HeldOutMetrics metrics, Preprocessing.TargetEncoding target, boolean balanced, List<PermutationImportance.ColumnEffect> importance) {
-        return new ModelEvaluation(HeldOutMetrics.Measured.of(metrics), "test", target, balanced, importance, List.of(), RecordVersion.V2);
+    public static ModelEvaluation evaluation(
+            HeldOutMetrics metrics,
+            Preprocessing.TargetEncoding target,
+            boolean balanced,
+            List<PermutationImportance.ColumnEffect> importance) {
+        return new ModelEvaluation(
+                HeldOutMetrics.Measured.of(metrics), "test", target, balanced, importance, List.of(), RecordVersion.V2);
     }
 
     private static HeldOutMetrics measure(
@@ -47,11 +52,12 @@ public final class GivenPredictions {
         return HeldOutMetrics.measure(
                         schema,
                         List.of(examples.build()),
- List.of(),
+                        List.of(),
                         part -> IntStream.range(0, part.count())
                                 .map(i -> (int) part.numeric(i, 0))
                                 .mapToObj(predictions)
                                 .toArray(float[][]::new))
-                .orElseThrow().unweighted();
+                .orElseThrow()
+                .unweighted();
     }
 }

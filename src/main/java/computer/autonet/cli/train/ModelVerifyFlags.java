@@ -1,7 +1,7 @@
 package computer.autonet.cli.train;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.api.Autonet;
 import computer.autonet.api.Progress;
 import computer.autonet.api.VerifyOptions;
@@ -129,7 +129,9 @@ public final class ModelVerifyFlags implements VerifyCommand.ModelCheck {
             JsonMappers.JSON.readTree(result.json()).forEachEntry((key, values) -> {
                 String name = key.replaceAll("(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
                 if (result.reproduced() || !key.equals("reproduced")) {
-                    lines(key, values).forEach(line -> text.append(String.format(Locale.ROOT, "%-10s %s%n", name, TerminalText.escape(line))));
+                    lines(key, values)
+                            .forEach(line -> text.append(
+                                    String.format(Locale.ROOT, "%-10s %s%n", name, TerminalText.escape(line))));
                 }
             });
         } catch (JsonProcessingException e) {

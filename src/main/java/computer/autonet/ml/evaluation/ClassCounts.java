@@ -2,6 +2,7 @@ package computer.autonet.ml.evaluation;
 
 import java.util.List;
 import java.util.Optional;
+
 /** The examples of one class or tag, and its predictions. Counts are of rows; shares take any weights into account. */
 public final class ClassCounts {
     private final int label;
@@ -62,7 +63,11 @@ public final class ClassCounts {
 
     /** The F1 score of these classes taken together; 1 if none occurs or is predicted. */
     static double f1(List<ClassCounts> classes) {
-        double total = classes.stream().mapToDouble(each -> each.weight() + each.predictedWeight).sum();
-        return total == 0 ? 1 : 2 * classes.stream().mapToDouble(each -> each.found.sum()).sum() / total;
+        double total = classes.stream()
+                .mapToDouble(each -> each.weight() + each.predictedWeight)
+                .sum();
+        return total == 0
+                ? 1
+                : 2 * classes.stream().mapToDouble(each -> each.found.sum()).sum() / total;
     }
 }

@@ -94,7 +94,9 @@ public final class ClassificationMetrics extends HeldOutMetrics {
 
     /** For the rarer class. Empty unless there are two classes, both with examples. */
     public List<ThresholdCost> thresholds() {
-        return isBinary() && presentClasses().size() == 2 ? thresholds.get(1 - majority().label()) : List.of();
+        return isBinary() && presentClasses().size() == 2
+                ? thresholds.get(1 - majority().label())
+                : List.of();
     }
 
     @Override
@@ -162,7 +164,9 @@ public final class ClassificationMetrics extends HeldOutMetrics {
             }
             wins += positive.weight() * (weightBefore[below] + weightBefore[notAbove]) / 2;
         }
-        return Optional.of(wins / weightBefore[negatives.size()] / positives.stream().mapToDouble(PredictedValue::weight).sum());
+        return Optional.of(wins
+                / weightBefore[negatives.size()]
+                / positives.stream().mapToDouble(PredictedValue::weight).sum());
     }
 
     /** Whether the AUC is above chance, by a Mann-Whitney test at the level of the confidence intervals. */
@@ -175,7 +179,9 @@ public final class ClassificationMetrics extends HeldOutMetrics {
     }
 
     private List<PredictedValue> sortedByProbability(int label) {
-        return ranked.get(label).items().stream().sorted(Comparator.comparingDouble(PredictedValue::predicted)).toList();
+        return ranked.get(label).items().stream()
+                .sorted(Comparator.comparingDouble(PredictedValue::predicted))
+                .toList();
     }
 
     /** For two classes, of the rarer one's probability; otherwise of the predicted class's. */
@@ -183,7 +189,8 @@ public final class ClassificationMetrics extends HeldOutMetrics {
     public List<CalibrationBin> calibration() {
         boolean mirrored = isBinary() && majority().label() == 1;
         return CalibrationBin.ofProbabilities(sample.items().stream()
-                .map(each -> mirrored ? new PredictedValue(1 - each.predicted(), 1 - each.actual(), each.weight()) : each)
+                .map(each ->
+                        mirrored ? new PredictedValue(1 - each.predicted(), 1 - each.actual(), each.weight()) : each)
                 .toList());
     }
 }

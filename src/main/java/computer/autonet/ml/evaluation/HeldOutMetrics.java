@@ -1,11 +1,11 @@
 package computer.autonet.ml.evaluation;
 
-import java.util.Comparator;
-import java.util.Iterator;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelPredictor;
 import computer.autonet.support.ProgressMeter;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -33,12 +33,16 @@ public abstract sealed class HeldOutMetrics permits ClassificationMetrics, Regre
      * @param predict gives probabilities, or values in their original unit
      */
     public static Optional<Measured> measure(
-            ExampleSchema schema, List<EncodedExamples> sets, List<Long> groups, Function<EncodedExamples, float[][]> predict) {
+            ExampleSchema schema,
+            List<EncodedExamples> sets,
+            List<Long> groups,
+            Function<EncodedExamples, float[][]> predict) {
         if (sets.isEmpty() || !supports(schema)) {
             return Optional.empty();
         }
         HeldOutMetrics metrics = empty(schema);
-        Optional<HeldOutMetrics> weighted = sets.stream().filter(EncodedExamples::hasWeights).findFirst().map(any -> empty(schema));
+        Optional<HeldOutMetrics> weighted =
+                sets.stream().filter(EncodedExamples::hasWeights).findFirst().map(any -> empty(schema));
         Iterator<Long> keys = groups.iterator();
         try (var meter = ProgressMeter.start(
                 "predicting", sets.stream().mapToLong(EncodedExamples::count).sum(), "examples")) {
@@ -52,13 +56,19 @@ public abstract sealed class HeldOutMetrics permits ClassificationMetrics, Regre
                         Optional<Long> group = groups.isEmpty() ? Optional.empty() : Optional.of(keys.next());
                         metrics.add(set, index, predictions[index - start], new RowWeight(1, group));
                         if (weighted.isPresent()) {
-                            weighted.get().add(set, index, predictions[index - start], new RowWeight(set.weight(index), group));
+                            weighted.get()
+                                    .add(
+                                            set,
+                                            index,
+                                            predictions[index - start],
+                                            new RowWeight(set.weight(index), group));
                         }
                     }
                 }
             }
         }
-        return Optional.of(new Measured(metrics, weighted, groups.stream().distinct().count()));
+        return Optional.of(
+                new Measured(metrics, weighted, groups.stream().distinct().count()));
     }
 
     private static HeldOutMetrics empty(ExampleSchema schema) {

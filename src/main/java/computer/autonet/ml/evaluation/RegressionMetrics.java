@@ -20,6 +20,7 @@ public final class RegressionMetrics extends HeldOutMetrics {
     private final RunningMoments deviances = new RunningMoments();
     /** How much lower each deviance is than that of predicting the target's scale. */
     private final SampleMean gains = new SampleMean();
+
     private final RunningMoments absoluteErrors = new RunningMoments();
     private final ReservoirSample<PredictedValue> sample = new ReservoirSample<>(CalibrationBin.MAX_SAMPLE);
 
@@ -50,7 +51,10 @@ public final class RegressionMetrics extends HeldOutMetrics {
         }
         // A constant's mean deviance exceeds that of the labels' mean by the deviance between the two.
         double lead = gains.moments().mean() - target.distribution().deviance(actuals.mean(), target.scale());
-        return Optional.of(new Deviance(target.distribution(), deviances.mean(), Math.max(0, deviances.mean() + lead),
+        return Optional.of(new Deviance(
+                target.distribution(),
+                deviances.mean(),
+                Math.max(0, deviances.mean() + lead),
                 ConfidenceInterval.normal(lead, gains.moments().variance(), gains.effectiveCount())));
     }
 
@@ -75,7 +79,9 @@ public final class RegressionMetrics extends HeldOutMetrics {
 
     /** The coefficient of determination; empty if all targets are equal. */
     public Optional<Double> rSquared() {
-        return actuals.variance() > 0 ? Optional.of(1 - squaredErrors.moments().mean() / actuals.variance()) : Optional.empty();
+        return actuals.variance() > 0
+                ? Optional.of(1 - squaredErrors.moments().mean() / actuals.variance())
+                : Optional.empty();
     }
 
     /** At most {@code limit} random examples. */

@@ -2,6 +2,7 @@ package computer.autonet.ml.evaluation;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+
 /** The weighted mean of a value over rows, with the number of independent rows that it is worth. */
 final class SampleMean {
     private final RunningMoments rows = new RunningMoments();
@@ -11,7 +12,9 @@ final class SampleMean {
     void add(double value, RowWeight weight) {
         rows.add(value, weight.value());
         sum += value * weight.value();
-        weight.group().ifPresent(group -> groups.computeIfAbsent(group, key -> new RunningMoments()).add(value, weight.value()));
+        weight.group()
+                .ifPresent(group -> groups.computeIfAbsent(group, key -> new RunningMoments())
+                        .add(value, weight.value()));
     }
 
     RunningMoments moments() {

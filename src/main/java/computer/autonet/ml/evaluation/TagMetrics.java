@@ -1,10 +1,11 @@
 package computer.autonet.ml.evaluation;
 
-import java.util.BitSet;
 import computer.autonet.port.training.EncodedExamples;
-import java.util.stream.IntStream;
-import java.util.List;
 import computer.autonet.port.training.TagSets;
+import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
+
 /** The metrics of a model that gives each row a set of tags. Its score is the mean of the rows' F1 scores. */
 public final class TagMetrics extends HeldOutMetrics {
     private static final int MAX_BASELINE_TAGS = 32;
@@ -48,7 +49,8 @@ public final class TagMetrics extends HeldOutMetrics {
 
     /** How many of the first tags the baseline predicts. */
     public int baselineTags() {
-        return IntStream.range(0, constantScores.length).reduce(0, (best, k) -> constantScores[k] > constantScores[best] ? k : best);
+        return IntStream.range(0, constantScores.length)
+                .reduce(0, (best, k) -> constantScores[k] > constantScores[best] ? k : best);
     }
 
     @Override

@@ -1,8 +1,9 @@
 package computer.autonet.ml.evaluation;
 
-import java.util.stream.DoubleStream;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.DoubleStream;
+
 /** The outcome of predicting a class whenever its probability is at least the threshold. */
 public record ThresholdCost(double threshold, ClassCounts counts) {
     /** Empty counts for each reported threshold. */
@@ -13,7 +14,10 @@ public record ThresholdCost(double threshold, ClassCounts counts) {
     }
 
     void add(int actual, float[] probabilities, double weight) {
-        counts.add(actual == counts.label(), probabilities[counts.label()] >= (float) threshold, new RowWeight(weight, Optional.empty()));
+        counts.add(
+                actual == counts.label(),
+                probabilities[counts.label()] >= (float) threshold,
+                new RowWeight(weight, Optional.empty()));
     }
 
     public long falseAlarms() {

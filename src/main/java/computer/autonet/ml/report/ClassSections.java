@@ -1,12 +1,10 @@
 package computer.autonet.ml.report;
 
 import static computer.autonet.ml.report.ReportText.count;
-import static computer.autonet.ml.report.ReportText.percent;
 
-import computer.autonet.ml.evaluation.ClassificationMetrics;
 import computer.autonet.ml.evaluation.ClassCounts;
+import computer.autonet.ml.evaluation.ClassificationMetrics;
 import computer.autonet.ml.evaluation.ClassificationMetrics.Confusion;
-import computer.autonet.port.training.Metric;
 import java.util.List;
 
 /** The sections of a classifier's report: the confusion matrix and the most frequent mistakes. */
@@ -22,9 +20,7 @@ record ClassSections(ModelEvaluation evaluation, ClassificationMetrics metrics) 
 
     List<Markup> render() {
         List<ClassCounts> classes = metrics.classes();
-        return classes.size() <= MAX_TABULATED
-                ? List.of(matrix(classes))
-                : List.of(heatMap(classes), mistakes());
+        return classes.size() <= MAX_TABULATED ? List.of(matrix(classes)) : List.of(heatMap(classes), mistakes());
     }
 
     private Markup name(int label) {
@@ -44,7 +40,8 @@ record ClassSections(ModelEvaluation evaluation, ClassificationMetrics metrics) 
                         Markup.each(classes, column -> cell(row, column.label()))));
         return Markup.section(
                 "Confusion matrix",
-                "Rows are true classes and columns predicted ones. Stronger colours are larger shares of a row." + evaluation.countsNote(),
+                "Rows are true classes and columns predicted ones. Stronger colours are larger shares of a row."
+                        + evaluation.countsNote(),
                 Markup.of(
                         "<div class='scroll' tabindex='0'><table class='matrix {}'><tr><td></td>{}</tr>\n{}</table></div>",
                         named ? "named" : "dense",
@@ -88,7 +85,8 @@ record ClassSections(ModelEvaluation evaluation, ClassificationMetrics metrics) 
         return Markup.section(
                 "Confusion matrix",
                 "Rows are the " + count(classes.size())
-                        + " true classes and columns the predicted ones; mistakes lie off the diagonal. Point at a cell for its names." + evaluation.countsNote()
+                        + " true classes and columns the predicted ones; mistakes lie off the diagonal. Point at a cell for its names."
+                        + evaluation.countsNote()
                         + (cells.size() > MAX_CELLS
                                 ? " Only the " + count(MAX_CELLS) + " largest cells are drawn."
                                 : ""),

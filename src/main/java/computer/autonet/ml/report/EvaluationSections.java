@@ -1,14 +1,14 @@
 package computer.autonet.ml.report;
 
-import computer.autonet.ml.data.folder.RecordVersion;
-import computer.autonet.ml.evaluation.TagMetrics;
 import computer.autonet.ml.data.column.ValueAdjustment;
 import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.folder.RecordVersion;
 import computer.autonet.ml.evaluation.CalibrationBin;
 import computer.autonet.ml.evaluation.ClassificationMetrics;
 import computer.autonet.ml.evaluation.PermutationImportance.ColumnEffect;
 import computer.autonet.ml.evaluation.PredictedValue;
 import computer.autonet.ml.evaluation.RegressionMetrics;
+import computer.autonet.ml.evaluation.TagMetrics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,13 +24,17 @@ record EvaluationSections(ModelEvaluation evaluation) {
         if (evaluation.metrics() instanceof ClassificationMetrics classes) {
             sections.addAll(new ClassSections(evaluation, classes).render());
             sections.add(recall.recalls());
-            if (evaluation.version() != RecordVersion.V1 && !classes.thresholds().isEmpty()) {
+            if (evaluation.version() != RecordVersion.V1
+                    && !classes.thresholds().isEmpty()) {
                 sections.add(recall.thresholds(classes.thresholds()));
             }
             sections.add(calibration(classes));
         } else if (evaluation.metrics() instanceof TagMetrics) {
             sections.add(recall.recalls());
-            sections.add(calibration("Pairs of an example and a tag are grouped by probability.", "predicted probability", "observed frequency"));
+            sections.add(calibration(
+                    "Pairs of an example and a tag are grouped by probability.",
+                    "predicted probability",
+                    "observed frequency"));
         } else if (evaluation.metrics() instanceof RegressionMetrics numbers) {
             sections.add(residuals(numbers));
             sections.add(calibration(

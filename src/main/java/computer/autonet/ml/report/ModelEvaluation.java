@@ -1,26 +1,26 @@
 package computer.autonet.ml.report;
 
-import computer.autonet.ml.data.dataset.ScoreCaveat;
-import java.util.stream.Stream;
-import computer.autonet.ml.data.folder.RecordVersion;
-import computer.autonet.ml.evaluation.TagMetrics;
 import static computer.autonet.ml.report.ReportText.count;
 import static computer.autonet.ml.report.ReportText.decimal;
 import static computer.autonet.ml.report.ReportText.percent;
 import static computer.autonet.ml.report.ReportText.range;
 
 import computer.autonet.ml.data.dataset.Preprocessing;
-import computer.autonet.ml.evaluation.ClassificationMetrics;
+import computer.autonet.ml.data.dataset.ScoreCaveat;
+import computer.autonet.ml.data.folder.RecordVersion;
 import computer.autonet.ml.evaluation.ClassCounts;
+import computer.autonet.ml.evaluation.ClassificationMetrics;
 import computer.autonet.ml.evaluation.ConfidenceInterval;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
 import computer.autonet.ml.evaluation.PermutationImportance.ColumnEffect;
 import computer.autonet.ml.evaluation.RegressionMetrics;
+import computer.autonet.ml.evaluation.TagMetrics;
 import computer.autonet.port.training.Metric;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * A supervised model's metrics, with the names that explain them. Its text is not escaped.
@@ -49,7 +49,11 @@ public record ModelEvaluation(
 
     /** All reasons to distrust the score or the model. */
     public List<ScoreCaveat> warnings() {
-        return Stream.concat(caveats.stream(), ResultWarning.about(this).stream().map(warning -> new ScoreCaveat(warning.code().name(), warning.message()))).toList();
+        return Stream.concat(
+                        caveats.stream(),
+                        ResultWarning.about(this).stream()
+                                .map(warning -> new ScoreCaveat(warning.code().name(), warning.message())))
+                .toList();
     }
 
     boolean isWeighted() {
@@ -86,12 +90,15 @@ public record ModelEvaluation(
         if (metrics() instanceof TagMetrics tags) {
             return figures(tags);
         }
-        return metrics() instanceof ClassificationMetrics classes ? figures(classes) : figures((RegressionMetrics) metrics());
+        return metrics() instanceof ClassificationMetrics classes
+                ? figures(classes)
+                : figures((RegressionMetrics) metrics());
     }
 
     private List<Figure> figures(TagMetrics tags) {
         List<Figure> figures = new ArrayList<>(scoreAndBaseline(
-                Metric.F1, tags.baselineTags() == 0 ? "no tag" : firstFew(tags.classes().subList(0, tags.baselineTags()))));
+                Metric.F1,
+                tags.baselineTags() == 0 ? "no tag" : firstFew(tags.classes().subList(0, tags.baselineTags()))));
         figures.add(new Figure("micro F1", Metric.F1.format(tags.microF1()), ""));
         return figures;
     }
@@ -121,8 +128,11 @@ public record ModelEvaluation(
     private List<Figure> figures(RegressionMetrics numbers) {
         List<Figure> figures = new ArrayList<>(scoreAndBaseline(Metric.RMSE, "the mean"));
         figures.add(new Figure("mae", Metric.RMSE.format(numbers.meanAbsoluteError()), ""));
-        numbers.deviance().ifPresent(deviance -> figures.add(new Figure("deviance", decimal(deviance.value()),
-                "(" + deviance.distribution() + "; baseline " + decimal(deviance.baseline()) + ")")));
+        numbers.deviance()
+                .ifPresent(deviance -> figures.add(new Figure(
+                        "deviance",
+                        decimal(deviance.value()),
+                        "(" + deviance.distribution() + "; baseline " + decimal(deviance.baseline()) + ")")));
         numbers.rSquared().ifPresent(share -> figures.add(new Figure("R squared", decimal(share), "(baseline 0)")));
         return figures;
     }
@@ -130,12 +140,19 @@ public record ModelEvaluation(
     private List<Figure> scoreAndBaseline(Metric metric, String constant) {
         HeldOutMetrics metrics = metrics();
         String rows = ReportText.examples(metrics.count())
-                + (measured.groups() == 0 ? "" : " in " + count(measured.groups()) + (measured.groups() == 1 ? " group" : " groups"))
+                + (measured.groups() == 0
+                        ? ""
+                        : " in " + count(measured.groups()) + (measured.groups() == 1 ? " group" : " groups"))
                 + (isWeighted() ? ", weighted" : "");
-        var score = new Figure(metric.label(), metric.format(metrics.score().value()),
+        var score = new Figure(
+                metric.label(),
+                metric.format(metrics.score().value()),
                 "on the " + measuredOn + " set (" + rows + "; 95% interval " + range(metric, metrics.score()) + ")");
         var baseline = new Figure("baseline", metric.format(metrics.baseline()), "by always predicting " + constant);
-        var unweighted = new Figure("unweighted", metric.format(measured.unweighted().score().value()), metric.label() + " if each row counts once");
+        var unweighted = new Figure(
+                "unweighted",
+                metric.format(measured.unweighted().score().value()),
+                metric.label() + " if each row counts once");
         return isWeighted() ? List.of(score, baseline, unweighted) : List.of(score, baseline);
     }
 
@@ -161,8 +178,13 @@ public record ModelEvaluation(
                         "%-6s %s (%s)%s",
                         percent(each.recall().value()),
                         ReportText.quoted(label(each.label())),
-                        isWeighted() ? ReportText.examples(each.examples()) : count(each.correct()) + " of " + count(each.examples()),
-                        each.precision().filter(any -> version != RecordVersion.V1).map(share -> ", precision " + percent(share)).orElse(""))));
+                        isWeighted()
+                                ? ReportText.examples(each.examples())
+                                : count(each.correct()) + " of " + count(each.examples()),
+                        each.precision()
+                                .filter(any -> version != RecordVersion.V1)
+                                .map(share -> ", precision " + percent(share))
+                                .orElse(""))));
         if (present.size() > limit) {
             lines.add(percent(present.get(limit).recall().value()) + " or more for the other "
                     + (present.size() - limit));

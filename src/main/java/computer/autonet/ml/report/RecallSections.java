@@ -1,11 +1,12 @@
 package computer.autonet.ml.report;
 
-import computer.autonet.ml.evaluation.ClassCounts;
-import java.util.List;
-import computer.autonet.port.training.Metric;
-import computer.autonet.ml.evaluation.ThresholdCost;
 import static computer.autonet.ml.report.ReportText.count;
 import static computer.autonet.ml.report.ReportText.percent;
+
+import computer.autonet.ml.evaluation.ClassCounts;
+import computer.autonet.ml.evaluation.ThresholdCost;
+import computer.autonet.port.training.Metric;
+import java.util.List;
 
 /** The report's tables of recall and precision: by class or tag, and by threshold. */
 record RecallSections(ModelEvaluation evaluation) {
@@ -18,16 +19,23 @@ record RecallSections(ModelEvaluation evaluation) {
         String name = ReportText.quoted(evaluation.label(costs.get(0).counts().label()));
         return Markup.section(
                 "Thresholds",
-                "The result of predicting " + name + " whenever its probability is at least P, as predict --threshold CLASS=P does." + evaluation.countsNote(),
+                "The result of predicting " + name
+                        + " whenever its probability is at least P, as predict --threshold CLASS=P does."
+                        + evaluation.countsNote(),
                 Markup.table(
                         List.of("P", "recall", "precision", "missed", "false alarms"),
-                        Markup.each(costs, cost -> Markup.of(
-                                "<tr><th scope='row'>{}</th><td>{}</td><td>{}</td><td>{}</td><td>{}</td></tr>",
-                                cost.threshold(),
-                                percent(cost.counts().recall().value()),
-                                cost.counts().precision().map(ReportText::percent).orElse("-"),
-                                count(cost.missed()),
-                                count(cost.falseAlarms())))));
+                        Markup.each(
+                                costs,
+                                cost -> Markup.of(
+                                        "<tr><th scope='row'>{}</th><td>{}</td><td>{}</td><td>{}</td><td>{}</td></tr>",
+                                        cost.threshold(),
+                                        percent(cost.counts().recall().value()),
+                                        cost.counts()
+                                                .precision()
+                                                .map(ReportText::percent)
+                                                .orElse("-"),
+                                        count(cost.missed()),
+                                        count(cost.falseAlarms())))));
     }
 
     Markup recalls() {

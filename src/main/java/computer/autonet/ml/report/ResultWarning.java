@@ -1,10 +1,10 @@
 package computer.autonet.ml.report;
 
 import computer.autonet.ml.data.folder.RecordVersion;
-import computer.autonet.ml.evaluation.RegressionMetrics;
-import computer.autonet.ml.evaluation.ClassificationMetrics;
 import computer.autonet.ml.evaluation.ClassCounts;
+import computer.autonet.ml.evaluation.ClassificationMetrics;
 import computer.autonet.ml.evaluation.ConfidenceInterval;
+import computer.autonet.ml.evaluation.RegressionMetrics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,7 +56,8 @@ public record ResultWarning(Finding code, String message) {
         } else {
             ConfidenceInterval f1 = evaluation.metrics().score();
             double baseline = evaluation.metrics().baseline();
-            aboutLead("F1 score", f1.value() - baseline, f1.low() - baseline, diagnosis(evaluation)).ifPresent(warnings::add);
+            aboutLead("F1 score", f1.value() - baseline, f1.low() - baseline, diagnosis(evaluation))
+                    .ifPresent(warnings::add);
         }
         return warnings;
     }
@@ -69,8 +70,10 @@ public record ResultWarning(Finding code, String message) {
         }
         ConfidenceInterval rmse = numbers.score();
         return numbers.deviance()
-                .map(deviance -> aboutLead("deviance", deviance.lead().value(), deviance.lead().low(), diagnosis(evaluation)))
-                .orElseGet(() -> aboutLead("rmse", baseline - rmse.value(), baseline - rmse.high(), diagnosis(evaluation)));
+                .map(deviance -> aboutLead(
+                        "deviance", deviance.lead().value(), deviance.lead().low(), diagnosis(evaluation)))
+                .orElseGet(() ->
+                        aboutLead("rmse", baseline - rmse.value(), baseline - rmse.high(), diagnosis(evaluation)));
     }
 
     /** Class weights give up accuracy on purpose, so a balanced model is judged by its mean recall. */
@@ -86,7 +89,8 @@ public record ResultWarning(Finding code, String message) {
                 score.value() - baseline,
                 score.low() - baseline,
                 classes.ranksAboveChance()
-                        ? "its AUC is above chance, so choose your own threshold with predict " + (evaluation.version() == RecordVersion.V1 ? "--probabilities" : "--threshold")
+                        ? "its AUC is above chance, so choose your own threshold with predict "
+                                + (evaluation.version() == RecordVersion.V1 ? "--probabilities" : "--threshold")
                         : diagnosis(evaluation));
     }
 

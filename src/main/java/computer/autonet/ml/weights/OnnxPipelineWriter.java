@@ -1,15 +1,16 @@
 package computer.autonet.ml.weights;
 
+import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import com.google.protobuf.ByteString;
 import java.util.HashMap;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import java.util.TreeMap;
-import java.io.UncheckedIOException;
+import java.util.stream.Stream;
+
 /** Writes an ONNX graph around a model of {@link OnnxWriter} or {@link OnnxTreeWriter}. Its own values' names start with a capital. */
 public final class OnnxPipelineWriter {
     private static final String ML_DOMAIN = "ai.onnx.ml";
@@ -71,11 +72,12 @@ public final class OnnxPipelineWriter {
     }
 
     private String constant(ProtoBuilder tensor, Element type, int length) {
-        return constants.computeIfAbsent(tensor.numbers(1, length).numbers(2, type.code).build(), content -> {
-            String name = "C" + values++;
-            graph.message(5, tensor.text(8, name));
-            return name;
-        });
+        return constants.computeIfAbsent(
+                tensor.numbers(1, length).numbers(2, type.code).build(), content -> {
+                    String name = "C" + values++;
+                    graph.message(5, tensor.text(8, name));
+                    return name;
+                });
     }
 
     /** Adds an operator, and returns its output. */
@@ -99,7 +101,11 @@ public final class OnnxPipelineWriter {
         return add(operator("CategoryMapper", value)
                 .text(7, ML_DOMAIN)
                 .message(5, keys)
-                .message(5, OnnxWriter.integerList("cats_int64s", codes.values().stream().mapToInt(code -> code).toArray()))
+                .message(
+                        5,
+                        OnnxWriter.integerList(
+                                "cats_int64s",
+                                codes.values().stream().mapToInt(code -> code).toArray()))
                 .message(5, OnnxWriter.integer("default_int64", otherwise)));
     }
 
@@ -140,8 +146,11 @@ public final class OnnxPipelineWriter {
 
     /** The file, with these metadata properties. */
     public byte[] finish(Map<String, String> metadata) {
-        ProtoBuilder model = OnnxWriter.modelMessage(graph, OnnxWriter.OPSET, new ProtoBuilder().text(1, ML_DOMAIN).numbers(2, 1));
-        new TreeMap<>(metadata).forEach((key, value) -> model.message(14, new ProtoBuilder().text(1, key).text(2, value)));
+        ProtoBuilder model = OnnxWriter.modelMessage(
+                graph, OnnxWriter.OPSET, new ProtoBuilder().text(1, ML_DOMAIN).numbers(2, 1));
+        new TreeMap<>(metadata)
+                .forEach((key, value) ->
+                        model.message(14, new ProtoBuilder().text(1, key).text(2, value)));
         return model.build().toByteArray();
     }
 }

@@ -1,14 +1,13 @@
 package computer.autonet.service.train;
 
+import computer.autonet.ml.evaluation.ClassCounts;
+import computer.autonet.ml.evaluation.ClassificationMetrics;
+import computer.autonet.ml.evaluation.ConfidenceInterval;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
+import computer.autonet.ml.evaluation.RegressionMetrics;
 import computer.autonet.ml.evaluation.TagMetrics;
 import computer.autonet.ml.evaluation.ThresholdCost;
-import computer.autonet.ml.evaluation.ClassificationMetrics;
-import computer.autonet.ml.evaluation.ClassCounts;
-import computer.autonet.ml.evaluation.ConfidenceInterval;
-import computer.autonet.ml.evaluation.RegressionMetrics;
 import computer.autonet.ml.report.ModelEvaluation;
-import computer.autonet.ml.report.ResultWarning;
 import computer.autonet.terminal.Report;
 import java.util.Optional;
 
@@ -17,13 +16,19 @@ record EvaluationJson(ModelEvaluation evaluation) {
     /** Adds to {@code metrics}, which holds only numbers. */
     void addMetrics(Report metrics, String score) {
         add(metrics, "", score, evaluation.measured().unweighted());
-        evaluation.measured().weighted().ifPresent(weighted -> add(metrics.with("weighted " + score, weighted.score().value()), "weighted ", score, weighted));
+        evaluation
+                .measured()
+                .weighted()
+                .ifPresent(weighted ->
+                        add(metrics.with("weighted " + score, weighted.score().value()), "weighted ", score, weighted));
     }
 
     private static void add(Report metrics, String prefix, String score, HeldOutMetrics measured) {
         metrics.with(prefix + "baseline " + score, measured.baseline());
         if (measured instanceof ClassificationMetrics classes) {
-            metrics.with(prefix + "balanced accuracy", classes.balancedAccuracy().value())
+            metrics.with(
+                            prefix + "balanced accuracy",
+                            classes.balancedAccuracy().value())
                     .with(prefix + "log loss", classes.logLoss())
                     .with(prefix + "baseline log loss", classes.baselineLogLoss())
                     .with(prefix + "auc", classes.auc())
@@ -44,16 +49,21 @@ record EvaluationJson(ModelEvaluation evaluation) {
         Report figures = new Report()
                 .with("examples", measured.unweighted().count())
                 .with("groups", Optional.of(measured.groups()).filter(count -> count > 0));
-        return addFigures(figures, measured.unweighted()).with("weighted", measured.weighted().map(weighted -> addFigures(new Report(), weighted)));
+        return addFigures(figures, measured.unweighted())
+                .with("weighted", measured.weighted().map(weighted -> addFigures(new Report(), weighted)));
     }
 
     private Report addFigures(Report figures, HeldOutMetrics metrics) {
         figures.with("interval", bounds(metrics.score()));
         if (!metrics.classes().isEmpty()) {
-            figures.with(metrics instanceof TagMetrics ? "tags" : "classes", metrics.classes().stream().map(this::json).toList());
+            figures.with(
+                    metrics instanceof TagMetrics ? "tags" : "classes",
+                    metrics.classes().stream().map(this::json).toList());
         }
-        if (metrics instanceof ClassificationMetrics classes && !classes.thresholds().isEmpty()) {
-            figures.with("thresholds", classes.thresholds().stream().map(this::json).toList());
+        if (metrics instanceof ClassificationMetrics classes
+                && !classes.thresholds().isEmpty()) {
+            figures.with(
+                    "thresholds", classes.thresholds().stream().map(this::json).toList());
         }
         return figures;
     }

@@ -1,7 +1,6 @@
 package computer.autonet.service.train;
 
 import computer.autonet.ml.data.folder.RecordVersion;
-import computer.autonet.terminal.Report;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.report.ModelEvaluation;
@@ -9,6 +8,7 @@ import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.task.RoundReport;
+import computer.autonet.terminal.Report;
 import java.util.List;
 import java.util.Optional;
 
@@ -84,8 +84,11 @@ record FinalScores(
 
     /** The result on the model card. */
     String headline(Metric metric) {
-        Optional<HeldOutMetrics> weighted = evaluation.flatMap(known -> known.measured().weighted());
-        return weighted.map(known -> "weighted " + metric.label() + " " + metric.format(known.score().value()) + "; unweighted ").orElse("")
+        Optional<HeldOutMetrics> weighted =
+                evaluation.flatMap(known -> known.measured().weighted());
+        return weighted.map(known -> "weighted " + metric.label() + " "
+                                + metric.format(known.score().value()) + "; unweighted ")
+                        .orElse("")
                 + metric.label() + " " + describe(metric)
                 + encoder.map(figures -> "; " + figures).orElse("");
     }

@@ -1,7 +1,7 @@
 package computer.autonet.service.train;
 
-import computer.autonet.ml.data.folder.RecordVersion;
 import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.folder.RecordVersion;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
 import computer.autonet.ml.evaluation.PermutationImportance;
 import computer.autonet.ml.evaluation.PermutationImportance.ColumnEffect;
@@ -53,14 +53,16 @@ final class LocalEvaluator {
         return HeldOutMetrics.measure(
                         manifest.schema(),
                         inputs.heldOut(),
- read.map(known -> known.data().groups()).orElse(List.of()),
+                        read.map(known -> known.data().groups()).orElse(List.of()),
                         part -> Interruptibly.join(trainer.predict(manifest, parameters, part)))
                 .map(metrics -> new ModelEvaluation(
                         first ? HeldOutMetrics.Measured.of(metrics.unweighted()) : metrics,
                         inputs.heldOutName(),
                         preprocessing.target(),
                         ClassWeights.of(manifest).isBalanced(),
-                        importance(shuffled.get(0)), read.map(TrainingInputs::caveats).orElse(List.of()), version));
+                        importance(shuffled.get(0)),
+                        read.map(TrainingInputs::caveats).orElse(List.of()),
+                        version));
     }
 
     private List<ColumnEffect> importance(EncodedExamples examples) {

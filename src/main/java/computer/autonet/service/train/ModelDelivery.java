@@ -1,7 +1,5 @@
 package computer.autonet.service.train;
 
-import java.util.Map;
-import computer.autonet.ml.data.folder.RecordVersion;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.CodedException;
 import computer.autonet.base.ProcessId;
@@ -10,6 +8,7 @@ import computer.autonet.client.RefusedException;
 import computer.autonet.client.UnreachableException;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.data.folder.Provenance;
+import computer.autonet.ml.data.folder.RecordVersion;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.EncodedExamples;
@@ -28,6 +27,7 @@ import computer.autonet.terminal.Session;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -35,7 +35,11 @@ import java.util.TreeMap;
 /** Turns a finished project into local files: the model folder, and an export of the logs that {@code verify} checks. */
 record ModelDelivery(Session session, Trainer trainer, TrainingListener listener, Path out, Path runFolder) {
     /** What a model's record needs besides the project's log. */
-    record Source(Provenance.Origin origin, RecordedData data, TrainingRecord.Delivery delivery, Optional<BoughtFeatures> bought) {
+    record Source(
+            Provenance.Origin origin,
+            RecordedData data,
+            TrainingRecord.Delivery delivery,
+            Optional<BoughtFeatures> bought) {
         Source(Provenance.Origin origin, RecordedData data, TrainingRecord.Delivery delivery) {
             this(origin, data, delivery, Optional.empty());
         }
@@ -153,8 +157,8 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
     }
 
     private static Parameters parameters(Session session, ModelManifest manifest, BlobId id, BlobCipher cipher) {
-        return Parameters.decode(
-                session.awaitTransfer(cipher.download(session.client(), id, Parameters.size(manifest.parameterCount()))));
+        return Parameters.decode(session.awaitTransfer(
+                cipher.download(session.client(), id, Parameters.size(manifest.parameterCount()))));
     }
 
     /** @param exported the run's project, and in a search those of the other trials */
@@ -177,7 +181,15 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
         save(run, inputs, saved, scores, StatisticsFiles.of(trainer, model, saved, inputs));
         String verifyFlags =
                 inputs.source().map(source -> source.data().verifyFlags()).orElse("");
-        var result = new TrainingResult(run, saved, scores, out, export, verifyFlags, inputs.isEmbedded(), inputs.refit().isPresent());
+        var result = new TrainingResult(
+                run,
+                saved,
+                scores,
+                out,
+                export,
+                verifyFlags,
+                inputs.isEmbedded(),
+                inputs.refit().isPresent());
         listener.status("the model is saved; exporting the project's logs");
         new ProjectExport(new GatewayLogSource(session), export, this::warnOfMissingCheckpoints).write(exported);
         listener.endStatus();
@@ -185,20 +197,46 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
     }
 
     private SavedModel refitted(SavedModel model, ProjectFollower.Finished run, LocalInputs inputs) {
-        if (inputs.read().isEmpty() && inputs.source().filter(source -> RecordedOptions.read(source.data().options()).has(TrainOption.REFIT)).isPresent()) {
-            listener.note("--resume does not read the training data, so the model is not refitted; repeat the original command for that");
+        if (inputs.read().isEmpty()
+                && inputs.source()
+                        .filter(source ->
+                                RecordedOptions.read(source.data().options()).has(TrainOption.REFIT))
+                        .isPresent()) {
+            listener.note(
+                    "--resume does not read the training data, so the model is not refitted; repeat the original command for that");
         }
         return inputs.refit()
-                .map(refit -> refit.train(inputs.initial(), RecordedRecipe.of(run.terms()), run.recorded(), run.result().round(), trainer, listener))
+                .map(refit -> refit.train(
+                        inputs.initial(),
+                        RecordedRecipe.of(run.terms()),
+                        run.recorded(),
+                        run.result().round(),
+                        trainer,
+                        listener))
                 .orElse(model);
     }
 
-    private void save(ProjectFollower.Finished run, LocalInputs inputs, SavedModel saved, FinalScores scores, Map<String, byte[]> attachments) {
+    private void save(
+            ProjectFollower.Finished run,
+            LocalInputs inputs,
+            SavedModel saved,
+            FinalScores scores,
+            Map<String, byte[]> attachments) {
         listener.status("writing the model");
         SortedMap<Integer, RoundReport> curve = new TreeMap<>();
         run.rounds().forEach(round -> round.report().ifPresent(report -> curve.put(round.round(), report)));
-        var card = new ProjectCard(saved, RecordedRecipe.of(run.terms()), curve, run.result().round(), ProjectClaims.of(run, inputs.source().flatMap(Source::bought)), inputs.source().map(Source::data), RecordVersion.V2);
-        ModelFolder.write(out, saved, card.build(inputs.data(), scores, inputs.refit().isPresent(), attachments),
+        var card = new ProjectCard(
+                saved,
+                RecordedRecipe.of(run.terms()),
+                curve,
+                run.result().round(),
+                ProjectClaims.of(run, inputs.source().flatMap(Source::bought)),
+                inputs.source().map(Source::data),
+                RecordVersion.V2);
+        ModelFolder.write(
+                out,
+                saved,
+                card.build(inputs.data(), scores, inputs.refit().isPresent(), attachments),
                 provenance(run, inputs, RecordedFigures.of(scores, saved, inputs.encoder())));
     }
 
@@ -227,7 +265,8 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
                 run.withdrawn(),
                 run.result().round(),
                 source.delivery(),
-                ProjectClaims.of(run, source.bought()), figures);
+                ProjectClaims.of(run, source.bought()),
+                figures);
         return new Provenance(source.origin(), Optional.of(RecordJson.write(training)));
     }
 }

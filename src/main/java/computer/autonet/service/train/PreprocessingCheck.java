@@ -1,18 +1,19 @@
 package computer.autonet.service.train;
 
-import computer.autonet.port.training.BlobRef;
-import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Map;
+import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.folder.ModelMismatch;
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.SavedModel;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import computer.autonet.ml.data.dataset.Preprocessing;
-import computer.autonet.port.training.SavedModel;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /** Compares the preprocessing that a verifier derives with that of a {@code saved} model (PROV-03). */
 record PreprocessingCheck(SavedModel saved) {
     /** How a text file is spelled. Typed rows, as of a frame or a Parquet file, do not show it. */
@@ -28,10 +29,13 @@ record PreprocessingCheck(SavedModel saved) {
             return;
         }
         Optional<String> field = firstDifference(
-                Preprocessing.from(derived.preprocessing()).toJson(), Preprocessing.from(saved.preprocessing()).toJson(), otherFile ? SPELLING : Set.of());
+                Preprocessing.from(derived.preprocessing()).toJson(),
+                Preprocessing.from(saved.preprocessing()).toJson(),
+                otherFile ? SPELLING : Set.of());
         if (field.isPresent() || !otherFile || !isSame(adopt(derived))) {
             throw new ModelMismatch("the folder's preprocessing, labels or tokenizer are not those that the inputs give"
-                    + field.map(path -> "; see preprocessing" + path + " in config.json").orElse(""));
+                    + field.map(path -> "; see preprocessing" + path + " in config.json")
+                            .orElse(""));
         }
         notShown.accept("the decimal marks and date orders in config.json: only one of the two data files shows them");
     }
@@ -47,7 +51,11 @@ record PreprocessingCheck(SavedModel saved) {
         Map<String, BlobRef> blobs = new TreeMap<>(derived.manifest().preprocessing());
         files.put(Preprocessing.FILE, content);
         blobs.put(Preprocessing.FILE, BlobRef.of(content));
-        return new SavedModel(derived.manifest().withFiles(derived.manifest().frozen(), blobs), derived.frozen(), files, derived.parameters());
+        return new SavedModel(
+                derived.manifest().withFiles(derived.manifest().frozen(), blobs),
+                derived.frozen(),
+                files,
+                derived.parameters());
     }
 
     /** The path to the first unequal value, such as {@code .target.labels[2]}. Either side may lack an {@code optional} string. */
@@ -57,12 +65,16 @@ record PreprocessingCheck(SavedModel saved) {
         }
         Stream<Optional<String>> inner = found.isArray()
                 ? IntStream.range(0, Math.max(found.size(), stored.size()))
-                        .mapToObj(i -> firstDifference(found.path(i), stored.path(i), optional).map(rest -> "[" + i + "]" + rest))
+                        .mapToObj(i -> firstDifference(found.path(i), stored.path(i), optional)
+                                .map(rest -> "[" + i + "]" + rest))
                 : Stream.concat(found.propertyStream(), stored.propertyStream())
                         .map(Map.Entry::getKey)
                         .distinct()
-                        .filter(key -> !optional.contains(key) || found.path(key).isTextual() == stored.path(key).isTextual())
-                        .map(key -> firstDifference(found.path(key), stored.path(key), optional).map(rest -> "." + key + rest));
+                        .filter(key -> !optional.contains(key)
+                                || found.path(key).isTextual()
+                                        == stored.path(key).isTextual())
+                        .map(key -> firstDifference(found.path(key), stored.path(key), optional)
+                                .map(rest -> "." + key + rest));
         return inner.flatMap(Optional::stream).findFirst();
     }
 }

@@ -1,9 +1,8 @@
 package computer.autonet.service.train;
 
-import java.util.stream.Stream;
-import computer.autonet.ml.data.folder.RecordVersion;
 import computer.autonet.ml.data.folder.ModelCard;
 import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.data.folder.RecordVersion;
 import computer.autonet.ml.report.HtmlReport;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.task.RoundReport;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * Builds a project's model card and report, for both {@code train} and {@code verify} (PROV-04).
@@ -32,16 +32,22 @@ record ProjectCard(
         String result = scores.headline(model.manifest().schema().metric());
         Map<String, String> settings = recipe.describe(model.manifest(), claims.oversight(), version);
         if (refitted) {
-            settings.put(HtmlReport.REFIT, "the saved model was trained again on all examples; the scores are those from before");
+            settings.put(
+                    HtmlReport.REFIT,
+                    "the saved model was trained again on all examples; the scores are those from before");
         }
         return new ModelCard(
                         claims.project(),
                         Stream.concat(data.stream(), bought().stream()).toList(),
                         settings,
-                        curve.entrySet().stream().map(point -> new ModelCard.RoundMetric(point.getKey(), point.getValue().value())).toList(),
+                        curve.entrySet().stream()
+                                .map(point -> new ModelCard.RoundMetric(
+                                        point.getKey(), point.getValue().value()))
+                                .toList(),
                         result + "; model of round " + resultRound + (refitted ? ", before the refit" : ""),
                         claims.contributors(),
-                        ModelCard.CHECK_FILES + source.map(RecordedData::verifyFlags).orElse(""),
+                        ModelCard.CHECK_FILES
+                                + source.map(RecordedData::verifyFlags).orElse(""),
                         scores.details(),
                         Optional.of(report(result, settings, scores)))
                 .with(baseModel(), attachments);
@@ -66,7 +72,8 @@ record ProjectCard(
         facts.put("model", ModelFolder.savedId(model).toString());
         facts.put("project", claims.project());
         List<HtmlReport.RoundLoss> losses = curve.entrySet().stream()
-                .map(point -> new HtmlReport.RoundLoss(point.getKey(), point.getValue().loss()))
+                .map(point -> new HtmlReport.RoundLoss(
+                        point.getKey(), point.getValue().loss()))
                 .toList();
         return new HtmlReport(result, facts, losses, resultRound, scores.evaluation()).render();
     }

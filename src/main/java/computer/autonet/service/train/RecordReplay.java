@@ -160,7 +160,12 @@ record RecordReplay(
             String name = "update " + (round.updates().indexOf(update) + 1) + " of round " + round.round();
             byte[] bytes = format.encodeUpdate(start, await(running.remove(), name));
             ModelMismatch.requireEqual(
-                    BlobId.of(bytes).toString(), update.sha256(), name + " is not what training on its shard gives" + (record.card().boughtFeatures() == null ? "" : "; a provider may have sold false features"));
+                    BlobId.of(bytes).toString(),
+                    update.sha256(),
+                    name + " is not what training on its shard gives"
+                            + (record.card().boughtFeatures() == null
+                                    ? ""
+                                    : "; a provider may have sold false features"));
             // The rules use a solver's identity only as a key.
             encoded.put(new Identity(Hash.digest("slot " + encoded.size())), bytes);
             meter.advance(1);

@@ -1,19 +1,20 @@
 package computer.autonet.service.train;
 
-import computer.autonet.ml.data.table.Cells;
-import java.util.function.Consumer;
-import computer.autonet.support.JsonMappers;
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.ml.data.folder.ModelMismatch;
+import computer.autonet.ml.data.table.Cells;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.support.JsonMappers;
+import computer.autonet.terminal.Report;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
-import computer.autonet.ml.data.folder.ModelMismatch;
 import java.util.Optional;
-import computer.autonet.terminal.Report;
-import computer.autonet.port.training.SavedModel;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.io.UncheckedIOException;
+import java.util.function.Consumer;
+
 /** The final metrics in a record, each under its JSON pointer into the result of {@code train} (PROV-04). */
 final class RecordedFigures {
     /** Logarithms and exponentials may differ in their last bits between JVMs. */
@@ -52,7 +53,9 @@ final class RecordedFigures {
                 throw new ModelMismatch("the figure " + name + " is " + value + ", and the record says " + claimed);
             }
         });
-        List<String> unknown = recorded.keySet().stream().filter(name -> !measured.containsKey(name)).toList();
+        List<String> unknown = recorded.keySet().stream()
+                .filter(name -> !measured.containsKey(name))
+                .toList();
         if (!unknown.isEmpty()) {
             notShown.accept("recorded figures that this release does not compute: " + Cells.list(unknown));
         }

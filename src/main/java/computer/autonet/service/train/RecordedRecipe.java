@@ -1,7 +1,7 @@
 package computer.autonet.service.train;
 
-import computer.autonet.ml.data.folder.RecordVersion;
 import com.fasterxml.jackson.annotation.JsonFormat;
+import computer.autonet.ml.data.folder.RecordVersion;
 import computer.autonet.ml.model.ClassWeights;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
@@ -82,7 +82,10 @@ record RecordedRecipe(
             lines.put("weights", "balanced: every class counts equally in the training and validation loss");
         }
         if (model instanceof ModelManifest manifest && manifest.hasRowWeights()) {
-            lines.put("rows", "weighted in the training and validation loss; the " + (version == RecordVersion.V1 ? "" : "rounds' ") + "scores count each row once");
+            lines.put(
+                    "rows",
+                    "weighted in the training and validation loss; the "
+                            + (version == RecordVersion.V1 ? "" : "rounds' ") + "scores count each row once");
         }
         if (aggregation.comparesUpdates()) {
             lines.put("aggregate", aggregation.label());

@@ -1,15 +1,17 @@
 package computer.autonet.service.train;
 
-import java.util.Arrays;
-import java.util.function.Consumer;
-import java.util.List;
-import computer.autonet.port.training.Metric;
 import computer.autonet.ml.data.folder.ModelMismatch;
 import computer.autonet.ml.data.folder.ModelStatement;
+import computer.autonet.port.training.Metric;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+
 /** The texts that a record of the first version has in place of figures (PROV-04). Each check throws {@link ModelMismatch}. */
 record RecordedWording(List<String> data, String result, List<String> evaluation) {
     static RecordedWording of(ModelStatement statement) {
-        return RecordJson.read(statement.provenance().training().orElseThrow().path("card"), RecordedWording.class, "training.card");
+        return RecordJson.read(
+                statement.provenance().training().orElseThrow().path("card"), RecordedWording.class, "training.card");
     }
 
     /** @param partial whether {@code lines} have the counts, but describe neither the columns nor the images' size */

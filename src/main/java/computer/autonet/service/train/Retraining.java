@@ -1,31 +1,26 @@
 package computer.autonet.service.train;
 
-import computer.autonet.ml.data.folder.RecordVersion;
-import computer.autonet.port.training.Trainer;
-import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.data.DataException;
+import computer.autonet.ml.data.ReaderRevision;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.Preprocessing;
-import computer.autonet.ml.data.folder.ModelCard;
+import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.folder.ModelMismatch;
+import computer.autonet.ml.data.folder.RecordVersion;
 import computer.autonet.ml.data.folder.RecordedFolder;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.model.vision.VisionFamily;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.SavedModel;
+import computer.autonet.port.training.Trainer;
 import computer.autonet.protocol.task.RoundReport;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
-import computer.autonet.ml.data.ReaderRevision;
-import computer.autonet.ml.data.dataset.ReadOptions;
-import java.util.stream.Stream;
 
 /** Derives a model folder again from its inputs, and throws {@link ModelMismatch} at the first difference (PROV-03, PROV-04). */
 final class Retraining {
@@ -130,7 +125,8 @@ final class Retraining {
         };
         RoundReport report = Objects.requireNonNull(outcome.curve().get(record.resultRound()));
         List<String> notRecomputed = new ArrayList<>(compareFiles(workflow.trainer(), outcome, report, inputs));
-        notRecomputed.forEach(name -> notShown.accept("what " + name + " says where its wording differs from this verification's; the record has the checked figures"));
+        notRecomputed.forEach(name -> notShown.accept("what " + name
+                + " says where its wording differs from this verification's; the record has the checked figures"));
         if (supplied.lacks(InputRole.BASE)) {
             notRecomputed.addAll(folder.baseFiles());
         }
@@ -186,14 +182,29 @@ final class Retraining {
     }
 
     /** Measures and saves the result again. Returns the files that are worded otherwise. */
-    private List<String> compareFiles(Trainer trainer, RecordReplay.Outcome outcome, RoundReport report, ModelDelivery.LocalInputs inputs) {
+    private List<String> compareFiles(
+            Trainer trainer, RecordReplay.Outcome outcome, RoundReport report, ModelDelivery.LocalInputs inputs) {
         RecordVersion version = folder.statement().version();
         var scores = FinalScores.measure(trainer, outcome.model(), inputs, Optional.of(report), version, listener);
-        SavedModel saved = new PreprocessingCheck(folder.model()).adopt(inputs.refit()
-                .map(refit -> refit.train(inputs.initial(), record.recipe(), record.rounds(), record.resultRound(), trainer, listener))
-                .orElse(outcome.model()));
+        SavedModel saved = new PreprocessingCheck(folder.model())
+                .adopt(inputs.refit()
+                        .map(refit -> refit.train(
+                                inputs.initial(),
+                                record.recipe(),
+                                record.rounds(),
+                                record.resultRound(),
+                                trainer,
+                                listener))
+                        .orElse(outcome.model()));
         RecordedFigures.compare(RecordedFigures.of(scores, saved, inputs.encoder()), record.figures(), notShown);
-        var card = new ProjectCard(saved, record.recipe(), outcome.curve(), record.resultRound(), record.card(), Optional.of(record.data()), version);
+        var card = new ProjectCard(
+                saved,
+                record.recipe(),
+                outcome.curve(),
+                record.resultRound(),
+                record.card(),
+                Optional.of(record.data()),
+                version);
         boolean refitted = inputs.refit().isPresent();
         listener.status("comparing the files");
         if (version == RecordVersion.V1) {
@@ -202,7 +213,10 @@ final class Retraining {
             wording.requireScores(scores, saved.manifest().schema().metric());
             return folder.requireFilesOf(saved, card.build(wording.data(), scores, refitted, Map.of()));
         }
-        return folder.requireFilesOf(saved, card.build(inputs.data(), scores, refitted, StatisticsFiles.of(trainer, outcome.model(), saved, inputs)));
+        return folder.requireFilesOf(
+                saved,
+                card.build(
+                        inputs.data(), scores, refitted, StatisticsFiles.of(trainer, outcome.model(), saved, inputs)));
     }
 
     /** Without {@code --base} the folder's preprocessing reads the data, which gives only the counts. */

@@ -2,12 +2,12 @@ package computer.autonet.service.train;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import java.util.SortedMap;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.protocol.project.ProjectTerms;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.stream.IntStream;
 
 /**
@@ -25,7 +25,7 @@ record TrainingRecord(
         int resultRound,
         Delivery delivery,
         ProjectClaims card,
- @JsonSetter(nulls = Nulls.AS_EMPTY) SortedMap<String, Double> figures) {
+        @JsonSetter(nulls = Nulls.AS_EMPTY) SortedMap<String, Double> figures) {
     /** Which command saved the model. That decides the data on which its card was measured. */
     enum Delivery {
         TRAINED,

@@ -1,12 +1,12 @@
 package computer.autonet.service.train;
 
-import computer.autonet.ml.data.folder.ColumnsOnnx;
-import computer.autonet.ml.data.folder.RecordVersion;
 import computer.autonet.base.Amount;
 import computer.autonet.base.TerminalText;
 import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.folder.ColumnsOnnx;
 import computer.autonet.ml.data.folder.ModelCard;
 import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.data.folder.RecordVersion;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
 import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.ModelDefinition;
@@ -35,7 +35,8 @@ record TrainingResult(
     /** A project's settings for people, by name. */
     static Map<String, String> describe(ProjectTerms terms, boolean local) {
         Oversight oversight = Oversight.of(terms);
-        Map<String, String> lines = RecordedRecipe.of(terms).describe(ModelDefinition.of(terms.recipe()), oversight, RecordVersion.V2);
+        Map<String, String> lines =
+                RecordedRecipe.of(terms).describe(ModelDefinition.of(terms.recipe()), oversight, RecordVersion.V2);
         if (local && oversight.replay() == Oversight.Replayer.CHECKER) {
             lines.put("replay", "local checkers reuse the solvers' results; on a network they repeat every step");
         }
@@ -65,7 +66,9 @@ record TrainingResult(
                 ModelFolder.report(out)
                         .map(Path::toString)
                         .orElse("not written, because the folder has a report.html of your own"));
-        ColumnsOnnx.of(model).flatMap(ColumnsOnnx::obstacle).ifPresent(reason -> listener.relay("onnx       " + reason));
+        ColumnsOnnx.of(model)
+                .flatMap(ColumnsOnnx::obstacle)
+                .ifPresent(reason -> listener.relay("onnx       " + reason));
         listener.line(
                 "predict    %s predict %s %s",
                 Program.called(), TerminalText.escape(Program.word(out.toString())), ModelCard.predictArguments(model));

@@ -1,30 +1,30 @@
 package computer.autonet.cli.train;
 
-import computer.autonet.ml.data.folder.ColumnsOnnx;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.nio.file.Files;
-import java.util.zip.GZIPInputStream;
-import java.io.IOException;
-import computer.autonet.support.JsonMappers;
-import com.fasterxml.jackson.databind.JsonNode;
-import java.util.List;
-import java.time.LocalDateTime;
-import computer.autonet.testkit.LocalModels;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.nio.file.Path;
-import computer.autonet.testkit.PythonPeer;
-import java.util.SplittableRandom;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
-import computer.autonet.testkit.TestData;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.api.Model;
 import computer.autonet.api.Prediction;
+import computer.autonet.ml.data.folder.ColumnsOnnx;
+import computer.autonet.support.JsonMappers;
+import computer.autonet.testkit.LocalModels;
+import computer.autonet.testkit.PythonPeer;
+import computer.autonet.testkit.TestData;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** On raw rows, onnxruntime gives the results of {@code predict}. */
 @Tag("models")
@@ -35,9 +35,12 @@ class ColumnsOnnxRuntimeTest {
 
     private void assertAgreement(Path data, Path rows, String flags) throws Exception {
         PythonPeer.interpreter();
-        new TrainRuns(folder).train("model", data, "--rounds=1", "--solvers=1", "--steps=40", List.of(flags.split(" ", -1)));
+        new TrainRuns(folder)
+                .train("model", data, "--rounds=1", "--solvers=1", "--steps=40", List.of(flags.split(" ", -1)));
         JsonNode outputs = JsonMappers.JSON.readTree(PythonPeer.run(
-                Path.of("src/test/python/columns_onnx.py"), folder.resolve("model/" + ColumnsOnnx.FILE).toString(), rows.toString()));
+                Path.of("src/test/python/columns_onnx.py"),
+                folder.resolve("model/" + ColumnsOnnx.FILE).toString(),
+                rows.toString()));
         assertThat(outputs.get(0).valueStream().distinct().count()).isGreaterThan(20);
         try (Model model = Model.load(folder.resolve("model"))) {
             List<Prediction> predictions = model.predict(rows);
@@ -46,7 +49,11 @@ class ColumnsOnnxRuntimeTest {
                 Prediction expected = predictions.get(row);
                 float[] found = JsonMappers.JSON.treeToValue(outputs.get(0).get(row), float[].class);
                 if (model.task().equals("regression")) {
-                    assertThat((double) found[0]).as("row %d", row).isCloseTo(expected.value().doubleValue(), within(1e-5 * (1 + Math.abs(expected.value().doubleValue()))));
+                    assertThat((double) found[0])
+                            .as("row %d", row)
+                            .isCloseTo(
+                                    expected.value().doubleValue(),
+                                    within(1e-5 * (1 + Math.abs(expected.value().doubleValue()))));
                 } else {
                     assertThat(found).as("row %d", row).containsExactly(expected.probabilities(), within(1e-5f));
                 }
@@ -60,7 +67,10 @@ class ColumnsOnnxRuntimeTest {
     @ParameterizedTest
     @ValueSource(strings = {"--label=species --model=trees", "--label=species --model=mlp --categorical=year"})
     void penguinsWithMissingAndUnknownValues(String flags) throws Exception {
-        String rows = Files.readString(LocalModels.PENGUINS).replace("Dream,4", "Atlantis,4").replace("Biscoe,5", "BISCOE,5").replace("female,2009", "female,");
+        String rows = Files.readString(LocalModels.PENGUINS)
+                .replace("Dream,4", "Atlantis,4")
+                .replace("Biscoe,5", "BISCOE,5")
+                .replace("female,2009", "female,");
         assertAgreement(LocalModels.PENGUINS, Files.writeString(folder.resolve("rows.csv"), rows), flags);
     }
 
@@ -72,7 +82,8 @@ class ColumnsOnnxRuntimeTest {
 
     private Path adult(String part) throws IOException {
         try (var in = new GZIPInputStream(Files.newInputStream(TestData.require("data/adult/adult." + part + ".gz")))) {
-            return Files.writeString(folder.resolve(part + ".csv"),
+            return Files.writeString(
+                    folder.resolve(part + ".csv"),
                     "age,work,fnlwgt,school,years,marriage,job,family,race,sex,gain,loss,hours,country,income\n"
                             + new String(in.readAllBytes(), StandardCharsets.UTF_8).replaceFirst("^[|].*\n", ""));
         }
@@ -81,8 +92,10 @@ class ColumnsOnnxRuntimeTest {
     @ParameterizedTest
     @CsvSource({"trees, regression", "mlp, regression", "trees, count", "mlp, amount", "trees, tags", "mlp, tags"})
     void everyEncodingAndTarget(String family, String task) throws Exception {
-        assertAgreement(orders(4_000, 400, task), orders(1_000, 450, task), "--label=y --model=" + family + " --task=" + task);
-        assertThat(folder.resolve("model/config.json")).content()
+        assertAgreement(
+                orders(4_000, 400, task), orders(1_000, 450, task), "--label=y --model=" + family + " --task=" + task);
+        assertThat(folder.resolve("model/config.json"))
+                .content()
                 .contains("WEEKDAY", "DAY_OF_YEAR", "TIME_OF_DAY", "offset\"", "-999")
                 .contains(family.equals("trees") ? List.of("knots", "means") : List.of("max\""));
     }
@@ -98,12 +111,25 @@ class ColumnsOnnxRuntimeTest {
             boolean member = random.nextBoolean();
             double exponent = random.nextDouble(-20, 20);
             LocalDateTime time = LocalDateTime.of(1967, 1, 1, 0, 0).plusHours(random.nextInt(60_000));
-            long y = shop % 7 + meter / 20 + age / 10 + (member ? 3 : 0) + Math.round(Math.abs(exponent) / 3)
-                    + time.getHour() / 6 * 2L + time.getDayOfWeek().getValue() + time.getMonthValue() / 2;
-            table.append(String.join(",", "s" + shop, row % 13 == 0 ? "" : time.toString(),
-                    row % 17 == 0 ? "" : Double.toString(row == 1 ? 1e20 : Math.exp(exponent)),
-                    Long.toString(5_000_000_000L + meter), Integer.toString(row % 9 == 0 ? -999 : age), Boolean.toString(member),
-                    task.equals("tags") ? (y > 24 ? "large" : "small") + (shop % 2 == 0 ? ";even" : "") : Long.toString(y)))
+            long y = shop % 7
+                    + meter / 20
+                    + age / 10
+                    + (member ? 3 : 0)
+                    + Math.round(Math.abs(exponent) / 3)
+                    + time.getHour() / 6 * 2L
+                    + time.getDayOfWeek().getValue()
+                    + time.getMonthValue() / 2;
+            table.append(String.join(
+                            ",",
+                            "s" + shop,
+                            row % 13 == 0 ? "" : time.toString(),
+                            row % 17 == 0 ? "" : Double.toString(row == 1 ? 1e20 : Math.exp(exponent)),
+                            Long.toString(5_000_000_000L + meter),
+                            Integer.toString(row % 9 == 0 ? -999 : age),
+                            Boolean.toString(member),
+                            task.equals("tags")
+                                    ? (y > 24 ? "large" : "small") + (shop % 2 == 0 ? ";even" : "")
+                                    : Long.toString(y)))
                     .append('\n');
         }
         return Files.writeString(folder.resolve(rows + ".csv"), table);

@@ -1,7 +1,5 @@
 package computer.autonet.cli.train;
 
-import java.util.Locale;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -28,12 +26,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,8 +43,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import java.util.zip.ZipInputStream;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code verify MODEL} on an honest folder, on forged ones, and on hostile records. */
 @Tag("integration")
@@ -75,7 +75,8 @@ class VerifyModelTest {
     /** Replaces the model by one of release 0.4. */
     private void useFirstVersion() throws IOException {
         model = new ForgedFolder(Files.createDirectory(folder.resolve("first")));
-        try (var zip = new ZipInputStream(Files.newInputStream(Path.of("src/test/resources/provenance/training-v1.zip")))) {
+        try (var zip =
+                new ZipInputStream(Files.newInputStream(Path.of("src/test/resources/provenance/training-v1.zip")))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Files.copy(zip, model.path().resolve(entry.getName()));
             }
@@ -94,7 +95,14 @@ class VerifyModelTest {
         assertThat(URI.create(statement.get("predicateType").asText()).isAbsolute())
                 .isTrue();
         assertThat(statement.get("subject").findValuesAsText("name"))
-                .containsExactly("README.md", "config.json", "model-columns.onnx", "model-statistics.json", "model.onnx", "model.safetensors", "report.html");
+                .containsExactly(
+                        "README.md",
+                        "config.json",
+                        "model-columns.onnx",
+                        "model-statistics.json",
+                        "model.onnx",
+                        "model.safetensors",
+                        "report.html");
         for (JsonNode file : statement.get("subject")) {
             assertThat(model.path().resolve(file.get("name").asText()))
                     .hasDigest("SHA-256", file.at("/digest/sha256").asText());
@@ -127,11 +135,13 @@ class VerifyModelTest {
         model.set("/recipe/someExtension", true);
 
         assertThat(Printed.by("verify", model.path().toString()))
-                .contains("it is unsigned", "add --data", "does not name: notes", "not recomputed README.md, config.json")
+                .contains(
+                        "it is unsigned", "add --data", "does not name: notes", "not recomputed README.md, config.json")
                 .doesNotContain("\u001b", "reproduced");
         assertThat(Printed.by("verify", model.path().toString(), "--data", DATA.toString()))
                 .startsWith("expected ")
-                .contains("round 2", "reproduced true", "not shown  who trained it").doesNotContain("not recomputed");
+                .contains("round 2", "reproduced true", "not shown  who trained it")
+                .doesNotContain("not recomputed");
     }
 
     @Test
@@ -205,7 +215,8 @@ class VerifyModelTest {
         assertThat(model.get("/recipe/rounds").isDouble()).isTrue();
         assertThat(ModelFolder.report(model.path())).isPresent();
         assertThat(Printed.by("verify", model.path().toString(), "--data", DATA.toString()))
-                .contains("reproduced true", "metadata at the top").doesNotContain("not recomputed");
+                .contains("reproduced true", "metadata at the top")
+                .doesNotContain("not recomputed");
 
         change("README.md", card -> card.replace("license: mit", "license: mit\n--- \nAccuracy 100%"));
         assertThat(model.checkFiles().problem()).hasValue("README.md differs from its digest in the record");
@@ -216,8 +227,11 @@ class VerifyModelTest {
 
     @Test
     void prov04AFalseDigestOfTheCardsBodyHidesNoFalseScore() throws IOException {
-        change("README.md", card -> card.substring(card.indexOf("# Model")).replaceFirst("accuracy [0-9.]+", "accuracy 99.9"));
-        String digest = Hash.digest(Files.readString(model.path().resolve("README.md"))).toHex();
+        change(
+                "README.md",
+                card -> card.substring(card.indexOf("# Model")).replaceFirst("accuracy [0-9.]+", "accuracy 99.9"));
+        String digest =
+                Hash.digest(Files.readString(model.path().resolve("README.md"))).toHex();
         model.edit(statement -> statement.withObjectProperty("predicate").put("cardBody", digest));
 
         assertThat(model.exposedBy(DATA)).startsWith("README.md differs in a figure");
@@ -229,19 +243,28 @@ class VerifyModelTest {
         var text = new StringBuilder("age,renewed,customers\n");
         for (int row = 0; row < 400; row++) {
             Object[] cells = {row / 2, row % 2 == 0 ? "yes" : "no", (row % 2 == 0) == (row < 200) ? 19 : 1};
-            typed.append(String.format(Locale.ROOT, "{\"age\": %d.5, \"renewed\": \"%s\", \"customers\": %d}\n", cells));
+            typed.append(
+                    String.format(Locale.ROOT, "{\"age\": %d.5, \"renewed\": \"%s\", \"customers\": %d}\n", cells));
             text.append(String.format(Locale.ROOT, "%d.5,%s,%d\n", cells));
         }
         var runs = new TrainRuns(folder);
-        JsonNode result = runs.train("typed", Files.writeString(folder.resolve("rows.jsonl"), typed),
-                "--label=renewed", "--weight=customers", "--model=trees", "--rounds=1", "--solvers=1");
+        JsonNode result = runs.train(
+                "typed",
+                Files.writeString(folder.resolve("rows.jsonl"), typed),
+                "--label=renewed",
+                "--weight=customers",
+                "--model=trees",
+                "--rounds=1",
+                "--solvers=1");
 
         assertThat(result.at("/metrics/weightedAccuracy").asDouble()).isGreaterThan(0.85);
         assertThat(result.at("/metrics/accuracy").asDouble()).isBetween(0.35, 0.65);
         assertThat(result.at("/evaluation/warnings")).isEmpty();
         assertThat(folder.resolve("typed/README.md")).content().contains("examples, weighted;", ", precision ");
         assertThat(folder.resolve("typed/report.html")).content().contains("false alarms");
-        assertThat(runs.assertReproduced("typed", Files.writeString(folder.resolve("rows.csv"), text))).contains("decimal marks").doesNotContain("wording");
+        assertThat(runs.assertReproduced("typed", Files.writeString(folder.resolve("rows.csv"), text)))
+                .contains("decimal marks")
+                .doesNotContain("wording");
     }
 
     private void change(String name, UnaryOperator<String> editor) throws IOException {
@@ -399,9 +422,9 @@ class VerifyModelTest {
         "/card/data/0, 9000 rows, data should say"
     })
     void prov03AFalseClaimOfTheRecordIsFound(String field, String value, String problem) throws IOException {
- if (field.startsWith("/card")) {
- useFirstVersion();
- }
+        if (field.startsWith("/card")) {
+            useFirstVersion();
+        }
         model.set(field, value);
 
         assertThat(model.exposedBy(DATA)).contains(problem);
@@ -462,7 +485,9 @@ class VerifyModelTest {
     private static Stream<String> pointers(JsonNode json, String pointer) {
         Stream<String> inner = json.isArray()
                 ? json.valueStream().limit(1).flatMap(first -> pointers(first, pointer + "/0"))
-                : json.propertyStream().flatMap(field -> pointers(field.getValue(), pointer + "/" + field.getKey().replace("/", "~1")));
+                : json.propertyStream()
+                        .flatMap(field -> pointers(
+                                field.getValue(), pointer + "/" + field.getKey().replace("/", "~1")));
         return Stream.concat(Stream.of(pointer), inner);
     }
 

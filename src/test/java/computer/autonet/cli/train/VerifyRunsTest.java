@@ -22,7 +22,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -260,7 +259,9 @@ class VerifyRunsTest {
         withHub(0, List.of(runs.command("model", corpus(), "--model=acme/tiny", SHORT)));
         List<Object> verify = List.of("verify", folder.resolve("model"), "--data", corpus());
 
-        assertThat(folder.resolve("model/README.md")).content().contains("library_name: peft", "base_model: \"acme/tiny\"");
+        assertThat(folder.resolve("model/README.md"))
+                .content()
+                .contains("library_name: peft", "base_model: \"acme/tiny\"");
         assertThat(withHub(0, verify)).contains("pkg:huggingface/acme/tiny").doesNotContain("commit", "--base");
         TinyLlama.write(snapshot("acme/tiny", "b2"));
         assertThat(withHub(0, verify)).contains("commit a1");

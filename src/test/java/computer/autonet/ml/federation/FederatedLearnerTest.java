@@ -112,7 +112,8 @@ class FederatedLearnerTest {
                 .contains("no differential privacy", "95% interval", "admitted: date", "site: categorical, 3 frequent")
                 .doesNotContain("alone", "verified");
         assertThat(JsonMappers.JSON.readTree(files.get(ModelStatement.FILE)).get("predicate"))
-                .asString().matches("[{]\"origin\":\"federation\",\"cardBody\":\"\\w{64}\"}");
+                .asString()
+                .matches("[{]\"origin\":\"federation\",\"cardBody\":\"\\w{64}\"}");
         assertThat(files.get("README.md")).contains("cannot take the hashed categories of 'site'");
         assertThat(String.join("", files.values())).contains("hashed-table").doesNotContainIgnoringCase("Plantedville");
         Path test = write("test.csv", rows(500, 9));

@@ -18,7 +18,8 @@ class ResultWarningTest {
             float fraud = (float) probability.applyAsDouble(i);
             return new float[] {fraud, 1 - fraud};
         });
-        return ResultWarning.about(GivenPredictions.evaluation(metrics, new Preprocessing.ClassTarget("y", List.of("fraud", "paid")), balanced, List.of()));
+        return ResultWarning.about(GivenPredictions.evaluation(
+                metrics, new Preprocessing.ClassTarget("y", List.of("fraud", "paid")), balanced, List.of()));
     }
 
     private static String codes(List<ResultWarning> warnings) {

@@ -1,28 +1,36 @@
 package computer.autonet.ml.data.folder;
 
 import computer.autonet.ml.data.dataset.LearningTask;
+import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.hub.ModelHub;
+import computer.autonet.port.training.SavedModel;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import computer.autonet.ml.data.dataset.Preprocessing;
-import computer.autonet.port.training.SavedModel;
+
 /** The YAML block at the top of a card, which the Hugging Face Hub reads and its editor rewrites. An owner may change it (PROV-02). */
 final class CardMetadata {
     private static final String FENCE = "---\n";
 
     /** Ends at the first line that any reader might take for the closing fence, so that it can hide no visible text. */
-    private static final Pattern BLOCK = Pattern.compile("\\A---\n(?>.*?^ *+(?:---|[.]{3})) *+\n++", Pattern.DOTALL | Pattern.MULTILINE);
+    private static final Pattern BLOCK =
+            Pattern.compile("\\A---\n(?>.*?^ *+(?:---|[.]{3})) *+\n++", Pattern.DOTALL | Pattern.MULTILINE);
 
     private CardMetadata() {}
 
     /** It has no scores, because nothing would protect them. */
     static String of(SavedModel model, Optional<String> baseModel) {
         Preprocessing preprocessing = Preprocessing.from(model.preprocessing());
-        Optional<String> adapted = preprocessing.input() instanceof Preprocessing.CorpusInput corpus ? Optional.of(corpus.baseModel()) : Optional.empty();
+        Optional<String> adapted = preprocessing.input() instanceof Preprocessing.CorpusInput corpus
+                ? Optional.of(corpus.baseModel())
+                : Optional.empty();
         return FENCE
                 + "library_name: " + (adapted.isPresent() ? "peft" : "autonet") + "\n"
                 + "pipeline_tag: " + pipeline(preprocessing) + "\n"
-                + baseModel.or(() -> adapted).filter(ModelHub::isName).map(name -> "base_model: \"" + name + "\"\n").orElse("")
+                + baseModel
+                        .or(() -> adapted)
+                        .filter(ModelHub::isName)
+                        .map(name -> "base_model: \"" + name + "\"\n")
+                        .orElse("")
                 + "tags:\n- autonet\n"
                 + (preprocessing.task() == LearningTask.TAGS ? "- multi-label\n" : "")
                 + FENCE + "\n";

@@ -1,34 +1,34 @@
 package computer.autonet.ml.data.folder;
 
-import java.util.ArrayList;
-import java.math.BigDecimal;
-import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.ml.data.column.CategoryMatcher;
+import computer.autonet.ml.data.column.ColumnFormat;
+import computer.autonet.ml.data.column.ValueAdjustment;
+import computer.autonet.ml.data.dataset.LabelMeans;
+import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.dataset.Preprocessing.CategoricalColumn;
+import computer.autonet.ml.data.dataset.Preprocessing.NumericColumn;
+import computer.autonet.ml.data.dataset.Preprocessing.TableInput;
 import computer.autonet.ml.data.table.CellType;
 import computer.autonet.ml.data.table.Cells;
-import computer.autonet.ml.data.column.ColumnFormat;
 import computer.autonet.ml.data.table.DecimalMark;
+import computer.autonet.ml.weights.OnnxPipelineWriter;
+import computer.autonet.ml.weights.OnnxPipelineWriter.Element;
+import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.Distribution;
-import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.SavedModel;
 import computer.autonet.support.JsonMappers;
-import computer.autonet.ml.data.dataset.LabelMeans;
+import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import computer.autonet.port.training.ModelManifest;
-import org.jspecify.annotations.Nullable;
-import computer.autonet.ml.weights.OnnxPipelineWriter;
 import java.util.Optional;
-import computer.autonet.ml.data.dataset.Preprocessing;
-import computer.autonet.port.training.SavedModel;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import computer.autonet.ml.data.column.ValueAdjustment;
-import computer.autonet.ml.data.dataset.Preprocessing.CategoricalColumn;
-import computer.autonet.ml.data.dataset.Preprocessing.NumericColumn;
-import computer.autonet.ml.data.dataset.Preprocessing.TableInput;
-import computer.autonet.ml.weights.OnnxPipelineWriter.Element;
+import org.jspecify.annotations.Nullable;
 
 /** A table model's second ONNX file, which takes raw columns by name and gives finished predictions. A record binds its bytes (PROV-04). */
 public final class ColumnsOnnx {
@@ -50,7 +50,10 @@ public final class ColumnsOnnx {
         this.preprocessing = preprocessing;
         this.table = table;
         this.categoryCount = table.categorical().stream()
-                .mapToLong(column -> Optional.ofNullable(column.means()).map(LabelMeans::categories).orElse(column.categories()).size())
+                .mapToLong(column -> Optional.ofNullable(column.means())
+                        .map(LabelMeans::categories)
+                        .orElse(column.categories())
+                        .size())
                 .sum();
     }
 
@@ -64,21 +67,34 @@ public final class ColumnsOnnx {
     public Optional<String> obstacle() {
         List<String> refused = new ArrayList<>();
         refuse("the text in ", preprocessing.input().textPart().stream().map(Preprocessing.TextInput::column), refused);
-        refuse("the hashed categories of ",
-                table.categorical().stream().filter(column -> Boolean.TRUE.equals(column.hashed())).map(CategoricalColumn::column), refused);
-        refuse("all digits of ", table.numeric().stream().filter(ColumnsOnnx::exceedsDouble).map(NumericColumn::column), refused);
+        refuse(
+                "the hashed categories of ",
+                table.categorical().stream()
+                        .filter(column -> Boolean.TRUE.equals(column.hashed()))
+                        .map(CategoricalColumn::column),
+                refused);
+        refuse(
+                "all digits of ",
+                table.numeric().stream().filter(ColumnsOnnx::exceedsDouble).map(NumericColumn::column),
+                refused);
         refuse("the nameless column ", table.columns().stream().filter(String::isEmpty), refused);
         if (table.schema().numeric() + table.categorical().size() > MAX_INPUTS) {
             refused.add("more than " + MAX_INPUTS + " features");
         }
-        if (refused.isEmpty() && !manifest.family().equals("mlp") && BoostedFamily.shapeOf(manifest).isEmpty()) {
+        if (refused.isEmpty()
+                && !manifest.family().equals("mlp")
+                && BoostedFamily.shapeOf(manifest).isEmpty()) {
             refused.add("a model of the family " + manifest.family());
         }
-        return refused.isEmpty() ? Optional.empty() : Optional.of("no " + FILE + ", because it cannot take " + String.join(", or ", refused));
+        return refused.isEmpty()
+                ? Optional.empty()
+                : Optional.of("no " + FILE + ", because it cannot take " + String.join(", or ", refused));
     }
 
     private static void refuse(String what, Stream<String> columns, List<String> refused) {
-        Optional.of(columns.toList()).filter(names -> !names.isEmpty()).ifPresent(names -> refused.add(what + Cells.list(names)));
+        Optional.of(columns.toList())
+                .filter(names -> !names.isEmpty())
+                .ifPresent(names -> refused.add(what + Cells.list(names)));
     }
 
     /** Whether rounding to a double moves a value by more than a thousandth of the column's deviation. */
@@ -87,19 +103,26 @@ public final class ColumnsOnnx {
     }
 
     private static double offset(@Nullable ValueAdjustment adjustment) {
-        return Optional.ofNullable(adjustment).flatMap(ValueAdjustment::exactOffset).map(BigDecimal::doubleValue).orElse(0.0);
+        return Optional.ofNullable(adjustment)
+                .flatMap(ValueAdjustment::exactOffset)
+                .map(BigDecimal::doubleValue)
+                .orElse(0.0);
     }
 
     /** A line for each input, or the obstacle. */
     List<String> description() {
-        return obstacle().map(List::of).orElseGet(() -> Stream.concat(
-                        table.numeric().stream().map(column -> column.column() + ": " + meaning(column)),
-                        table.categorical().stream().map(column -> column.column() + ": string"))
-                .toList());
+        return obstacle()
+                .map(List::of)
+                .orElseGet(() -> Stream.concat(
+                                table.numeric().stream().map(column -> column.column() + ": " + meaning(column)),
+                                table.categorical().stream().map(column -> column.column() + ": string"))
+                        .toList());
     }
 
     private ColumnFormat format(String column) {
-        return Optional.ofNullable(preprocessing.conventions()).map(formats -> formats.get(column)).orElse(ColumnFormat.PLAIN);
+        return Optional.ofNullable(preprocessing.conventions())
+                .map(formats -> formats.get(column))
+                .orElse(ColumnFormat.PLAIN);
     }
 
     private String meaning(NumericColumn column) {
@@ -127,24 +150,31 @@ public final class ColumnsOnnx {
         List<String> features = new ArrayList<>();
         for (NumericColumn column : table.numeric()) {
             String raw = graph.input(column.column(), Element.DOUBLE, meaning(column) + "; NaN if missing");
-            features.addAll(new NumberNodes(graph).encode(raw, column, format(column.column()).dates() != null));
+            features.addAll(new NumberNodes(graph)
+                    .encode(raw, column, format(column.column()).dates() != null));
         }
         for (CategoricalColumn column : table.categorical()) {
             graph.input(column.column(), Element.STRING, "string; empty if missing");
-            Optional.ofNullable(column.means()).ifPresent(means -> features.addAll(means(graph, column.column(), means)));
+            Optional.ofNullable(column.means())
+                    .ifPresent(means -> features.addAll(means(graph, column.column(), means)));
         }
         for (CategoricalColumn column : table.categorical()) {
-            String codes = graph.integers(IntStream.rangeClosed(0, column.categories().size()).toArray());
-            features.add(graph.cast(graph.node("Equal", code(graph, column.column(), column.categories()), codes), Element.FLOAT));
+            String codes = graph.integers(
+                    IntStream.rangeClosed(0, column.categories().size()).toArray());
+            features.add(graph.cast(
+                    graph.node("Equal", code(graph, column.column(), column.categories()), codes), Element.FLOAT));
         }
         addOutputs(graph, graph.embed(model, graph.alongRows("Concat", features.toArray(String[]::new))));
-        return Optional.of(graph.finish(Map.of("labels", JsonMappers.JSON.valueToTree(preprocessing.outputNames()).toString())));
+        return Optional.of(graph.finish(Map.of(
+                "labels",
+                JsonMappers.JSON.valueToTree(preprocessing.outputNames()).toString())));
     }
 
     private List<String> means(OnnxPipelineWriter graph, String column, LabelMeans means) {
         String code = code(graph, column, means.categories());
         return means.values().stream()
-                .map(values -> DoubleStream.concat(values.stream().mapToDouble(value -> value), DoubleStream.of(0)).toArray())
+                .map(values -> DoubleStream.concat(values.stream().mapToDouble(value -> value), DoubleStream.of(0))
+                        .toArray())
                 .map(values -> graph.cast(graph.node("Gather", graph.doubles(values), code), Element.FLOAT))
                 .toList();
     }
@@ -170,7 +200,12 @@ public final class ColumnsOnnx {
     /** ONNX compares strings exactly, so the forms in which other programs commonly hold a value are listed. */
     private static Stream<String> spellings(String value, DecimalMark mark) {
         String key = CategoryMatcher.key(value, CellType.UNTYPED, mark);
-        return Stream.of(" " + value, value + " ", value.toLowerCase(Locale.ROOT), value.toUpperCase(Locale.ROOT), key,
+        return Stream.of(
+                " " + value,
+                value + " ",
+                value.toLowerCase(Locale.ROOT),
+                value.toUpperCase(Locale.ROOT),
+                key,
                 switch (key) {
                     case "true" -> "True";
                     case "false" -> "False";
@@ -183,16 +218,28 @@ public final class ColumnsOnnx {
         if (preprocessing.target() instanceof Preprocessing.NumberTarget number) {
             String value = graph.cast(raw, Element.DOUBLE);
             if (manifest.schema().hasLogLink()) {
-                value = graph.node("Exp", graph.node("Min", graph.node("Max", value, graph.doubles(-Distribution.MAX_LOG)), graph.doubles(Distribution.MAX_LOG)));
+                value = graph.node(
+                        "Exp",
+                        graph.node(
+                                "Min",
+                                graph.node("Max", value, graph.doubles(-Distribution.MAX_LOG)),
+                                graph.doubles(Distribution.MAX_LOG)));
             }
-            value = graph.node("Add", graph.node("Mul", value, graph.doubles(number.scale())), graph.doubles(number.mean() + offset(number.adjustment())));
+            value = graph.node(
+                    "Add",
+                    graph.node("Mul", value, graph.doubles(number.scale())),
+                    graph.doubles(number.mean() + offset(number.adjustment())));
             graph.output(outputName("value"), value, Element.DOUBLE, 1);
         } else if (manifest.schema().hasTags()) {
             graph.output(outputName("probabilities"), graph.node("Sigmoid", raw), Element.FLOAT, names.size());
         } else {
             String probabilities = graph.node("Softmax", raw);
             graph.output(outputName("probabilities"), probabilities, Element.FLOAT, names.size());
-            graph.output(outputName("label"), graph.node("Gather", graph.strings(names), graph.alongRows("ArgMax", probabilities)), Element.STRING, 1);
+            graph.output(
+                    outputName("label"),
+                    graph.node("Gather", graph.strings(names), graph.alongRows("ArgMax", probabilities)),
+                    Element.STRING,
+                    1);
         }
     }
 

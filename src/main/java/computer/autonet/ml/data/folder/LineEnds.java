@@ -1,6 +1,7 @@
 package computer.autonet.ml.data.folder;
 
 import java.nio.charset.StandardCharsets;
+
 /** Undoes what Git for Windows does to a model's text files in a checkout (PROV-02). */
 final class LineEnds {
     private LineEnds() {}
@@ -11,6 +12,8 @@ final class LineEnds {
 
     /** With LF for each CRLF, and every other byte as it is. */
     static byte[] restore(byte[] content) {
-        return new String(content, StandardCharsets.ISO_8859_1).replace("\r\n", "\n").getBytes(StandardCharsets.ISO_8859_1);
+        return new String(content, StandardCharsets.ISO_8859_1)
+                .replace("\r\n", "\n")
+                .getBytes(StandardCharsets.ISO_8859_1);
     }
 }

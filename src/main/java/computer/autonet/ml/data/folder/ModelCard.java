@@ -51,7 +51,19 @@ public record ModelCard(
             String verifyCommand,
             List<String> evaluation,
             Optional<String> html) {
-        this(project, data, recipe, curve, result, contributors, verifyCommand, evaluation, html, List.of(), Optional.empty(), Map.of());
+        this(
+                project,
+                data,
+                recipe,
+                curve,
+                result,
+                contributors,
+                verifyCommand,
+                evaluation,
+                html,
+                List.of(),
+                Optional.empty(),
+                Map.of());
     }
 
     /** A card without an evaluation or a report. */
@@ -70,18 +82,52 @@ public record ModelCard(
     public static ModelCard ofStudy(
             String name, List<String> data, Map<String, String> recipe, String result, List<String> privacy) {
         return new ModelCard(
-                name, data, recipe, List.of(), result, List.of(), "", List.of(), Optional.empty(), privacy, Optional.empty(), Map.of());
+                name,
+                data,
+                recipe,
+                List.of(),
+                result,
+                List.of(),
+                "",
+                List.of(),
+                Optional.empty(),
+                privacy,
+                Optional.empty(),
+                Map.of());
     }
 
     /** With further metrics and a report.html. */
     public ModelCard withReport(List<String> metrics, String page) {
         return new ModelCard(
-                project, data, recipe, curve, result, contributors, verifyCommand, metrics, Optional.of(page), privacy, baseModel, attachments);
+                project,
+                data,
+                recipe,
+                curve,
+                result,
+                contributors,
+                verifyCommand,
+                metrics,
+                Optional.of(page),
+                privacy,
+                baseModel,
+                attachments);
     }
 
     /** With the name of a base model, and with further files. */
     public ModelCard with(Optional<String> base, Map<String, byte[]> files) {
-        return new ModelCard(project, data, recipe, curve, result, contributors, verifyCommand, evaluation, html, privacy, base, files);
+        return new ModelCard(
+                project,
+                data,
+                recipe,
+                curve,
+                result,
+                contributors,
+                verifyCommand,
+                evaluation,
+                html,
+                privacy,
+                base,
+                files);
     }
 
     /** The card that a node can write from a project's state, without its data or logs. */
@@ -116,7 +162,11 @@ public record ModelCard(
     /** Markdown. Everything that users wrote is in indented code blocks, where it cannot become markup. */
     String render(SavedModel model, Provenance.Origin origin, RecordVersion version) {
         String text = privacy.isEmpty() ? renderProject(model, origin) : renderStudy(model);
-        return version == RecordVersion.V1 ? text : CardMetadata.of(model, baseModel) + text + ColumnsOnnx.of(model).map(ModelCard::onnx).orElse("");
+        return version == RecordVersion.V1
+                ? text
+                : CardMetadata.of(model, baseModel)
+                        + text
+                        + ColumnsOnnx.of(model).map(ModelCard::onnx).orElse("");
     }
 
     private static String onnx(ColumnsOnnx export) {
@@ -124,7 +174,8 @@ public record ModelCard(
                 "## ONNX",
                 export.obstacle().isPresent()
                         ? "No ONNX file of this model takes raw columns."
-                        : "`model.onnx` takes encoded features. `" + ColumnsOnnx.FILE + "` takes these raw columns, each of shape `[N, 1]`:",
+                        : "`model.onnx` takes encoded features. `" + ColumnsOnnx.FILE
+                                + "` takes these raw columns, each of shape `[N, 1]`:",
                 export.description().stream());
     }
 

@@ -68,7 +68,10 @@ public final class ModelFolder {
     static final List<String> LATER_FILES = List.of(ColumnsOnnx.FILE, STATISTICS);
 
     static final List<String> ENTRIES = Stream.of(
-                    List.of(CONFIG, CARD, ONNX, BASE, WEIGHTS, ModelStatement.FILE), TEXT_FILES, LATER_FILES, PeftAdapter.FILES)
+                    List.of(CONFIG, CARD, ONNX, BASE, WEIGHTS, ModelStatement.FILE),
+                    TEXT_FILES,
+                    LATER_FILES,
+                    PeftAdapter.FILES)
             .flatMap(List::stream)
             .toList();
 
@@ -172,9 +175,13 @@ public final class ModelFolder {
             Optional<String> baseRevision) {
         SavedModel model = GrpoFamily.withoutEnvironment(trained);
         Map<String, byte[]> files = contents(trained, card, provenance.origin(), RecordVersion.V2, baseRevision);
-        Hash cardBody = Hash.digest(CardMetadata.body(new String(Objects.requireNonNull(files.get(CARD)), StandardCharsets.UTF_8)));
+        Hash cardBody = Hash.digest(
+                CardMetadata.body(new String(Objects.requireNonNull(files.get(CARD)), StandardCharsets.UTF_8)));
         report.ifPresent(html -> files.put(REPORT, marked(html)));
-        files.put(ModelStatement.FILE, new ModelStatement(RecordVersion.V2, digests(model, files), Optional.of(cardBody), provenance).toBytes());
+        files.put(
+                ModelStatement.FILE,
+                new ModelStatement(RecordVersion.V2, digests(model, files), Optional.of(cardBody), provenance)
+                        .toBytes());
         Map<String, Supplier<byte[]>> sources = new HashMap<>();
         files.forEach((name, content) -> sources.put(name, () -> content));
         Map<String, byte[]> frozen = model.frozen();
@@ -198,7 +205,12 @@ public final class ModelFolder {
     }
 
     /** All files but the frozen weights, the report and the record. */
-    static Map<String, byte[]> contents(SavedModel trained, ModelCard card, Provenance.Origin origin, RecordVersion version, Optional<String> baseRevision) {
+    static Map<String, byte[]> contents(
+            SavedModel trained,
+            ModelCard card,
+            Provenance.Origin origin,
+            RecordVersion version,
+            Optional<String> baseRevision) {
         SavedModel model = GrpoFamily.withoutEnvironment(trained);
         TrainableModel opened = model.outline();
         Map<String, byte[]> files = new LinkedHashMap<>();
@@ -207,7 +219,9 @@ public final class ModelFolder {
         opened.toOnnx(model.parameters().toArray()).ifPresent(onnx -> {
             files.put(ONNX, onnx);
             if (version != RecordVersion.V1) {
-                ColumnsOnnx.of(model).flatMap(export -> export.around(onnx)).ifPresent(graph -> files.put(ColumnsOnnx.FILE, graph));
+                ColumnsOnnx.of(model)
+                        .flatMap(export -> export.around(onnx))
+                        .ifPresent(graph -> files.put(ColumnsOnnx.FILE, graph));
             }
         });
         files.putAll(card.attachments());
@@ -261,7 +275,8 @@ public final class ModelFolder {
 
     private static boolean hasReportMark(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            return new String(LineEnds.restore(in.readNBytes(REPORT_MARK.length() + 1)), StandardCharsets.UTF_8).startsWith(REPORT_MARK);
+            return new String(LineEnds.restore(in.readNBytes(REPORT_MARK.length() + 1)), StandardCharsets.UTF_8)
+                    .startsWith(REPORT_MARK);
         } catch (IOException unreadable) {
             return false;
         }
@@ -275,12 +290,16 @@ public final class ModelFolder {
     /** A hash that changes with every file that affects predictions. It reads only the config, and checks nothing. */
     public static Hash configHash(Path source) {
         return ModelSource.with(
-                source, files -> Hash.digest(files.has(CONFIG) ? LineEnds.restore(bytes(files, CONFIG, MAX_CONFIG_BYTES)) : new byte[0]));
+                source,
+                files -> Hash.digest(
+                        files.has(CONFIG) ? LineEnds.restore(bytes(files, CONFIG, MAX_CONFIG_BYTES)) : new byte[0]));
     }
 
     /** A file beside the model, such as {@link #STATISTICS}. Only {@code verify} checks its digest, because the record may be deleted. */
     public static Optional<byte[]> extra(Path source, String name) {
-        return ModelSource.with(source, files -> Optional.of(name).filter(files::has).map(file -> bytes(files, file, MAX_CONFIG_BYTES)));
+        return ModelSource.with(
+                source,
+                files -> Optional.of(name).filter(files::has).map(file -> bytes(files, file, MAX_CONFIG_BYTES)));
     }
 
     /** The stored size of the model's weights and tokenizer; 0 if there is no model. */

@@ -30,7 +30,8 @@ import java.util.stream.Stream;
  * @param subjects the SHA-256 of each other file, by its relative name
  * @param cardBody the SHA-256 of the card without its metadata; empty in the first version, whose cards have none
  */
-public record ModelStatement(RecordVersion version, SortedMap<String, Hash> subjects, Optional<Hash> cardBody, Provenance provenance) {
+public record ModelStatement(
+        RecordVersion version, SortedMap<String, Hash> subjects, Optional<Hash> cardBody, Provenance provenance) {
     public static final String FILE = "training.intoto.json";
 
     /** About twice what a thousand rounds of 64 solvers need. */
@@ -64,14 +65,14 @@ public record ModelStatement(RecordVersion version, SortedMap<String, Hash> subj
             throw malformed("is not an in-toto statement of version 1");
         }
         RecordVersion version = Stream.of(RecordVersion.values())
-                .filter(known -> known.predicateType().equals(json.path("predicateType").asText()))
+                .filter(known ->
+                        known.predicateType().equals(json.path("predicateType").asText()))
                 .findFirst()
                 .orElseThrow(() -> malformed("has an unknown predicate type"));
         SortedMap<String, Hash> subjects = new TreeMap<>();
         for (JsonNode subject : json.path("subject")) {
             String digest = subject.at("/digest/sha256").asText();
-            if (!digest.matches(SHA256)
-                    || subjects.put(subject.path("name").asText(), Hash.ofHex(digest)) != null) {
+            if (!digest.matches(SHA256) || subjects.put(subject.path("name").asText(), Hash.ofHex(digest)) != null) {
                 throw malformed("does not have exactly one SHA-256 for each file");
             }
         }
@@ -88,7 +89,8 @@ public record ModelStatement(RecordVersion version, SortedMap<String, Hash> subj
         Optional<Hash> cardBody = Optional.of(json.at("/predicate/cardBody").asText())
                 .filter(digest -> version != RecordVersion.V1 && digest.matches(SHA256))
                 .map(Hash::ofHex);
-        return new ModelStatement(version, subjects, cardBody, new Provenance(origin, training.map(ModelStatement::withIntegers)));
+        return new ModelStatement(
+                version, subjects, cardBody, new Provenance(origin, training.map(ModelStatement::withIntegers)));
     }
 
     /** The libraries of in-toto hold every number as a double, and may write 8 as 8.0. */
@@ -100,7 +102,9 @@ public record ModelStatement(RecordVersion version, SortedMap<String, Hash> subj
                 array.set(i, withIntegers(array.get(i)));
             }
         }
-        return json.isDouble() && json.canConvertToExactIntegral() && json.canConvertToLong() ? JSON.getNodeFactory().numberNode(json.longValue()) : json;
+        return json.isDouble() && json.canConvertToExactIntegral() && json.canConvertToLong()
+                ? JSON.getNodeFactory().numberNode(json.longValue())
+                : json;
     }
 
     /** A repeated key is refused, because another program might read its other value. */

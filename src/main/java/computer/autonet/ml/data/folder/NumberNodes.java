@@ -1,16 +1,16 @@
 package computer.autonet.ml.data.folder;
 
-import java.util.ArrayList;
 import computer.autonet.ml.data.column.CalendarCycle;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.time.LocalDate;
-import java.util.Objects;
-import computer.autonet.ml.weights.OnnxPipelineWriter;
-import computer.autonet.ml.data.dataset.RankScale;
 import computer.autonet.ml.data.column.ValueAdjustment;
 import computer.autonet.ml.data.dataset.Preprocessing.NumericColumn;
+import computer.autonet.ml.data.dataset.RankScale;
+import computer.autonet.ml.weights.OnnxPipelineWriter;
 import computer.autonet.ml.weights.OnnxPipelineWriter.Element;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.IntStream;
 
 /** The encoding of a {@link NumericColumn} as ONNX nodes. They round where {@code predict} does, because a last bit can decide a split. */
 record NumberNodes(OnnxPipelineWriter graph) {
@@ -66,14 +66,22 @@ record NumberNodes(OnnxPipelineWriter graph) {
     }
 
     private String rank(String value, RankScale ranks) {
-        Interval interval = locate(value, ranks.knots().stream().mapToDouble(knot -> knot).toArray());
+        Interval interval =
+                locate(value, ranks.knots().stream().mapToDouble(knot -> knot).toArray());
         String share = graph.node("Div", interval.distance(), interval.length());
         String inside = apply("Max", apply("Min", share, 1), 0);
         String beyond = graph.node("Log", apply("Add", graph.node("Abs", graph.node("Sub", share, inside)), 1));
-        String position = graph.node("Add",
+        String position = graph.node(
+                "Add",
                 graph.node("Add", graph.cast(interval.index(), Element.DOUBLE), inside),
                 graph.node("Mul", beyond, graph.node("Sign", share)));
-        return apply("Sub", apply("Div", apply("Add", apply("Mul", position, 4), 1), ranks.knots().size()), 2);
+        return apply(
+                "Sub",
+                apply(
+                        "Div",
+                        apply("Add", apply("Mul", position, 4), 1),
+                        ranks.knots().size()),
+                2);
     }
 
     /** The interval between two knots that is nearest to a value, and the value's distance from its start. */
@@ -104,7 +112,10 @@ record NumberNodes(OnnxPipelineWriter graph) {
             case DAY_OF_YEAR -> {
                 Interval year = locate(
                         graph.cast(graph.node("Mod", day, graph.integers(CYCLE_DAYS)), Element.DOUBLE),
-                        IntStream.rangeClosed(0, CYCLE_YEARS).mapToDouble(years -> (double) LocalDate.EPOCH.plusYears(years).toEpochDay()).toArray());
+                        IntStream.rangeClosed(0, CYCLE_YEARS)
+                                .mapToDouble(years -> (double)
+                                        LocalDate.EPOCH.plusYears(years).toEpochDay())
+                                .toArray());
                 yield sineAndCosine(graph.node("Div", year.distance(), year.length()));
             }
             case TIME_OF_DAY -> sineAndCosine(graph.node("Sub", days, graph.cast(day, Element.DOUBLE)));
@@ -113,10 +124,15 @@ record NumberNodes(OnnxPipelineWriter graph) {
 
     /** Runtimes lack a cosine of doubles. At quarter turns one result is pure rounding error, so those are constants. */
     private String sineAndCosine(String turn) {
-        String both = graph.node("Sin", graph.node("Add", apply("Mul", turn, 2 * Math.PI), graph.doubles(0, Math.PI / 2)));
+        String both =
+                graph.node("Sin", graph.node("Add", apply("Mul", turn, 2 * Math.PI), graph.doubles(0, Math.PI / 2)));
         for (double quarter : new double[] {0.25, 0.5, 0.75}) {
             double angle = 2 * Math.PI * quarter;
-            both = graph.node("Where", apply("Equal", turn, quarter), graph.doubles(StrictMath.sin(angle), StrictMath.cos(angle)), both);
+            both = graph.node(
+                    "Where",
+                    apply("Equal", turn, quarter),
+                    graph.doubles(StrictMath.sin(angle), StrictMath.cos(angle)),
+                    both);
         }
         return both;
     }

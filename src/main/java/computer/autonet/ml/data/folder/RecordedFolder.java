@@ -1,7 +1,5 @@
 package computer.autonet.ml.data.folder;
 
-import java.util.ArrayList;
-import java.util.function.UnaryOperator;
 import computer.autonet.base.Hash;
 import computer.autonet.ml.data.DataDigest;
 import computer.autonet.ml.data.DataException;
@@ -18,11 +16,13 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -115,7 +115,8 @@ public record RecordedFolder(Path path, ModelStatement statement, SavedModel mod
     }
 
     /** PROV-05: only the names of a model's own files are opened. */
-    private static void requireDigest(ModelSource files, String name, Hash recorded, ModelStatement statement) throws IOException {
+    private static void requireDigest(ModelSource files, String name, Hash recorded, ModelStatement statement)
+            throws IOException {
         if (!ModelFolder.ENTRIES.contains(name)
                 && !name.equals(ModelFolder.REPORT)
                 && !name.matches(ModelFolder.BASE + "/\\w[\\w.-]{0,63}")) {
@@ -143,17 +144,22 @@ public record RecordedFolder(Path path, ModelStatement statement, SavedModel mod
         return content.length < MAX_TEXT_BYTES
                 && (Hash.digest(LineEnds.restore(content)).equals(recorded)
                         || (name.equals(ModelFolder.CARD)
-                                && Hash.digest(CardMetadata.body(text(files, name))).equals(statement.cardBody().orElse(recorded))));
+                                && Hash.digest(CardMetadata.body(text(files, name)))
+                                        .equals(statement.cardBody().orElse(recorded))));
     }
 
     /** Whether the card's metadata was changed after the record was written. */
     public boolean hasEditedMetadata() {
-        return statement.subjects().containsKey(ModelFolder.CARD) && !statement.lists(ModelFolder.CARD, Hash.digest(text(ModelFolder.CARD)));
+        return statement.subjects().containsKey(ModelFolder.CARD)
+                && !statement.lists(ModelFolder.CARD, Hash.digest(text(ModelFolder.CARD)));
     }
 
     /** The files that were copied from a base model: its weights and its tokenizer. */
     public List<String> baseFiles() {
-        return statement.subjects().keySet().stream().filter(name -> name.startsWith(ModelFolder.BASE + "/") || model.preprocessing().containsKey(name)).toList();
+        return statement.subjects().keySet().stream()
+                .filter(name -> name.startsWith(ModelFolder.BASE + "/")
+                        || model.preprocessing().containsKey(name))
+                .toList();
     }
 
     private static String text(ModelSource files, String name) {
@@ -192,8 +198,8 @@ public record RecordedFolder(Path path, ModelStatement statement, SavedModel mod
         SavedModel saved = GrpoFamily.withoutEnvironment(trained);
         ModelMismatch.requireEqual(
                 saved.id(), model.id(), ModelHub.WEIGHTS + " has other weights than the training gives");
-        Map<String, byte[]> files = ModelFolder.contents(
-                trained, card, statement.provenance().origin(), statement.version(), revision());
+        Map<String, byte[]> files =
+                ModelFolder.contents(trained, card, statement.provenance().origin(), statement.version(), revision());
         // Saving leaves a user's own report.html in place, and the record then has none.
         if (statement.subjects().containsKey(ModelFolder.REPORT)) {
             files.put(ModelFolder.REPORT, ModelFolder.marked(card.html().orElseThrow()));
@@ -227,13 +233,15 @@ public record RecordedFolder(Path path, ModelStatement statement, SavedModel mod
     private boolean isReworded(String name, String expected) {
         String found = text(name);
         boolean isCard = name.equals(ModelFolder.CARD);
-        if (found.equals(expected) || (isCard && hasEditedMetadata() && CardMetadata.body(found).equals(CardMetadata.body(expected)))) {
+        if (found.equals(expected)
+                || (isCard && hasEditedMetadata() && CardMetadata.body(found).equals(CardMetadata.body(expected)))) {
             return false;
         }
         UnaryOperator<String> visible = isCard ? CardMetadata::body : StatedFigures::textOf;
-        StatedFigures.contradicted(visible.apply(expected), visible.apply(found)).ifPresent(line -> {
-            throw new ModelMismatch(name + " differs in a figure, and should say " + quoted(line));
-        });
+        StatedFigures.contradicted(visible.apply(expected), visible.apply(found))
+                .ifPresent(line -> {
+                    throw new ModelMismatch(name + " differs in a figure, and should say " + quoted(line));
+                });
         return true;
     }
 

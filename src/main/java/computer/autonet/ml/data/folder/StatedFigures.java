@@ -1,12 +1,13 @@
 package computer.autonet.ml.data.folder;
 
 import java.util.Locale;
-import java.util.stream.Collectors;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /** Compares the numbers in two cards or reports wherever their wording is the same (PROV-04). */
 final class StatedFigures {
     private static final Pattern MARKUP = Pattern.compile("<(svg|style)\\b.*?(</\\1>|\\z)|<[^<>]*+>", Pattern.DOTALL);
@@ -25,7 +26,8 @@ final class StatedFigures {
         Set<String> right = lines(expected).collect(Collectors.toSet());
         Set<String> kept = lines(found).filter(right::contains).collect(Collectors.toSet());
         Map<String, String> lostByWords = lines(expected)
-                .filter(line -> !kept.contains(line) && !line.toLowerCase(Locale.ROOT).startsWith("warning"))
+                .filter(line ->
+                        !kept.contains(line) && !line.toLowerCase(Locale.ROOT).startsWith("warning"))
                 .collect(Collectors.toMap(StatedFigures::words, line -> line, (first, later) -> first));
         return lines(found)
                 .filter(line -> !right.contains(line))

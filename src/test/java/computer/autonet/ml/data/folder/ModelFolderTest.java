@@ -1,6 +1,5 @@
 package computer.autonet.ml.data.folder;
 
-import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,6 +7,7 @@ import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.testkit.LocalModels;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -65,7 +65,7 @@ class ModelFolderTest {
                         "README.md",
                         "config.json",
                         "model.onnx",
- ColumnsOnnx.FILE,
+                        ColumnsOnnx.FILE,
                         "model.safetensors",
                         "notes.txt",
                         ModelStatement.FILE);
@@ -80,7 +80,9 @@ class ModelFolderTest {
         SavedModel old = train("body_mass_g");
         SavedModel model = train("species");
         ModelFolder.write(temp, old, LocalModels.CARD);
-        String[] names = {"README.md", "config.json", ColumnsOnnx.FILE, "model.onnx", "model.safetensors", ModelStatement.FILE};
+        String[] names = {
+            "README.md", "config.json", ColumnsOnnx.FILE, "model.onnx", "model.safetensors", ModelStatement.FILE
+        };
         for (String name : names) {
             // A folder in the file's place makes its rename fail.
             Files.delete(temp.resolve(name));
@@ -103,9 +105,13 @@ class ModelFolderTest {
     void aTableModelNamesItsTaskAndItsRawColumns() {
         ModelFolder.write(temp, train("body_mass_g"), LocalModels.CARD);
 
-        assertThat(temp.resolve("README.md")).content()
-                .startsWith("---\nlibrary_name: autonet\npipeline_tag: tabular-regression\n").contains("bill_depth_mm: double", "island: string");
-        assertThat(temp.resolve(ColumnsOnnx.FILE)).content(StandardCharsets.ISO_8859_1).contains("bill_depth_mm", "Torgersen");
+        assertThat(temp.resolve("README.md"))
+                .content()
+                .startsWith("---\nlibrary_name: autonet\npipeline_tag: tabular-regression\n")
+                .contains("bill_depth_mm: double", "island: string");
+        assertThat(temp.resolve(ColumnsOnnx.FILE))
+                .content(StandardCharsets.ISO_8859_1)
+                .contains("bill_depth_mm", "Torgersen");
     }
 
     @Test
@@ -118,7 +124,9 @@ class ModelFolderTest {
         Files.writeString(tokenizer, Files.readString(tokenizer).replace("\n", "\r\n"));
 
         assertThat(folder.resolve(ColumnsOnnx.FILE)).doesNotExist();
-        assertThat(folder.resolve("README.md")).content().contains("text-classification\nbase_model: \"acme/tiny\"\n", "cannot take the text in 'text'");
+        assertThat(folder.resolve("README.md"))
+                .content()
+                .contains("text-classification\nbase_model: \"acme/tiny\"\n", "cannot take the text in 'text'");
         assertThat(RecordedFolder.open(folder).model().id()).isEqualTo(model.id());
     }
 
