@@ -65,7 +65,9 @@ public final class PieceRows {
                 out.put((byte) Math.round(pixel * 255));
             }
         }
-        return Bytes.of(Arrays.copyOf(out.array(), out.position()));
+        byte[] row = new byte[out.position()];
+        out.get(0, row);
+        return Bytes.of(row);
     }
 
     /** The one example in a row of {@link #sample} or {@link #features}; empty unless it fits the schema. */

@@ -4,7 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.adapter.blob.Zstandard;
+import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.cli.train.TrainRuns;
+import computer.autonet.ml.data.NamedImages;
+import computer.autonet.ml.selection.InitialModel;
+import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.terminal.CliContext;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -27,7 +32,13 @@ class ProgramMapCommandTest {
     private List<String> map(String body, byte[] rows, String... flags) throws IOException {
         Path source = Files.writeString(folder.resolve("f.lua"), "\uFEFFfunction map(row)\r\n" + body + " end");
         Path out = folder.resolve("out.jsonl");
-        var command = new ProgramMapCommand(new CliContext(null, null, null, null, null, null, null));
+        var command = new ProgramMapCommand(CliContext.of(
+                new Pkcs12KeyFiles(),
+                () -> DispatchingTrainer.withThreads(1),
+                new NamedImages(),
+                InitialModel::design,
+                (endpoint, model, key, patience) -> (instruction, material) -> "",
+                new Zstandard()));
         new CommandLine(command)
                 .setOut(new PrintWriter(new StringWriter()))
                 .parseArgs(TrainRuns.words(
