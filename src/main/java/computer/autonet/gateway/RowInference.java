@@ -107,10 +107,11 @@ final class RowInference {
             EncodedExamples row = encode(table, cells(table, request), notes);
             return inference
                     .outputs(result.manifest(), result.parameters(), row)
-                    .thenApply(outputs -> response(table, outputs[0], row.schema().hasTags())
-                            .setRound(round)
-                            .addAllNotes(notes)
-                            .build());
+                    .thenApply(
+                            outputs -> response(table, outputs[0], row.schema().hasTags())
+                                    .setRound(round)
+                                    .addAllNotes(notes)
+                                    .build());
         });
     }
 

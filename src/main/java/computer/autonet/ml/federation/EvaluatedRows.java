@@ -55,7 +55,9 @@ record EvaluatedRows(StudySettings study, SavedModel model, MemberExamples examp
         }
         Preprocessing preprocessing = Preprocessing.from(model.preprocessing());
         StudyChecks.refuseIf(
-                model.manifest().schema().hasTags(), folder + " predicts tags, which a study cannot score", "let each member score it with predict");
+                model.manifest().schema().hasTags(),
+                folder + " predicts tags, which a study cannot score",
+                "let each member score it with predict");
         StudyChecks.refuseIf(
                 !(preprocessing.target() instanceof ClassTarget || preprocessing.target() instanceof NumberTarget),
                 folder + " predicts no label",

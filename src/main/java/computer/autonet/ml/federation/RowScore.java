@@ -33,10 +33,11 @@ record RowScore(double score, double truth, float[] outputs) {
         if (examples.schema().target() instanceof ExampleSchema.Regression number) {
             float[][] values = model.predict(parameters, examples);
             return rows.mapToObj(i -> {
-                float value = (float) ((values[i][0] - number.mean()) / number.scale());
-                double square = examples.schema().hasLogLink() ? squaredError(examples.target(i), value) : losses[i];
-                return new RowScore(square, examples.target(i), new float[] {value});
-            })
+                        float value = (float) ((values[i][0] - number.mean()) / number.scale());
+                        double square =
+                                examples.schema().hasLogLink() ? squaredError(examples.target(i), value) : losses[i];
+                        return new RowScore(square, examples.target(i), new float[] {value});
+                    })
                     .toList();
         }
         return rows.mapToObj(i -> new RowScore(losses[i], 0, new float[0])).toList();

@@ -49,7 +49,8 @@ public sealed interface Objective permits Objective.OnBackend, HostObjective {
     /** Computes the metric and the evidence from each example's loss and {@link #outcome}. Row weights scale the losses, and not the metric. */
     default Trainer.Measured summarize(double[] losses, int[] outcomes, EncodedExamples examples) {
         double metric = metric(losses, outcomes, examples);
-        return new Trainer.Measured(weighted(losses, examples), this instanceof Classification ? metric : 0, evidence(outcomes), metric);
+        return new Trainer.Measured(
+                weighted(losses, examples), this instanceof Classification ? metric : 0, evidence(outcomes), metric);
     }
 
     /** The probabilities of classes or tags, or the value in its original unit. */

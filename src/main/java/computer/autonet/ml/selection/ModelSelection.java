@@ -132,7 +132,8 @@ public final class ModelSelection {
         if (choice.model().isEmpty() && choice.from().isEmpty()) {
             DataKind kind = importer.kind(data);
             if (LanguageSurvey.needsMultilingual(importer, data)) {
-                progress.accept("tip        the default encoder is for English; --model auto takes a multilingual one for this text");
+                progress.accept(
+                        "tip        the default encoder is for English; --model auto takes a multilingual one for this text");
             } else if (!excludesTrees(kind)) {
                 AutoModel.suggestion(kind, analysis.summary().columns().size() > 2)
                         .ifPresent(progress);

@@ -22,8 +22,6 @@ public enum Distribution {
     /** The gamma deviance of 0 is infinite, so a label counts as at least this share of its prediction. */
     private static final double MIN_RATIO = 1e-30;
 
-    
-
     /** Whether a model's output is the logarithm of its standardized prediction. */
     public boolean hasLogLink() {
         return this != NORMAL;

@@ -88,9 +88,7 @@ public final class EncodedExamples implements Examples {
     }
 
     private void checkWeights() {
-        require(
-                schema.hasLabels(),
-                "examples without a label have weights");
+        require(schema.hasLabels(), "examples without a label have weights");
         boolean needed = false;
         while (bytes.hasRemaining()) {
             float weight = bytes.getFloat();
@@ -118,7 +116,9 @@ public final class EncodedExamples implements Examples {
         } else {
             float target = bytes.getFloat();
             require(Float.isFinite(target), "a target is not finite");
-            require(!schema.hasLogLink() || (target >= 0 && target <= MAX_AMOUNT), "a count or an amount is out of range");
+            require(
+                    !schema.hasLogLink() || (target >= 0 && target <= MAX_AMOUNT),
+                    "a count or an amount is out of range");
         }
     }
 

@@ -231,7 +231,10 @@ public record ExampleSchema(Input input, Target target) {
         }
 
         public Regression {
-            if (!Double.isFinite(mean) || !Double.isFinite(scale) || scale <= 0 || (distribution.hasLogLink() && mean != 0)) {
+            if (!Double.isFinite(mean)
+                    || !Double.isFinite(scale)
+                    || scale <= 0
+                    || (distribution.hasLogLink() && mean != 0)) {
                 throw TrainingException.recipeInvalid(
                         "the target has mean " + mean + " and scale " + scale,
                         "use finite targets that are not all equal");

@@ -7,9 +7,7 @@ import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.client.market.PaidAnswer;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.port.training.EncodedExamples;
-import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelDefinition;
-import computer.autonet.port.training.ModelManifest;
 import computer.autonet.protocol.crypto.Sealing;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.process.Code;
@@ -19,7 +17,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 
 /**
  * Buys predictions for preprocessed inputs, in as many requests as the size limit needs.
@@ -60,7 +57,9 @@ public record PaidPredictions(ModelDefinition model, MarketBuyer buyer, BiFuncti
     private void buy(List<JsonNode> samples, Consumer<float[]> results) {
         Bytes request = MarketJson.write(MarketJson.object().putPOJO("samples", samples));
         if (samples.size() == 1
-                || Math.max(request.size() + Sealing.OVERHEAD, (long) samples.size() * classes() * SampleJson.BYTES_PER_NUMBER)
+                || Math.max(
+                                request.size() + Sealing.OVERHEAD,
+                                (long) samples.size() * classes() * SampleJson.BYTES_PER_NUMBER)
                         <= MarketRules.MAX_PAYLOAD_BYTES) {
             try {
                 outputs(ask.apply(request.toArray(), samples.size()), samples.size())
@@ -82,6 +81,8 @@ public record PaidPredictions(ModelDefinition model, MarketBuyer buyer, BiFuncti
     }
 
     private List<float[]> outputs(PaidAnswer answer, int count) {
-        return new SampleJson(model).outputs(answer.output(), count).orElseThrow(() -> buyer.reject(answer.provider(), answer.request()));
+        return new SampleJson(model)
+                .outputs(answer.output(), count)
+                .orElseThrow(() -> buyer.reject(answer.provider(), answer.request()));
     }
 }

@@ -130,7 +130,8 @@ record PredictionEndpoint(String name, PredictionModel model, ApiResponder respo
             item.put("class", model.labels().get(TrainableModel.mostProbable(output)))
                     .putPOJO("probabilities", output);
         } else if (model.schema().hasTags()) {
-            item.putPOJO("tags", TagSets.chosen(output, TagSets.THRESHOLD, model.labels())).putPOJO("probabilities", output);
+            item.putPOJO("tags", TagSets.chosen(output, TagSets.THRESHOLD, model.labels()))
+                    .putPOJO("probabilities", output);
         } else if (model.schema().target() instanceof ExampleSchema.Regression) {
             item.putPOJO("value", model.values().apply(output[0]));
         } else {

@@ -55,8 +55,11 @@ final class BaseModelName {
         if (Preprocessing.from(initial.preprocessing()).input() instanceof Preprocessing.CorpusInput corpus) {
             return Optional.of(corpus.baseModel());
         }
-        return Optional.ofNullable(
-                Map.of("bert", PretrainedModel.chosenFor(initial.manifest().schema()), VisionFamily.NAME, PretrainedBackbone.DEFAULT)
-                        .get(initial.manifest().family()));
+        return Optional.ofNullable(Map.of(
+                        "bert",
+                        PretrainedModel.chosenFor(initial.manifest().schema()),
+                        VisionFamily.NAME,
+                        PretrainedBackbone.DEFAULT)
+                .get(initial.manifest().family()));
     }
 }

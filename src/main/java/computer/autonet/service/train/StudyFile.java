@@ -73,7 +73,10 @@ public final class StudyFile {
 
     private Study study() {
         if (values.has("task")) {
-            throw values.invalid("task", "a study learns classes or a plain regression, and no counts, amounts or tags", "remove the line, and list any classes under classes");
+            throw values.invalid(
+                    "task",
+                    "a study learns classes or a plain regression, and no counts, amounts or tags",
+                    "remove the line, and list any classes under classes");
         }
         for (String key : values.keys()) {
             if (!KEYS.contains(key)) {

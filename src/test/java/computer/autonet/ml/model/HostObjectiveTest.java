@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.model.mlp.MlpFamily;
 import computer.autonet.ml.tensor.CpuOps;
 import computer.autonet.ml.tensor.FloatMatrix;
@@ -14,12 +13,10 @@ import computer.autonet.port.training.Trainer;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** KERNEL-05, KERNEL-06, TREE-05 */
 class HostObjectiveTest {
@@ -61,7 +58,9 @@ class HostObjectiveTest {
     @ParameterizedTest
     @EnumSource
     void overflowingParametersGiveFiniteMeasurements(SampleTarget sample) {
-        float[] huge = FloatMatrix.uniform(1, sample.mlp().manifest().parameterCount(), Float.MAX_VALUE, new SplittableRandom(1)).values();
+        float[] huge = FloatMatrix.uniform(
+                        1, sample.mlp().manifest().parameterCount(), Float.MAX_VALUE, new SplittableRandom(1))
+                .values();
         Trainer.Measured measured = open(sample).evaluate(huge, sample.examples(20));
 
         assertThat(measured.loss()).isBetween(0.0, Objective.MAX_LOSS);

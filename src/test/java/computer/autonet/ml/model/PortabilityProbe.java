@@ -98,7 +98,7 @@ public final class PortabilityProbe {
                 + encoderHash("CONV_JEPA", new ConvJepaFamily(), threads)
                 + roundsHash()
                 + SampleTrees.hashes(threads)
-+ SampleTarget.hashes(threads)
+                + SampleTarget.hashes(threads)
                 + Stream.of(SampleModel.values())
                         .map(sample -> sample + " "
                                 + new KnownAnswer(sample.design(), sample.examples(60), "")

@@ -20,19 +20,28 @@ enum SampleTarget {
     TAGS;
 
     EncodedExamples examples(int count) {
-        ExampleSchema.Target target = this == TAGS ? new ExampleSchema.Tags(35) : new ExampleSchema.Regression(0, 20, Distribution.valueOf(name()));
+        ExampleSchema.Target target = this == TAGS
+                ? new ExampleSchema.Tags(35)
+                : new ExampleSchema.Regression(0, 20, Distribution.valueOf(name()));
         return RandomExamples.of(new ExampleSchema(new ExampleSchema.Features(4, List.of(3)), target), count, 1);
     }
 
     ModelFamily.Design mlp() {
-        return new MlpFamily().assemble(RandomExamples.request(examples(8), 0), Map.of("layers", 1, "width", 9), 0.001, Map.of());
+        return new MlpFamily()
+                .assemble(RandomExamples.request(examples(8), 0), Map.of("layers", 1, "width", 9), 0.001, Map.of());
     }
 
     private String hash(int threads) {
         EncodedExamples examples = examples(60);
-        var trees = TreesFamily.design(RandomExamples.request(examples, 0), new TreeSettings(6, 2, 16, 500, 80, 60, 50, 3), 2);
-        return this + " " + new KnownAnswer(mlp(), examples, "").compute(new MlpFamily(), threads).substring(0, 16)
-                + " " + new KnownAnswer(trees, examples, "").compute(new TreesFamily(), threads).substring(0, 16) + "\n";
+        var trees = TreesFamily.design(
+                RandomExamples.request(examples, 0), new TreeSettings(6, 2, 16, 500, 80, 60, 50, 3), 2);
+        return this + " "
+                + new KnownAnswer(mlp(), examples, "")
+                        .compute(new MlpFamily(), threads)
+                        .substring(0, 16) + " "
+                + new KnownAnswer(trees, examples, "")
+                        .compute(new TreesFamily(), threads)
+                        .substring(0, 16) + "\n";
     }
 
     static String hashes(int threads) {

@@ -111,8 +111,7 @@ final class CrossFitting {
                     numbers[column.first() + input] = lookup.mean(column, number, input);
                 }
             }
-            result.withTargetOf(set, row).addFeatures(numbers, codes, 0)
-                    .weigh(set.weight(row));
+            result.withTargetOf(set, row).addFeatures(numbers, codes, 0).weigh(set.weight(row));
         }
         return result.build();
     }

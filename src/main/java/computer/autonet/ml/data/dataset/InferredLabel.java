@@ -111,11 +111,14 @@ record InferredLabel(TargetEncoding target, ColumnFormat format, ColumnUse use, 
     private static InferredLabel withLogLink(TrainingColumn column, NumberFit fit, LearningTask task) {
         if (fit.min() < 0) {
             throw DataException.malformed(
-                    column.place() + " has the negative value " + fit.min() + ", which --task " + task + " cannot predict",
+                    column.place() + " has the negative value " + fit.min() + ", which --task " + task
+                            + " cannot predict",
                     "correct it, or use --task regression");
         }
-        if (fit.mean() == 0 || fit.adjustment().flatMap(ValueAdjustment::exactOffset).isPresent()) {
-            throw DataException.malformed(column.place() + " varies too little for --task " + task, "use --task regression");
+        if (fit.mean() == 0
+                || fit.adjustment().flatMap(ValueAdjustment::exactOffset).isPresent()) {
+            throw DataException.malformed(
+                    column.place() + " varies too little for --task " + task, "use --task regression");
         }
         Distribution amounts = fit.min() > 0 ? Distribution.GAMMA : Distribution.TWEEDIE;
         Distribution distribution = task == LearningTask.COUNT ? Distribution.POISSON : amounts;

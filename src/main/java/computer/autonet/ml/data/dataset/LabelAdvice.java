@@ -32,27 +32,44 @@ record LabelAdvice(String place, Consumer<String> progress) {
 
     void aboutClasses(String column, List<Occurrence> values) {
         if (looksCounted(column, values)) {
-            warn("looks like a count, but each number becomes a class; add --task count for a regression on counts, or --task classification if they are classes");
+            warn(
+                    "looks like a count, but each number becomes a class; add --task count for a regression on counts, or --task classification if they are classes");
         }
     }
 
     void aboutNumbers(NumberFit fit, boolean whole) {
-        if (!fit.hasOutliers() && fit.adjustment().flatMap(ValueAdjustment::exactOffset).isEmpty()) {
-            aboutSkew(fit.min(), fit.mean(), fit.scale(), "add --task amount" + (whole ? ", or --task count if it counts events" : ""));
+        if (!fit.hasOutliers()
+                && fit.adjustment().flatMap(ValueAdjustment::exactOffset).isEmpty()) {
+            aboutSkew(
+                    fit.min(),
+                    fit.mean(),
+                    fit.scale(),
+                    "add --task amount" + (whole ? ", or --task count if it counts events" : ""));
         }
     }
 
     /** For a member of a study, which learns only classes and plain numbers. */
     void aboutStudy(Preprocessing.TargetEncoding target, ParsedColumn labels) {
         if (target instanceof Preprocessing.ClassTarget classes) {
-            exampleList(classes.labels().stream().map(name -> new Occurrence(name, CellType.STRING, 0, 1)).toList())
+            exampleList(classes.labels().stream()
+                            .map(name -> new Occurrence(name, CellType.STRING, 0, 1))
+                            .toList())
                     .ifPresent(list -> warnOfLists(list, "a study cannot learn tags, so consider one study for each"));
             return;
         }
-        double[] values = IntStream.range(0, labels.size()).mapToDouble(row -> labels.value(row, ParsedColumn.CellKind.NUMBER)).toArray();
+        double[] values = IntStream.range(0, labels.size())
+                .mapToDouble(row -> labels.value(row, ParsedColumn.CellKind.NUMBER))
+                .toArray();
         double mean = Arrays.stream(values).average().orElse(0);
-        double variance = Arrays.stream(values).map(value -> (value - mean) * (value - mean)).average().orElse(0);
-        aboutSkew(Arrays.stream(values).min().orElse(0), mean, Math.sqrt(variance), "a study has only the squared error, so consider agreeing on log(1 + label)");
+        double variance = Arrays.stream(values)
+                .map(value -> (value - mean) * (value - mean))
+                .average()
+                .orElse(0);
+        aboutSkew(
+                Arrays.stream(values).min().orElse(0),
+                mean,
+                Math.sqrt(variance),
+                "a study has only the squared error, so consider agreeing on log(1 + label)");
     }
 
     private void aboutSkew(double min, double mean, double deviation, String remedy) {
@@ -66,7 +83,8 @@ record LabelAdvice(String place, Consumer<String> progress) {
     }
 
     private void warnOfLists(String example, String remedy) {
-        warn("seems to hold lists of tags, such as " + Cells.quote(example) + ", but each list is read as one value; " + remedy);
+        warn("seems to hold lists of tags, such as " + Cells.quote(example) + ", but each list is read as one value; "
+                + remedy);
     }
 
     private void warn(String finding) {
@@ -76,7 +94,9 @@ record LabelAdvice(String place, Consumer<String> progress) {
     /** Tags recur in different company and positions, unlike the parts of {@code Portland, OR}. */
     private static Optional<String> exampleList(List<Occurrence> values) {
         var syntax = new TagSyntax();
-        values.stream().filter(each -> !isNumber(each.value())).forEach(each -> syntax.notice(each.value(), each.count()));
+        values.stream()
+                .filter(each -> !isNumber(each.value()))
+                .forEach(each -> syntax.notice(each.value(), each.count()));
         String separator = syntax.separator();
         if (separator.equals(TagSyntax.SPACE)) {
             return Optional.empty();
@@ -92,7 +112,11 @@ record LabelAdvice(String place, Consumer<String> progress) {
         if (moving == 0 || first.size() + later.size() - moving > values.size()) {
             return Optional.empty();
         }
-        return values.stream().map(Occurrence::value).filter(value -> !isNumber(value) && TagSyntax.split(value, separator).size() > 1).findFirst();
+        return values.stream()
+                .map(Occurrence::value)
+                .filter(value ->
+                        !isNumber(value) && TagSyntax.split(value, separator).size() > 1)
+                .findFirst();
     }
 
     private static boolean isNumber(String cell) {
@@ -101,7 +125,8 @@ record LabelAdvice(String place, Consumer<String> progress) {
 
     /** Counts start at 0, have one peak and thin out. Numbered classes and ratings rarely do all three. */
     private static boolean looksCounted(String column, List<Occurrence> values) {
-        if (values.size() < 3 || !values.stream().allMatch(each -> WHOLE.matcher(each.value()).matches())) {
+        if (values.size() < 3
+                || !values.stream().allMatch(each -> WHOLE.matcher(each.value()).matches())) {
             return false;
         }
         if (COUNT_NAME.matcher(column).matches()) {

@@ -19,7 +19,8 @@ public enum LearningTask {
 
     /** Whether it asks for counts, amounts or tags, and a model with this target learned something else. */
     boolean contradicts(ExampleSchema.Target target) {
-        Distribution learned = target instanceof ExampleSchema.Regression number ? number.distribution() : Distribution.NORMAL;
+        Distribution learned =
+                target instanceof ExampleSchema.Regression number ? number.distribution() : Distribution.NORMAL;
         return switch (this) {
             case COUNT -> learned != Distribution.POISSON;
             case AMOUNT -> learned != Distribution.GAMMA && learned != Distribution.TWEEDIE;

@@ -428,7 +428,10 @@ public record Preprocessing(
 
         static DataException tooManyClasses(String source) {
             return DataLimits.exceeded(
-                    source, DataLimits.MAX_CLASSES, "classes", "check the label, or merge rare classes; for lists of tags, add --task tags");
+                    source,
+                    DataLimits.MAX_CLASSES,
+                    "classes",
+                    "check the label, or merge rare classes; for lists of tags, add --task tags");
         }
 
         @Override
@@ -473,7 +476,8 @@ public record Preprocessing(
             double mean,
             double scale,
             @OmittedIfNull @Nullable ValueAdjustment adjustment,
-            @OmittedIfNull @Nullable Distribution distribution) implements TargetEncoding {
+            @OmittedIfNull @Nullable Distribution distribution)
+            implements TargetEncoding {
         public NumberTarget(String column, double mean, double scale, @Nullable ValueAdjustment adjustment) {
             this(column, mean, scale, adjustment, null);
         }
@@ -484,7 +488,8 @@ public record Preprocessing(
 
         @Override
         public ExampleSchema.Regression schema() {
-            return new ExampleSchema.Regression(mean, scale, Objects.requireNonNullElse(distribution, Distribution.NORMAL));
+            return new ExampleSchema.Regression(
+                    mean, scale, Objects.requireNonNullElse(distribution, Distribution.NORMAL));
         }
     }
 
@@ -522,7 +527,8 @@ public record Preprocessing(
 
     /** Records the revision that read the training table. */
     public Preprocessing readBy(ReaderRevision revision) {
-        return new Preprocessing(input, target, conventions, encoding, revision.isCurrent() ? ReaderRevision.THIRD : null);
+        return new Preprocessing(
+                input, target, conventions, encoding, revision.isCurrent() ? ReaderRevision.THIRD : null);
     }
 
     ReaderRevision revision() {

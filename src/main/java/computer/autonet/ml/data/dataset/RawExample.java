@@ -5,7 +5,6 @@ import computer.autonet.ml.data.table.TableRow;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -99,7 +98,9 @@ final class RawExample {
         } else if (shape instanceof ExampleSchema.Tokens) {
             set.addTokens(remainingInts(in), target);
         } else {
-            set.addImage(Arrays.copyOfRange(in.array(), Float.BYTES, in.limit()), target);
+            byte[] pixels = new byte[in.remaining()];
+            in.get(pixels);
+            set.addImage(pixels, target);
         }
     }
 

@@ -59,8 +59,12 @@ record RecordEncoder(Preprocessing preprocessing) {
         }
         var tags = new BitSet();
         TagSets.split(example.label).forEach(tag -> tags.set(Objects.requireNonNull(outputs.get(tag))));
-        byte[] start = example.toRecord((float) tags.get(0, LEADING_TAGS).stream().map(tag -> 1 << tag).sum());
-        return ByteBuffer.allocate(start.length + target.schema().bytes()).put(start).put(tags.toByteArray()).array();
+        byte[] start = example.toRecord(
+                (float) tags.get(0, LEADING_TAGS).stream().map(tag -> 1 << tag).sum());
+        return ByteBuffer.allocate(start.length + target.schema().bytes())
+                .put(start)
+                .put(tags.toByteArray())
+                .array();
     }
 
     /** A record's float and input. */
@@ -79,7 +83,8 @@ record RecordEncoder(Preprocessing preprocessing) {
             if (number.distribution() != null && (target < 0 || target > EncodedExamples.MAX_AMOUNT)) {
                 throw new DataException(
                         Reason.DATA_MISMATCH,
-                        example.place.get() + ": " + example.label + (target < 0 ? " is negative" : " is far too large") + ", and the model predicts " + number.schema(),
+                        example.place.get() + ": " + example.label + (target < 0 ? " is negative" : " is far too large")
+                                + ", and the model predicts " + number.schema(),
                         "correct it, or train with --task regression");
             }
             return target;

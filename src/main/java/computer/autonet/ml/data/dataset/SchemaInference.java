@@ -66,7 +66,9 @@ final class SchemaInference {
         List<Integer> inputs = chooseInputs(labelIndex, text);
         boolean tags = TagColumn.namedIn(options).isPresent();
         // Tags such as 1,2 say nothing about the file's decimal mark, so they are not profiled.
-        List<Integer> wanted = tags ? inputs : Stream.concat(inputs.stream(), labelIndex.stream()).toList();
+        List<Integer> wanted = tags
+                ? inputs
+                : Stream.concat(inputs.stream(), labelIndex.stream()).toList();
         Predicate<String> isLabel = tags ? TagColumn::isLabelled : cell -> !Cells.isMissing(cell);
         labelIndex.ifPresent(index -> labelled = row -> isLabel.test(row.cell(index)));
         profile = scan(wanted, labelIndex);

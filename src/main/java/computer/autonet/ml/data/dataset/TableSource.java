@@ -84,9 +84,13 @@ final class TableSource implements ExampleSource {
         if (options.text().isPresent() && model.input().textPart().isEmpty()) {
             throw new DataException(Reason.OPTIONS_INVALID, "the model does not read text", "leave out --text");
         }
-        if (options.task().filter(task -> task.contradicts(model.target().schema())).isPresent()) {
+        if (options.task()
+                .filter(task -> task.contradicts(model.target().schema()))
+                .isPresent()) {
             throw new DataException(
-                    Reason.OPTIONS_INVALID, "the model predicts " + model.target().schema(), "leave out --task, or train a new model");
+                    Reason.OPTIONS_INVALID,
+                    "the model predicts " + model.target().schema(),
+                    "leave out --task, or train a new model");
         }
         boolean tags = model.task() == LearningTask.TAGS;
         List<String> inputs = Stream.concat(
@@ -97,7 +101,8 @@ final class TableSource implements ExampleSource {
         DataFile encoded = options.withDefaultEncoding(Optional.ofNullable(model.encoding())
                         .filter(name -> !file.options().rowByRow()))
                 .atMost(model.revision())
-                .file(file.path(), file.name(), progress).withListColumn(Optional.of(labelName).filter(name -> tags));
+                .file(file.path(), file.name(), progress)
+                .withListColumn(Optional.of(labelName).filter(name -> tags));
         TableFile table = TableFile.open(
                 encoded, Stream.concat(inputs.stream(), Stream.of(labelName)).toList());
         opened.accept(table);
@@ -105,7 +110,9 @@ final class TableSource implements ExampleSource {
                 ? Optional.of(table.require(labelName))
                 : table.find(labelName);
         Map<Integer, ColumnFormat> formats = new TreeMap<>();
-        label.filter(index -> !tags).ifPresent(index -> formats.put(index, model.format(model.target().column())));
+        label.filter(index -> !tags)
+                .ifPresent(
+                        index -> formats.put(index, model.format(model.target().column())));
         // A JSON row that omits a missing value must be read alone as it is beside other rows.
         boolean sparse = table.format().contains("JSON")
                 && inputs.stream().anyMatch(name -> table.find(name).isPresent());
@@ -125,7 +132,9 @@ final class TableSource implements ExampleSource {
             source.leaveOutUnusable();
         }
         if (progress instanceof BadRows) {
-            source.featureEncoder().ifPresent(encoder -> table.leaveOutUnusable(row -> !BadRows.passes(progress, row.line(), row.originals(), () -> encoder.encode(row))));
+            source.featureEncoder()
+                    .ifPresent(encoder -> table.leaveOutUnusable(
+                            row -> !BadRows.passes(progress, row.line(), row.originals(), () -> encoder.encode(row))));
         }
         source.check();
         return source;
@@ -309,7 +318,8 @@ final class TableSource implements ExampleSource {
     }
 
     private Function<TableRow, String> labels(ColumnNotes notes) {
-        return label.filter(index -> !labelsEmpty).map(index -> cells.labels(index, preprocessing.target(), notes))
+        return label.filter(index -> !labelsEmpty)
+                .map(index -> cells.labels(index, preprocessing.target(), notes))
                 .orElse(row -> "");
     }
 }

@@ -85,7 +85,8 @@ final class TagColumn {
         }
         for (String tag : TagSyntax.split(cell, separator)) {
             if (tag.length() > MAX_CHARS) {
-                throw notes.refusal(row, "has a tag of more than " + MAX_CHARS + " characters", "separate tags with ';'");
+                throw notes.refusal(
+                        row, "has a tag of more than " + MAX_CHARS + " characters", "separate tags with ';'");
             }
             spellings.merge(tag, 1L, Long::sum);
             if (spellings.size() > MAX_SPELLINGS) {
@@ -98,8 +99,11 @@ final class TagColumn {
     private List<String> tags() {
         Map<String, String> usual = new HashMap<>();
         Map<String, Long> counts = new TreeMap<>();
-        byFrequency(spellings).forEach(spelling -> counts.merge(
-                usual.computeIfAbsent(TagSyntax.key(spelling.getKey()), key -> spelling.getKey()), spelling.getValue(), Long::sum));
+        byFrequency(spellings)
+                .forEach(spelling -> counts.merge(
+                        usual.computeIfAbsent(TagSyntax.key(spelling.getKey()), key -> spelling.getKey()),
+                        spelling.getValue(),
+                        Long::sum));
         return byFrequency(counts).map(Map.Entry::getKey).toList();
     }
 
@@ -117,7 +121,8 @@ final class TagColumn {
 
     /** Gives a row's known tags as {@link TagSets#split} reads them; empty if it has no label. */
     static Function<TableRow, String> reader(int index, TagTarget target, ColumnNotes notes) {
-        Map<String, Integer> known = Preprocessing.indexOf(target.tags().stream().map(TagSyntax::key).toList());
+        Map<String, Integer> known =
+                Preprocessing.indexOf(target.tags().stream().map(TagSyntax::key).toList());
         return row -> {
             if (!isLabelled(row.cell(index))) {
                 return "";

@@ -22,9 +22,10 @@ final class TagSyntax {
     /** A separator is preferred to a later one unless that is in this many times more cells. */
     private static final int PREFERENCE = 10;
 
-    private static final Pattern LIST = Pattern.compile(
-            "(?s)\\[(.*)]|\\{(.*)}|c?\\((['\"].*|[\\d, ]*)\\)|(?:set\\(|character\\(0)()\\)");
-    private static final Pattern QUOTED = Pattern.compile("(?s)(?<!\\\\)(?:\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]++|\\\\.)*+')");
+    private static final Pattern LIST =
+            Pattern.compile("(?s)\\[(.*)]|\\{(.*)}|c?\\((['\"].*|[\\d, ]*)\\)|(?:set\\(|character\\(0)()\\)");
+    private static final Pattern QUOTED =
+            Pattern.compile("(?s)(?<!\\\\)(?:\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^'\\\\]++|\\\\.)*+')");
     private static final Pattern ITEM = Pattern.compile("(" + QUOTED.pattern() + ")|[^,;|\\s][^,;|]*+");
     private static final Pattern ESCAPE = Pattern.compile("(?s)\\\\(?:u(\\p{XDigit}{4})|(.))");
     private static final Pattern NUMBERS = Pattern.compile("[\\d\\s]+");
@@ -58,7 +59,8 @@ final class TagSyntax {
     static List<String> split(String cell, String separator) {
         return listed(cell)
                 .map(TagSyntax::items)
-                .orElseGet(() -> Arrays.stream(cell.replace(separator, TagSets.SEPARATOR).split(TagSets.SEPARATOR, -1)))
+                .orElseGet(() ->
+                        Arrays.stream(cell.replace(separator, TagSets.SEPARATOR).split(TagSets.SEPARATOR, -1)))
                 .map(tag -> SPACES.matcher(Cells.clean(tag)).replaceAll(SPACE).replace(TagSets.SEPARATOR, ","))
                 .map(tag -> Cells.isMissing(tag) ? tag : Cells.category(tag))
                 .filter(tag -> !tag.isEmpty() && !tag.equals(TagSets.NONE))

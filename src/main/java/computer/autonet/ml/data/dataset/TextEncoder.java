@@ -3,7 +3,6 @@ package computer.autonet.ml.data.dataset;
 import computer.autonet.ml.data.dataset.Preprocessing.TextInput;
 import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.hub.PretrainedModel;
-import computer.autonet.ml.data.text.TextTokenizer;
 import computer.autonet.ml.data.text.TokenCoverage;
 import computer.autonet.ml.data.text.TokenizerLease;
 import java.nio.ByteBuffer;
@@ -71,7 +70,8 @@ final class TextEncoder implements AutoCloseable {
     /** Empty if the encoder knows the words of the texts so far. */
     Optional<String> coverageWarning(String file) {
         return coverage.flatMap(TokenCoverage::problem)
-                .map(problem -> "warning: " + file + ": " + problem + "; train with a model for this language, such as " + PretrainedModel.MULTILINGUAL);
+                .map(problem -> "warning: " + file + ": " + problem + "; train with a model for this language, such as "
+                        + PretrainedModel.MULTILINGUAL);
     }
 
     @Override

@@ -66,7 +66,8 @@ final class TrainingColumn {
     }
 
     static String place(TableFile table, int index) {
-        return table.name() + ", column " + (index + 1) + " (" + Cells.quote(table.columns().get(index)) + ")";
+        return table.name() + ", column " + (index + 1) + " ("
+                + Cells.quote(table.columns().get(index)) + ")";
     }
 
     DecimalMark mark() {

@@ -53,7 +53,12 @@ public record PretrainedModel(Path folder) {
 
     /** The encoder of a text model for which the user named none. */
     public static String chosenFor(ExampleSchema schema) {
-        return schema.input().textPart().filter(text -> text.vocabulary() == MULTILINGUAL_VOCABULARY).isPresent() ? MULTILINGUAL : DEFAULT;
+        return schema.input()
+                        .textPart()
+                        .filter(text -> text.vocabulary() == MULTILINGUAL_VOCABULARY)
+                        .isPresent()
+                ? MULTILINGUAL
+                : DEFAULT;
     }
 
     /** The content of tokenizer.json. */

@@ -114,7 +114,11 @@ final class JsonTable extends TableFile {
                 Optional<TableRow> row = parseLine(line, number);
                 row.ifPresent(rows);
                 if (row.isEmpty() && !line.isBlank() && !isRowByRow()) {
-                    BadRows.reject(file.notes(), Long.toString(number), List.of(), DataException.malformed(locate(number) + ": not one JSON object", REMEDY));
+                    BadRows.reject(
+                            file.notes(),
+                            Long.toString(number),
+                            List.of(),
+                            DataException.malformed(locate(number) + ": not one JSON object", REMEDY));
                 } else if (row.isEmpty() && !line.isBlank()) {
                     skip(SkippedRows.Cause.UNUSABLE, number);
                     findings.add("lines that are not one JSON object are left out", "line " + number);

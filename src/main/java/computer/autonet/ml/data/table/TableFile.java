@@ -239,18 +239,22 @@ public abstract sealed class TableFile permits GridTable, JsonTable, ParquetTabl
                                 + (isRowByRow() && this instanceof GridTable
                                         ? " (with epsilon, it is the first row with two cells; remove any such row above the real one)"
                                         : "")
-                                + (find(column + ".0").isPresent() ? " (to predict its lists, add --task tags)" : "") + (headerHasNumbers()
+                                + (find(column + ".0").isPresent() ? " (to predict its lists, add --task tags)" : "")
+                                + (headerHasNumbers()
                                         ? " (if that is data, add a line of column names above it)"
                                         : "")));
     }
 
     /** See {@link DataFile#listColumn}. */
     final boolean isListColumn(String path) {
-        return file.listColumn().filter(column -> Cells.columnKey(column).equals(Cells.columnKey(path))).isPresent();
+        return file.listColumn()
+                .filter(column -> Cells.columnKey(column).equals(Cells.columnKey(path)))
+                .isPresent();
     }
 
     final DataException nestedList(String path) {
-        return DataException.malformed(name + ": a list in " + Cells.quote(path) + " holds lists or objects", "list only names or numbers");
+        return DataException.malformed(
+                name + ": a list in " + Cells.quote(path) + " holds lists or objects", "list only names or numbers");
     }
 
     private boolean headerHasNumbers() {

@@ -39,20 +39,29 @@ public final class TextLanguage {
 
     /** Whether a text is evidently not English. One without evidence, such as a product code, is not. */
     public static boolean isForeign(String text) {
-        String start = ADDRESS.matcher(text.substring(0, Math.min(text.length(), MAX_CHARS))).replaceAll(" ").toLowerCase(Locale.ROOT);
+        String start = ADDRESS.matcher(text.substring(0, Math.min(text.length(), MAX_CHARS)))
+                .replaceAll(" ")
+                .toLowerCase(Locale.ROOT);
         if (hasOtherScript(start)) {
             return true;
         }
-        List<String> words = WORD.matcher(start).results().map(word -> word.group()).toList();
-        long foreign = words.stream().filter(word -> FOREIGN.contains(word) || word.codePoints().anyMatch(c -> c > 'z' && isLatin(c))).count();
+        List<String> words =
+                WORD.matcher(start).results().map(word -> word.group()).toList();
+        long foreign = words.stream()
+                .filter(word -> FOREIGN.contains(word) || word.codePoints().anyMatch(c -> c > 'z' && isLatin(c)))
+                .count();
         // English has names and loan words with accents, so its own words count double.
-        return 8 * foreign >= words.size() && foreign > 2 * words.stream().filter(ENGLISH::contains).count();
+        return 8 * foreign >= words.size()
+                && foreign > 2 * words.stream().filter(ENGLISH::contains).count();
     }
 
     /** Whether more than a quarter of the letters are not Latin. */
     static boolean hasOtherScript(String text) {
-        long others = text.codePoints().filter(c -> Character.isLetter(c) && !isLatin(c)).count();
-        return others > 0 && 4 * others > text.codePoints().filter(Character::isLetter).count();
+        long others = text.codePoints()
+                .filter(c -> Character.isLetter(c) && !isLatin(c))
+                .count();
+        return others > 0
+                && 4 * others > text.codePoints().filter(Character::isLetter).count();
     }
 
     private static boolean isLatin(int letter) {

@@ -79,13 +79,21 @@ public final class TokenCoverage {
     }
 
     private static long ordinaryTokens(Encoding encoding) {
-        return Arrays.stream(encoding.getSpecialTokenMask()).filter(special -> special == 0).count();
+        return Arrays.stream(encoding.getSpecialTokenMask())
+                .filter(special -> special == 0)
+                .count();
     }
 
     private boolean isSpelledOut(String text) {
-        int[] start = text.codePoints().filter(c -> c == ' ' || c > '~' || Character.isLetter(c)).limit(PROBED_CHARS).toArray();
+        int[] start = text.codePoints()
+                .filter(c -> c == ' ' || c > '~' || Character.isLetter(c))
+                .limit(PROBED_CHARS)
+                .toArray();
         var probe = new String(start, 0, start.length);
-        int letters = Arrays.stream(start).filter(c -> c != ' ').map(c -> c < FIRST_WIDE ? 1 : 2).sum();
+        int letters = Arrays.stream(start)
+                .filter(c -> c != ' ')
+                .map(c -> c < FIRST_WIDE ? 1 : 2)
+                .sum();
         return letters >= PROBED_CHARS / 4
                 && TextLanguage.hasOtherScript(probe)
                 && ordinaryTokens(tokenizer.encoding(probe)) > MAX_TOKENS_PER_LETTER * letters;
@@ -97,7 +105,8 @@ public final class TokenCoverage {
             return Optional.of(Math.round(100.0 * unknown / tokens) + "% of the tokens are unknown to the encoder");
         }
         return 5 * spelledOut > texts
-                ? Optional.of("the encoder does not know the words of " + Math.round(100.0 * spelledOut / texts) + "% of the texts, and reads them letter by letter")
+                ? Optional.of("the encoder does not know the words of " + Math.round(100.0 * spelledOut / texts)
+                        + "% of the texts, and reads them letter by letter")
                 : Optional.empty();
     }
 }

@@ -24,7 +24,10 @@ public final class TokenizerLease implements AutoCloseable {
     /** The caller must close it exactly once. */
     public static TokenizerLease of(byte[] definition, int maxTokens) {
         TokenizerLease idle = IDLE.get();
-        return idle != null && idle.maxTokens == maxTokens && Arrays.equals(idle.definition, definition) && IDLE.compareAndSet(idle, null)
+        return idle != null
+                        && idle.maxTokens == maxTokens
+                        && Arrays.equals(idle.definition, definition)
+                        && IDLE.compareAndSet(idle, null)
                 ? idle
                 : new TokenizerLease(definition, maxTokens);
     }

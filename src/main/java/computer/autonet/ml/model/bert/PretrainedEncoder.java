@@ -8,7 +8,6 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -92,7 +91,8 @@ final class PretrainedEncoder {
 
     private float[] rows(String name, int total, int first, int count) {
         int width = shape().width();
-        return file.stored(storedName(name), new int[] {total, width}, first * width, count * width).values();
+        return file.stored(storedName(name), new int[] {total, width}, first * width, count * width)
+                .values();
     }
 
     private String storedName(String name) {

@@ -1,6 +1,7 @@
 package computer.autonet.ml.model.onnx;
 
 import computer.autonet.ml.model.CpuFamily;
+import computer.autonet.ml.model.FeatureCache;
 import computer.autonet.ml.model.FrozenWeights;
 import computer.autonet.ml.model.KnownAnswer;
 import computer.autonet.ml.model.ModelSettings;
@@ -17,7 +18,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
-import computer.autonet.ml.model.FeatureCache;
 import java.util.TreeMap;
 
 /** The family {@code onnx}: a user's own graph. The frozen blobs are the parts of the file, with the initial weights (ONNX-04). */

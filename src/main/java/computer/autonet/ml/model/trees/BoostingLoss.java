@@ -37,7 +37,9 @@ final class BoostingLoss {
 
     BoostingLoss(EncodedExamples examples, ClassWeights classWeights) {
         this.examples = examples;
-        distribution = examples.schema().target() instanceof ExampleSchema.Regression number ? number.distribution() : Distribution.NORMAL;
+        distribution = examples.schema().target() instanceof ExampleSchema.Regression number
+                ? number.distribution()
+                : Distribution.NORMAL;
         tags = examples.schema().hasTags();
         weights = new float[examples.count()];
         outputs = outputs(examples.schema());
@@ -163,7 +165,8 @@ final class BoostingLoss {
             double mean = distribution.inverseLink(scores[row]);
             double weight = weights[row] * distribution.errorWeight(mean);
             gradients[row] = (float) (weight * (mean - targets[row]));
-            hessians[row] = (float) (weight * (distribution == Distribution.POISSON ? mean : (mean + targets[row]) / 2));
+            hessians[row] =
+                    (float) (weight * (distribution == Distribution.POISSON ? mean : (mean + targets[row]) / 2));
         }
     }
 

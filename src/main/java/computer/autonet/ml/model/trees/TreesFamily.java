@@ -104,7 +104,8 @@ public final class TreesFamily extends ReproducibleFamily implements BoostedFami
         }
         if (BoostingLoss.outputs(schema) > MAX_CLASSES) {
             throw refusal(
-                    "trees take at most " + MAX_CLASSES + (schema.hasTags() ? " tags" : " classes") + ", and this data has " + BoostingLoss.outputs(schema),
+                    "trees take at most " + MAX_CLASSES + (schema.hasTags() ? " tags" : " classes")
+                            + ", and this data has " + BoostingLoss.outputs(schema),
                     "use --model mlp, or merge rare classes");
         }
         if (TreeSettings.inputs(schema) > Tree.MAX_VALUE) {

@@ -3,9 +3,7 @@ package computer.autonet.ml.data.dataset;
 import static computer.autonet.ml.data.dataset.ColumnFixture.table;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.within;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.port.training.Distribution;
 import computer.autonet.port.training.ExampleSchema;
 import java.io.IOException;
@@ -14,12 +12,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** DATA-40, DATA-41 */
@@ -34,36 +30,49 @@ class LabelKindsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "bug;log in#bug#café; Bug;bug;#",
-        "log in|bug#bug#bug | café#[]",
-        "bug, log in#bug#café,bug#",
-        "bug\nlog in#bug#café\nbug#",
-        "['bug', 'log in']#['bug']#['café', 'bug']#[]",
-        "['bug' 'log in']#('bug',)#{'café', 'bug'}#set()",
-        "[\"bug\",\"log in\"]#[\"bug\",null]#[\"caf\\u00e9\",\"bug\"]#[]",
-        "{bug,\"log in\"}#{bug}#{café,bug}#{}",
-        "c(\"bug\", \"log in\")#bug#c(\"café\", \"bug\")#character(0)"
-    })
+    @ValueSource(
+            strings = {
+                "bug;log in#bug#café; Bug;bug;#",
+                "log in|bug#bug#bug | café#[]",
+                "bug, log in#bug#café,bug#",
+                "bug\nlog in#bug#café\nbug#",
+                "['bug', 'log in']#['bug']#['café', 'bug']#[]",
+                "['bug' 'log in']#('bug',)#{'café', 'bug'}#set()",
+                "[\"bug\",\"log in\"]#[\"bug\",null]#[\"caf\\u00e9\",\"bug\"]#[]",
+                "{bug,\"log in\"}#{bug}#{café,bug}#{}",
+                "c(\"bug\", \"log in\")#bug#c(\"café\", \"bug\")#character(0)"
+            })
     void everySpellingOfAListGivesTheExamplesOfJsonLists(String cells) throws IOException {
         List<String> lists = List.of("'bug','log in'", "'bug'", "'café','bug'", "");
-        String json = table("", 240, i -> "{'x':" + i % 7 + ".5,'y':[" + lists.get(i % 4) + "]}").replace('\'', '"');
+        String json = table("", 240, i -> "{'x':" + i % 7 + ".5,'y':[" + lists.get(i % 4) + "]}")
+                .replace('\'', '"');
         ColumnFixture read = labels(cells, "--task=tags");
 
         assertThat(read.model.outputNames()).containsExactly("bug", "café", "log in");
         assertThat(read.examples).isEqualTo(new ColumnFixture(folder, json, "--task=tags").examples);
-        assertThat(IntStream.range(0, 240).mapToObj(i -> read.examples.tags(i).toString())).containsOnly("{0, 2}", "{0}", "{0, 1}", "{}");
+        assertThat(IntStream.range(0, 240).mapToObj(i -> read.examples.tags(i).toString()))
+                .containsOnly("{0, 2}", "{0}", "{0, 1}", "{}");
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '=', value = {"1,2#2#1,3#2 = 2/1/3", "[1 2]#[2] = 2/1", "haze road#haze = haze/road", "a, b;c#a, b = a, b/c", "[a];[b]#[b];c = [b]/[a]/c"})
+    @CsvSource(
+            delimiter = '=',
+            value = {
+                "1,2#2#1,3#2 = 2/1/3",
+                "[1 2]#[2] = 2/1",
+                "haze road#haze = haze/road",
+                "a, b;c#a, b = a, b/c",
+                "[a];[b]#[b];c = [b]/[a]/c"
+            })
     void numbersSpacesAndPunctuationInTags(String cells, String tags) throws IOException {
-        assertThat(String.join("/", labels(cells, "--task=tags").model.outputNames())).isEqualTo(tags);
+        assertThat(String.join("/", labels(cells, "--task=tags").model.outputNames()))
+                .isEqualTo(tags);
     }
 
     @Test
     void tagsBeyondOneWordKeepTheirRows() throws IOException {
-        var read = new ColumnFixture(folder, table("x,y", 140, i -> "k" + (100 + i % 70) + ",all;t" + (100 + i % 70)), "--task=tags");
+        var read = new ColumnFixture(
+                folder, table("x,y", 140, i -> "k" + (100 + i % 70) + ",all;t" + (100 + i % 70)), "--task=tags");
 
         for (int row = 0; row < 140; row++) {
             assertThat(read.examples.tags(row).stream()).containsExactly(0, 1 + read.examples.category(row, 0));
@@ -93,22 +102,30 @@ class LabelKindsTest {
 
     @Test
     void unsuitableLabelsAreRefused() {
-        assertThatThrownBy(() -> labels("1#-2#5", "--task=amount")).hasMessageContainingAll("negative value -2", "--task regression");
+        assertThatThrownBy(() -> labels("1#-2#5", "--task=amount"))
+                .hasMessageContainingAll("negative value -2", "--task regression");
         assertThatThrownBy(() -> labels("a#", "--task=tags")).hasMessageContaining("a single tag");
-        assertThatThrownBy(() -> new ColumnFixture(folder, table("x,y", 1_025, i -> i % 3 + ",t" + i), "--task=tags")).hasMessageContaining("remove rare tags");
-        assertThatThrownBy(() -> new ColumnFixture(folder, "{\"x\":1,\"y\":[\"a\"]}\n".repeat(2))).hasMessageContaining("--task tags");
-        assertThatThrownBy(() -> new ColumnFixture(folder, "{\"x\":1,\"y\":[[1]]}\n".repeat(2), "--task=tags")).hasMessageContaining("holds lists");
-        assertThatThrownBy(() -> labels("0.5#2").read("x\n1\n", "--task=count")).hasMessageContaining("the model predicts a number");
+        assertThatThrownBy(() -> new ColumnFixture(folder, table("x,y", 1_025, i -> i % 3 + ",t" + i), "--task=tags"))
+                .hasMessageContaining("remove rare tags");
+        assertThatThrownBy(() -> new ColumnFixture(folder, "{\"x\":1,\"y\":[\"a\"]}\n".repeat(2)))
+                .hasMessageContaining("--task tags");
+        assertThatThrownBy(() -> new ColumnFixture(folder, "{\"x\":1,\"y\":[[1]]}\n".repeat(2), "--task=tags"))
+                .hasMessageContaining("holds lists");
+        assertThatThrownBy(() -> labels("0.5#2").read("x\n1\n", "--task=count"))
+                .hasMessageContaining("the model predicts a number");
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '=', value = {
-        "0#0#0#0#0#0#0#0#0#0#0#0#1#1#1#1#1#2#2#3 = classification = count",
-        "1.5#2#3#4#6#9#14#25#60#200 = regression = amount",
-        "bug;login#login;bug#bug = classification = tags",
-        "[1, 2]#[2]#[1] = classification = tags"
-    })
-    void aMisunderstoodLabelKeepsItsTaskAndIsReportedUnlessThatWasAskedFor(String cells, String kept, String advised) throws IOException {
+    @CsvSource(
+            delimiter = '=',
+            value = {
+                "0#0#0#0#0#0#0#0#0#0#0#0#1#1#1#1#1#2#2#3 = classification = count",
+                "1.5#2#3#4#6#9#14#25#60#200 = regression = amount",
+                "bug;login#login;bug#bug = classification = tags",
+                "[1, 2]#[2]#[1] = classification = tags"
+            })
+    void aMisunderstoodLabelKeepsItsTaskAndIsReportedUnlessThatWasAskedFor(String cells, String kept, String advised)
+            throws IOException {
         ColumnFixture read = labels(cells);
 
         assertThat(read.model.task()).hasToString(kept);
@@ -119,7 +136,16 @@ class LabelKindsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0#1#2#3#4", "0#0#0#1", "1#2#2#3#3#3#4#5", "10.5#12#30", "-1.5#2#3#200", "Salem, OR#Salem, MA#Portland, OR#Portland, MA", "good#not good#not"})
+    @ValueSource(
+            strings = {
+                "0#1#2#3#4",
+                "0#0#0#1",
+                "1#2#2#3#3#3#4#5",
+                "10.5#12#30",
+                "-1.5#2#3#200",
+                "Salem, OR#Salem, MA#Portland, OR#Portland, MA",
+                "good#not good#not"
+            })
     void otherLabelsGetNoAdvice(String cells) throws IOException {
         assertThat(labels(cells).notes()).doesNotContain("--task");
     }
@@ -128,7 +154,8 @@ class LabelKindsTest {
     void aMemberOfAStudyIsWarnedOfASkewedLabel() throws IOException {
         List<String> notes = new ArrayList<>();
         Path data = Files.writeString(folder.resolve("m.csv"), table("x,y", 40, i -> i % 7 + "," + (1 << (i % 10))));
-        MemberTable.read(data, ReadOptions.DEFAULTS, List.of(), new Preprocessing.NumberTarget("y", 0, 1, null), notes::add);
+        MemberTable.read(
+                data, ReadOptions.DEFAULTS, List.of(), new Preprocessing.NumberTarget("y", 0, 1, null), notes::add);
 
         assertThat(String.join("\n", notes)).contains("is skewed").doesNotContain("--task");
     }
