@@ -811,6 +811,8 @@ class ArchitectureTest {
                     "FederationTerms.MAX_SETTINGS",
                     "FederationTerms.MAX_SUMS",
                     "Goal.MAX_LIMITS",
+                    "MarketRules.MAX_BLOB_BYTES",
+                    "SoldFunction.MAX_FILES",
                     "MarketRules.MAX_CAPACITY",
                     "MarketRules.MAX_OPEN",
                     "MarketRules.MAX_PAYLOAD_BYTES",
@@ -859,6 +861,7 @@ class ArchitectureTest {
             "it is the range of a number, or the size that arithmetic was proven for",
             Set.of(
                     "AgreementTerms.CHUNK",
+                    "SoldFunction.ROUND",
                     "AgreementTerms.GIBIBYTE_DAY",
                     "CommitteeState$Member.NEVER",
                     "DeploymentRules.MAX_LIFE_MILLIS",
