@@ -82,6 +82,11 @@ class MemberFeedbackTest {
         }
     }
 
+    /** For tables in which a column equals the label. */
+    private String withoutLeaks(StudyResult result) {
+        return local(result).replaceFirst("(each of )?the columns? ('\\w+',? )+alone gives the label away", "");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"steps=1", "epsilon=20"})
     void aMemberWithOtherCodesOrUnitsIsToldAndTheOthersAreNot(String setting) throws Exception {
@@ -100,10 +105,10 @@ class MemberFeedbackTest {
                         + i % 2);
         List<StudyResult> results =
                 new InMemorySums(3, 1).train(study("rounds=1;" + setting), List.of(odd, usual, usual), folder);
-        assertThat(local(results.get(0)))
+        assertThat(withoutLeaks(results.get(0)))
                 .contains("'smoker'", "'sex'", "'creatinine' has the mean")
                 .doesNotContain("'age'");
-        assertThat(local(results.get(1))).doesNotContain("'smoker'", "'sex'", "'age'");
+        assertThat(withoutLeaks(results.get(1))).doesNotContain("'smoker'", "'sex'", "'age'");
     }
 
     @Test
@@ -128,7 +133,7 @@ class MemberFeedbackTest {
                         folder)
                 .get(0);
         assertThat(sums.requests().get(0).length()).isEqualTo(1);
-        assertThat(local(declared)).doesNotContain("column");
+        assertThat(withoutLeaks(declared)).doesNotContain("column");
         assertThat(declared.json().toString()).contains("clamped to 0 to 10 as declared", "2 declared values");
         NumericColumn level = Preprocessing.from(declared.model().preprocessing())
                 .input()

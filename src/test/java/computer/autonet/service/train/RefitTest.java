@@ -40,7 +40,7 @@ class RefitTest {
     }
 
     private double rmse(Path data) throws IOException {
-        return JsonMappers.JSON.readTree(Printed.by(TrainRuns.words("predict", temp.resolve("m"), data, "--json"))).required("metrics").required("rmse").asDouble();
+        return JsonMappers.JSON.readTree(Printed.by(TrainRuns.words("predict", temp.resolve("m"), data, "--json"))).required("rmse").asDouble();
     }
 
     private List<String> notesOfContinuing(Path data, String... flags) {

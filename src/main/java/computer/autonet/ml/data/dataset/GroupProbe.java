@@ -83,7 +83,7 @@ record GroupProbe(RecordLayout layout, String column, List<List<ProbeRow>> group
         return contrast - (ordered ? 0 : KEY_BONUS) - (IDENTIFIER.matcher(column).matches() ? KEY_BONUS : 0);
     }
 
-    /** An ordinary category, such as a region, has a gap only if the other columns reveal it. */
+    /** An ordinary category, such as a region, has a gap only if the other columns reveal it. A model without skill has memorized nothing. */
     Optional<ScoreGap> measure(Set<String> unused) {
         List<ProbeRow> rows = flat(groups);
         long[] byRow = new long[rows.size()];
@@ -103,6 +103,6 @@ record GroupProbe(RecordLayout layout, String column, List<List<ProbeRow>> group
                 layout,
                 rows,
                 0,
-                byGroup);
+                byGroup).filter(ScoreGap::skilled);
     }
 }

@@ -13,8 +13,9 @@ import java.util.Optional;
  *
  * @param random the metric's name and value
  * @param strict its value
+ * @param skilled whether the model beats a constant prediction under the random split
  */
-record ScoreGap(String random, String strict) {
+record ScoreGap(String random, String strict, boolean skilled) {
     private static final double MIN_LOSS_RATIO = 1.15;
 
     /** The additional loss, relative to that of a constant prediction. */
@@ -52,17 +53,18 @@ record ScoreGap(String random, String strict) {
         }
         double constant = layout.spread(rows) / 2;
         boolean large = constant > 0 && Double.isFinite(strictLoss) && strictLoss > Math.max(MIN_LOSS_RATIO * randomLoss, randomLoss + MIN_EXCESS * constant);
-        double needed = randomLoss < constant ? MIN_STANDARD_ERRORS : MIN_STANDARD_ERRORS_WITHOUT_SKILL;
+        boolean skilled = randomLoss < constant;
+        double needed = skilled ? MIN_STANDARD_ERRORS : MIN_STANDARD_ERRORS_WITHOUT_SKILL;
         if (!large || !isSignificant(differences.values(), count, needed)) {
             return Optional.empty();
         }
         if (layout.classes() == 0) {
             return Optional.of(new ScoreGap(
-                    "an rmse of " + rounded(layout.scale() * Math.sqrt(randomLoss)), rounded(layout.scale() * Math.sqrt(strictLoss))));
+                    "an rmse of " + rounded(layout.scale() * Math.sqrt(randomLoss)), rounded(layout.scale() * Math.sqrt(strictLoss)), skilled));
         }
         return Optional.of(randomAccuracy - strictAccuracy < MIN_ACCURACY_GAP
-                ? new ScoreGap("a Brier score of " + rounded(randomLoss), rounded(strictLoss))
-                : new ScoreGap("an accuracy of " + Math.round(100 * randomAccuracy) + "%", Math.round(100 * strictAccuracy) + "%"));
+                ? new ScoreGap("a Brier score of " + rounded(randomLoss), rounded(strictLoss), skilled)
+                : new ScoreGap("an accuracy of " + Math.round(100 * randomAccuracy) + "%", Math.round(100 * strictAccuracy) + "%", skilled));
     }
 
     private static boolean isSignificant(Collection<double[]> clusters, int rows, double standardErrors) {

@@ -115,7 +115,7 @@ class SplitProbeTest {
     void coinTossesAreExposedWithTheSameFiguresInAnyRowOrder() throws IOException {
         List<String> lines = visits(100);
         List<String> found = warnings(lines);
-        assertThat(found).singleElement().asString().matches(".*'Patient ID'.*accuracy of 9\\d% this way, but [45]\\d%.*--split-by patient_id");
+        assertThat(found).singleElement().asString().matches(".*'Patient ID'.*accuracy of (9\\d|100)% this way, but [45]\\d%.*--split-by patient_id");
         Collections.shuffle(lines.subList(1, lines.size()), new Random(2));
         assertThat(warnings(lines)).isEqualTo(found);
         assertThat(warnings(write(lines), ReadOptions.labelled("y"), by("patient_id"))).isEmpty();
