@@ -48,7 +48,10 @@ record TrainingTools(AgentRoot root, AgentTrainings trainings, Optional<AgentCon
                     Stream.of(
                             integer("rounds", 1, ProjectTerms.MAX_ROUNDS, "Default: until the model stops improving."),
                             integer("solvers", 1, Integer.MAX_VALUE, "Workers that train in each round."),
-                            ToolParameter.of("refit", "Afterwards also learn the validation rows. Not with budget.", Map.of("type", "boolean")),
+                            ToolParameter.of(
+                                    "refit",
+                                    "Afterwards also learn the validation rows. Not with budget.",
+                                    Map.of("type", "boolean")),
                             integer("seed", 0, Integer.MAX_VALUE, "Seeds the weights and the split.")))
             .toList();
 

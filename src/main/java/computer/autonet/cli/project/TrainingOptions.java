@@ -68,7 +68,8 @@ public final class TrainingOptions {
     @Option(
             names = "--solvers",
             paramLabel = "N",
-            description = "Solvers that train in each round (default: ${DEFAULT-VALUE}; 1 for train --search on a network).")
+            description =
+                    "Solvers that train in each round (default: ${DEFAULT-VALUE}; 1 for train --search on a network).")
     public int solvers = 3;
 
     @Option(

@@ -29,7 +29,8 @@ final class SplitFlags {
     @Option(
             names = "--split-time",
             paramLabel = "COLUMN",
-            description = "Validate on the latest rows by this column of dates, times or numbers. With --split-by, on those of groups that are not trained on.")
+            description =
+                    "Validate on the latest rows by this column of dates, times or numbers. With --split-by, on those of groups that are not trained on.")
     @Nullable
     String timeColumn;
 

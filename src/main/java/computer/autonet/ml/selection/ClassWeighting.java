@@ -23,7 +23,8 @@ public enum ClassWeighting {
      * @param byRowWeight whether a class's size is the total weight of its rows, and not their number
      */
     public UnaryOperator<SavedModel> forData(ImportedData data, boolean byRowWeight) {
-        ClassWeights weights = this == BALANCED ? ClassWeights.balanced(classSizes(data, byRowWeight)) : ClassWeights.UNIFORM;
+        ClassWeights weights =
+                this == BALANCED ? ClassWeights.balanced(classSizes(data, byRowWeight)) : ClassWeights.UNIFORM;
         return model -> new SavedModel(
                 weights.applyTo(model.manifest()), model.frozen(), model.preprocessing(), model.parameters());
     }
@@ -36,7 +37,9 @@ public enum ClassWeighting {
             }
         }
         double scale = byRowWeight ? WEIGHTED_TOTAL / Arrays.stream(sizes).reduce(0, Double::sum) : 1;
-        return Arrays.stream(sizes).mapToLong(size -> (long) Math.ceil(size * scale)).toArray();
+        return Arrays.stream(sizes)
+                .mapToLong(size -> (long) Math.ceil(size * scale))
+                .toArray();
     }
 
     /** The number of classes; refuses the option for any other target. */

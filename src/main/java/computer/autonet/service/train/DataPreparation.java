@@ -35,8 +35,9 @@ record DataPreparation(
                 ? importer.splitShared(analysis, test, planner.seed())
                 : importer.split(analysis, test, planner.seed(), planner.solvers(), planner.minRoundsPerPass());
         TrainSettings settings = planner.settings();
-        Optional<ImportedData> all = settings.find(TrainOption.REFIT).map(given -> importer.unsplit(
-                analysis, planner.seed(), planner.solvers(), planner.minRoundsPerPass(), chooser.growsTrees()));
+        Optional<ImportedData> all = settings.find(TrainOption.REFIT)
+                .map(given -> importer.unsplit(
+                        analysis, planner.seed(), planner.solvers(), planner.minRoundsPerPass(), chooser.growsTrees()));
         String split = describe(data, all);
         listener.relay(split);
         if (settings.has(TrainOption.SPLIT_TIME) && all.isEmpty()) {
@@ -52,11 +53,17 @@ record DataPreparation(
         ReaderRevision revision = importer.options().revision();
         UnaryOperator<SavedModel> weighting = planner.weighting(created, data, revision);
         Optional<Refit> refit = all.map(rows -> new Refit(
-                rows, analysis.fittedOn(rows).files(), planner.weighting(created, rows, revision), data.trainingCount()));
+                rows,
+                analysis.fittedOn(rows).files(),
+                planner.weighting(created, rows, revision),
+                data.trainingCount()));
         List<String> description = Stream.concat(analysis.summary().cardLines().stream(), Stream.of(split))
                 .toList();
         return new DataPreparation(
-                new TrainingInputs(weighting.apply(created), data, description, refit, caveats), chooser, fitted, weighting);
+                new TrainingInputs(weighting.apply(created), data, description, refit, caveats),
+                chooser,
+                fitted,
+                weighting);
     }
 
     private static String describe(ImportedData data, Optional<ImportedData> all) {
@@ -67,7 +74,8 @@ record DataPreparation(
                 Report.count(data.shards().size(), "shard"),
                 data.validation().count(),
                 data.test().isEmpty() ? "" : String.format(Locale.ROOT, ", %,d for testing", data.testCount()),
-                all.map(rows -> String.format(Locale.ROOT, "; after scoring, refitted on %,d", rows.trainingCount())).orElse(""));
+                all.map(rows -> String.format(Locale.ROOT, "; after scoring, refitted on %,d", rows.trainingCount()))
+                        .orElse(""));
     }
 
     /** The other initial models that a search may try. */

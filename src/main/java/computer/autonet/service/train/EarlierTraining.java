@@ -33,7 +33,10 @@ record EarlierTraining(JsonNode training) {
     /** Warns of an overlap that the record shows, and notes one that it cannot rule out. */
     Optional<ScoreCaveat> check(DataImporter importer, Path path, ImportedData data) {
         boolean refitted = training.at("/data/options/refit").asBoolean();
-        if (!refitted && training.at("/data/validation").asText().equals(data.validation().id().toString())) {
+        if (!refitted
+                && training.at("/data/validation")
+                        .asText()
+                        .equals(data.validation().id().toString())) {
             return Optional.empty();
         }
         Optional<Path> separate = importer.splitting().validation();
@@ -42,13 +45,17 @@ record EarlierTraining(JsonNode training) {
             var caveat = new ScoreCaveat(
                     "VALIDATION_SEEN",
                     "the earlier model was trained on the data that the validation examples come from, so their score is too good; "
-                            + (refitted || separate.isPresent() ? "" : "repeat its split options and --seed " + training.at("/recipe/seed").asLong() + ", or ")
+                            + (refitted || separate.isPresent()
+                                    ? ""
+                                    : "repeat its split options and --seed "
+                                            + training.at("/recipe/seed").asLong() + ", or ")
                             + "give new examples with --validation");
             importer.note(caveat.warning());
             return Optional.of(caveat);
         }
         if (separate.isEmpty()) {
-            importer.note("note: if the earlier model was trained on some of these examples, the validation score is too good; in that case give new ones with --validation");
+            importer.note(
+                    "note: if the earlier model was trained on some of these examples, the validation score is too good; in that case give new ones with --validation");
         }
         return Optional.empty();
     }
@@ -58,6 +65,9 @@ record EarlierTraining(JsonNode training) {
                 .valueStream()
                 .filter(input -> input.path("name").asText().equals(role.label()))
                 .anyMatch(input -> digest.entrySet().stream()
-                        .anyMatch(hash -> input.path("digest").path(hash.getKey()).asText().equals(hash.getValue())));
+                        .anyMatch(hash -> input.path("digest")
+                                .path(hash.getKey())
+                                .asText()
+                                .equals(hash.getValue())));
     }
 }

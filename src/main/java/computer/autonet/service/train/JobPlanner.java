@@ -60,11 +60,10 @@ record JobPlanner(TrainSettings settings) {
         boolean weighted = settings.has(TrainOption.WEIGHT) && data.hasWeights();
         ClassWeighting inherited =
                 ClassWeights.of(initial.manifest()).isBalanced() ? ClassWeighting.BALANCED : ClassWeighting.NONE;
-        UnaryOperator<SavedModel> byClass =
-                settings.find(TrainOption.CLASS_WEIGHT).orElse(inherited).forData(data, weighted && revision.isAtLeast(ReaderRevision.FOURTH));
-        return weighted
-                ? model -> withRowWeights(byClass.apply(model))
-                : byClass;
+        UnaryOperator<SavedModel> byClass = settings.find(TrainOption.CLASS_WEIGHT)
+                .orElse(inherited)
+                .forData(data, weighted && revision.isAtLeast(ReaderRevision.FOURTH));
+        return weighted ? model -> withRowWeights(byClass.apply(model)) : byClass;
     }
 
     private static SavedModel withRowWeights(SavedModel model) {

@@ -42,9 +42,8 @@ final class LegacyRuns {
         Pattern marker = revision == ReaderRevision.SECOND ? SECOND_MARKER : THIRD_MARKER;
         return dataDir.map(List::of).orElseGet(() -> entries(Path.of(".autonet"))).stream()
                 .flatMap(run -> entries(run).stream())
-                .anyMatch(file -> marker
-                        .matcher(String.valueOf(file.getFileName()))
-                        .matches());
+                .anyMatch(file ->
+                        marker.matcher(String.valueOf(file.getFileName())).matches());
     }
 
     /** Looks in {@code --data-dir}, or else in the default run folders. It reads their blobs, because a journal needs a node. */

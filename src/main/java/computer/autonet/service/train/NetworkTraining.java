@@ -31,7 +31,8 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
                 challenges(session),
                 settings.has(TrainOption.CONFIDENTIAL));
         var launcher = new ProjectLauncher(session, owner, listener);
-        return new NetworkTraining(workflow, data, SearchDefaults.forLaunch(this, launcher, offer), members).run(launcher, offer);
+        return new NetworkTraining(workflow, data, SearchDefaults.forLaunch(this, launcher, offer), members)
+                .run(launcher, offer);
     }
 
     private Report run(ProjectLauncher launcher, TrainingOffer offer) throws IOException, InterruptedException {
@@ -45,7 +46,8 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
                         order -> launcher.isLaunched(order, offer))
                 .orElseGet(() -> workflow.currentOrPrevious(
                         reading -> prepare(reading, launcher, offer),
-                        workflow.differingRevisions(data, settings, revision -> new OwnerPayments(session, owner.identity()).hasProjects()),
+                        workflow.differingRevisions(
+                                data, settings, revision -> new OwnerPayments(session, owner.identity()).hasProjects()),
                         order -> launcher.isLaunched(order, offer)));
         List<ProcessId> projects =
                 launcher.launch(plain.order(), offer, settings.title(), settings.has(TrainOption.WAIT_FOR_WORKERS));
@@ -134,8 +136,8 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
     /** Only reads from the network. Without one, it assumes default protocol parameters and enough workers. */
     Report estimate(Optional<Session> session) {
         Law law = session.map(open -> open.await(open.client().law())).orElseGet(EmbeddedNetwork::defaultLaw);
-        TrainingOrder order =
-                workflow.prepare(data, new JobPlanner(SearchDefaults.onNetwork(settings)), scaling(law)).order();
+        TrainingOrder order = workflow.prepare(data, new JobPlanner(SearchDefaults.onNetwork(settings)), scaling(law))
+                .order();
         workflow.listener().status("timing this machine");
         MachineSpeed speed = MachineSpeed.measure(order.first(), workflow.trainer());
         Amount budget = settings.has(TrainOption.BUDGET)

@@ -35,7 +35,11 @@ import java.util.function.UnaryOperator;
  * @param weighting applies the class and row weights of all examples
  * @param projectExamples the number that the project trained on
  */
-record Refit(ImportedData all, Map<String, byte[]> preprocessing, UnaryOperator<SavedModel> weighting, long projectExamples) {
+record Refit(
+        ImportedData all,
+        Map<String, byte[]> preprocessing,
+        UnaryOperator<SavedModel> weighting,
+        long projectExamples) {
     /** A round whose validation loss is within this factor of the best is as good, and more examples profit from more rounds. */
     private static final double TOLERANCE = 1.02;
 
@@ -49,7 +53,13 @@ record Refit(ImportedData all, Map<String, byte[]> preprocessing, UnaryOperator<
         return weighting.apply(new SavedModel(manifest, initial.frozen(), preprocessing, initial.parameters()));
     }
 
-    SavedModel train(SavedModel initial, RecordedRecipe recipe, List<RecordedRound> rounds, int resultRound, Trainer trainer, TrainingListener listener) {
+    SavedModel train(
+            SavedModel initial,
+            RecordedRecipe recipe,
+            List<RecordedRound> rounds,
+            int resultRound,
+            Trainer trainer,
+            TrainingListener listener) {
         int pass = (all.shards().size() - 1) / recipe.solvers() + 1;
         int count = Math.max(pass, usefulRounds(rounds, resultRound));
         boolean trees = recipe.aggregation().appendsTrees();
@@ -68,7 +78,8 @@ record Refit(ImportedData all, Map<String, byte[]> preprocessing, UnaryOperator<
             for (int round = 0; round < count; round++) {
                 TrainingPlan plan = recipe.plan(start.manifest(), rounds.get(Math.min(round, rounds.size() - 1)))
                         .withSteps((int) Math.min(TrainingPlan.MAX_STEPS, steps));
-                Parameters base = OuterMomentum.start(model, previous, recipe.optimization().momentumMicros());
+                Parameters base = OuterMomentum.start(
+                        model, previous, recipe.optimization().momentumMicros());
                 previous = model;
                 model = trainRound(recipe, plan, round, base, local);
                 meter.advance(1);
@@ -76,14 +87,19 @@ record Refit(ImportedData all, Map<String, byte[]> preprocessing, UnaryOperator<
         }
         if (!start.manifest().schema().learnsEmbeddings()
                 && loss(local, start, model) > TOLERANCE * loss(local, start, start.parameters())) {
-            listener.warning("the refit made the model worse on its own examples; leave out --refit, or use a smaller --learning-rate");
+            listener.warning(
+                    "the refit made the model worse on its own examples; leave out --refit, or use a smaller --learning-rate");
         }
         return new SavedModel(start.manifest(), start.frozen(), preprocessing, model);
     }
 
     /** Up to the last round that changed the model and was as good as the best. All, if validation rejected every update. */
     static int usefulRounds(List<RecordedRound> rounds, int resultRound) {
-        long best = rounds.stream().filter(round -> round.round() == resultRound).findFirst().orElseThrow().lossMicros();
+        long best = rounds.stream()
+                .filter(round -> round.round() == resultRound)
+                .findFirst()
+                .orElseThrow()
+                .lossMicros();
         for (int count = rounds.size(); count > 0; count--) {
             RecordedRound last = rounds.get(count - 1);
             if (!last.averaged().isEmpty() && last.lossMicros() <= TOLERANCE * best) {
@@ -93,7 +109,8 @@ record Refit(ImportedData all, Map<String, byte[]> preprocessing, UnaryOperator<
         return rounds.size();
     }
 
-    private Parameters trainRound(RecordedRecipe recipe, TrainingPlan plan, int round, Parameters base, Trainer trainer) {
+    private Parameters trainRound(
+            RecordedRecipe recipe, TrainingPlan plan, int round, Parameters base, Trainer trainer) {
         UpdateFormat format = Recipes.updateFormat(plan);
         Queue<CompletionStage<Trainer.Trained>> running = new ArrayDeque<>();
         Map<Identity, byte[]> updates = new LinkedHashMap<>();
@@ -101,17 +118,25 @@ record Refit(ImportedData all, Map<String, byte[]> preprocessing, UnaryOperator<
             while (running.size() < Math.min(PARALLEL_UPDATES, recipe.solvers() - updates.size())) {
                 int turn = round * recipe.solvers() + updates.size() + running.size();
                 long seed = new SplittableRandom(recipe.seed() + turn).nextLong();
-                running.add(trainer.train(plan.withSeed(seed), base.toArray(), all.shards().get(turn % all.shards().size())));
+                running.add(trainer.train(
+                        plan.withSeed(seed),
+                        base.toArray(),
+                        all.shards().get(turn % all.shards().size())));
             }
-            Parameters trained = Parameters.of(Interruptibly.join(running.remove()).parameters());
+            Parameters trained =
+                    Parameters.of(Interruptibly.join(running.remove()).parameters());
             updates.put(new Identity(Hash.digest("slot " + updates.size())), format.encodeUpdate(base, trained));
         }
         return recipe.aggregation()
                 .rule(Law.WHOLE)
-                .aggregate(base, List.copyOf(updates.keySet()), slot -> format.decodeUpdate(base, Objects.requireNonNull(updates.get(slot))));
+                .aggregate(
+                        base,
+                        List.copyOf(updates.keySet()),
+                        slot -> format.decodeUpdate(base, Objects.requireNonNull(updates.get(slot))));
     }
 
     private double loss(Trainer trainer, SavedModel model, Parameters parameters) {
-        return Interruptibly.join(trainer.measure(model.manifest(), parameters.toArray(), all.validation())).loss();
+        return Interruptibly.join(trainer.measure(model.manifest(), parameters.toArray(), all.validation()))
+                .loss();
     }
 }

@@ -31,8 +31,7 @@ public record TrainOption<T>(
     public static final TrainOption<Path> TEST = other("--test", null);
     public static final TrainOption<Path> PROBE = other("--probe", null);
     public static final TrainOption<Path> DATA_DIR = other("--data-dir", null);
-    public static final TrainOption<Integer> THREADS =
-            other("--threads", Cores.DEFAULT_THREADS);
+    public static final TrainOption<Integer> THREADS = other("--threads", Cores.DEFAULT_THREADS);
     public static final TrainOption<TrainingEngine> ENGINE = other("--engine", TrainingEngine.CPU);
     public static final TrainOption<Integer> DEVICE = other("--device", null);
     public static final TrainOption<String> LABEL = other("--label", null);

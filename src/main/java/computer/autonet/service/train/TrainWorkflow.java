@@ -153,7 +153,9 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
      * @param revisions those that may have started it; each costs another pass over the data
      */
     Prepared currentOrPrevious(
-            Function<TrainWorkflow, Prepared> preparation, List<ReaderRevision> revisions, Predicate<TrainingOrder> isStarted) {
+            Function<TrainWorkflow, Prepared> preparation,
+            List<ReaderRevision> revisions,
+            Predicate<TrainingOrder> isStarted) {
         if (revisions.isEmpty()) {
             return preparation.apply(this);
         }
@@ -166,15 +168,14 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
         } catch (DataException | TrainingException | EnvironmentException | UserError refused) {
             return started.get().orElseThrow(() -> refused);
         }
-        return isStarted.test(current.order())
-                ? current
-                : started.get().orElse(current);
+        return isStarted.test(current.order()) ? current : started.get().orElse(current);
     }
 
     /** The earlier revisions that have runs, and may prepare this command differently. All encode images and generated tasks alike. */
     List<ReaderRevision> differingRevisions(Path path, TrainSettings settings, Predicate<ReaderRevision> hasRuns) {
         boolean changedAfterThird = settings.has(TrainOption.TEXT)
-                || (settings.has(TrainOption.WEIGHT) && (settings.has(TrainOption.CLASS_WEIGHT) || settings.has(TrainOption.FROM)));
+                || (settings.has(TrainOption.WEIGHT)
+                        && (settings.has(TrainOption.CLASS_WEIGHT) || settings.has(TrainOption.FROM)));
         return Stream.of(ReaderRevision.THIRD, ReaderRevision.SECOND)
                 .filter(revision -> revision == ReaderRevision.SECOND || changedAfterThird)
                 .filter(hasRuns)
@@ -183,7 +184,9 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
     }
 
     private Optional<Prepared> previousRun(
-            Function<TrainWorkflow, Prepared> preparation, ReaderRevision revision, Predicate<TrainingOrder> isStarted) {
+            Function<TrainWorkflow, Prepared> preparation,
+            ReaderRevision revision,
+            Predicate<TrainingOrder> isStarted) {
         listener.status("looking for an earlier run");
         Prepared previous;
         try {
@@ -246,7 +249,8 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
         Prepared prepared = earlierRun(path, planner, LegacyRuns.inFolders(locations.dataDir()), this::hasJournal)
                 .orElseGet(() -> currentOrPrevious(
                         workflow -> workflow.prepare(path, planner, JobPlanner.Scaling.ON),
-                        differingRevisions(path, planner.settings(), revision -> LegacyRuns.hasRun(locations.dataDir(), revision)),
+                        differingRevisions(
+                                path, planner.settings(), revision -> LegacyRuns.hasRun(locations.dataDir(), revision)),
                         this::hasJournal));
         return embedded(prepared, planner);
     }

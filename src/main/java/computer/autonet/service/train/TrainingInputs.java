@@ -12,7 +12,12 @@ import java.util.Optional;
  * @param description lines about the data for the model card
  * @param refit present with {@code --refit}
  */
-record TrainingInputs(SavedModel initial, ImportedData data, List<String> description, Optional<Refit> refit, List<ScoreCaveat> caveats) {
+record TrainingInputs(
+        SavedModel initial,
+        ImportedData data,
+        List<String> description,
+        Optional<Refit> refit,
+        List<ScoreCaveat> caveats) {
     TrainingInputs(SavedModel initial, ImportedData data, List<String> description) {
         this(initial, data, description, Optional.empty(), List.of());
     }

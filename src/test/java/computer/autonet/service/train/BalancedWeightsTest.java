@@ -35,12 +35,17 @@ class BalancedWeightsTest {
         Path data = Files.write(temp.resolve("t.csv"), lines);
         JobPlanner planner = PenguinOrders.flags("--weight=w", "--class-weight=balanced");
         try (var orders = new PenguinOrders("--weight=w")) {
-            TrainWorkflow workflow = orders.workflow(TrainingListener.NONE, DispatchingTrainer.withThreads(1), temp, Optional.empty());
-            Function<TrainWorkflow, TrainWorkflow.Prepared> preparation = reading -> reading.prepare(data, planner, JobPlanner.Scaling.ON);
+            TrainWorkflow workflow =
+                    orders.workflow(TrainingListener.NONE, DispatchingTrainer.withThreads(1), temp, Optional.empty());
+            Function<TrainWorkflow, TrainWorkflow.Prepared> preparation =
+                    reading -> reading.prepare(data, planner, JobPlanner.Scaling.ON);
             assertThat(fraudToHonest(preparation.apply(workflow).order())).isCloseTo(50, within(0.001));
             Predicate<TrainingOrder> started = order -> fraudToHonest(order) == 1;
-            List<ReaderRevision> revisions = workflow.differingRevisions(data, planner.settings(), ReaderRevision.THIRD::equals);
-            assertThat(workflow.currentOrPrevious(preparation, revisions, started).order()).matches(started);
+            List<ReaderRevision> revisions =
+                    workflow.differingRevisions(data, planner.settings(), ReaderRevision.THIRD::equals);
+            assertThat(workflow.currentOrPrevious(preparation, revisions, started)
+                            .order())
+                    .matches(started);
         }
     }
 }

@@ -96,7 +96,8 @@ class LoraScalingTest {
     void aRunOfThePreviousReleaseKeepsPlainAveraging() {
         Predicate<TrainingOrder> released = order -> optimiser(order.first()).equals(List.of(4_000, AVERAGING));
 
-        assertThat(workflow.currentOrPrevious(preparation, List.of(ReaderRevision.SECOND), released).order())
+        assertThat(workflow.currentOrPrevious(preparation, List.of(ReaderRevision.SECOND), released)
+                        .order())
                 .matches(released);
     }
 

@@ -30,7 +30,8 @@ class PreviousReadingTest {
             // The name of the marker that the release wrote for this command.
             Predicate<TrainingOrder> released =
                     order -> order.fingerprint().brief().equals("8b31102e");
-            assertThat(workflow.currentOrPrevious(preparation, List.of(ReaderRevision.SECOND), released).order())
+            assertThat(workflow.currentOrPrevious(preparation, List.of(ReaderRevision.SECOND), released)
+                            .order())
                     .matches(released);
             assertThat(workflow.currentOrPrevious(preparation, List.of(ReaderRevision.SECOND), order -> false)
                             .order())
@@ -46,7 +47,8 @@ class PreviousReadingTest {
             TrainSettings settings = PenguinOrders.flags("--model=auto").settings();
             assertThat(workflow.differingRevisions(Path.of(TrainRuns.PENGUINS), settings, revision -> true))
                     .containsExactly(ReaderRevision.SECOND);
-            assertThat(workflow.differingRevisions(LocalModels.images(temp.resolve("images")), settings, revision -> true))
+            assertThat(workflow.differingRevisions(
+                            LocalModels.images(temp.resolve("images")), settings, revision -> true))
                     .isEmpty();
         }
     }

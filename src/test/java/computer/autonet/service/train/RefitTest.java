@@ -34,21 +34,31 @@ class RefitTest {
         List<String> lines = new ArrayList<>(List.of("date,offer,sales"));
         for (int day = first; day < end; day++) {
             int offer = random.nextInt(4);
-            lines.add(LocalDate.of(2023, 1, 1).plusDays(day) + "," + offer + "," + (float) ((day < 430 ? 100 : 200) + 10 * offer + 3 * random.nextGaussian()));
+            lines.add(LocalDate.of(2023, 1, 1).plusDays(day) + "," + offer + ","
+                    + (float) ((day < 430 ? 100 : 200) + 10 * offer + 3 * random.nextGaussian()));
         }
         return Files.write(temp.resolve(first + ".csv"), lines);
     }
 
     private double rmse(Path data) throws IOException {
-        return JsonMappers.JSON.readTree(Printed.by(TrainRuns.words("predict", temp.resolve("m"), data, "--json"))).required("rmse").asDouble();
+        return JsonMappers.JSON
+                .readTree(Printed.by(TrainRuns.words("predict", temp.resolve("m"), data, "--json")))
+                .required("rmse")
+                .asDouble();
     }
 
     private List<String> notesOfContinuing(Path data, String... flags) {
         TrainSettings settings = ParsedFlags.of(flags).with(TrainOption.FROM, temp.resolve("m"));
         try (var importer = new DataImporter(settings.reading(), settings.splitting(), line -> {})) {
-            var workflow = new TrainWorkflow(TrainingListener.NONE, importer, DispatchingTrainer.withThreads(1), TrainWorkflow.Locations.of(settings));
+            var workflow = new TrainWorkflow(
+                    TrainingListener.NONE,
+                    importer,
+                    DispatchingTrainer.withThreads(1),
+                    TrainWorkflow.Locations.of(settings));
             DataPreparation.of(workflow, data, new JobPlanner(settings), JobPlanner.Scaling.ON);
-            return importer.notes().stream().filter(note -> note.contains("earlier model")).toList();
+            return importer.notes().stream()
+                    .filter(note -> note.contains("earlier model"))
+                    .toList();
         }
     }
 
@@ -57,53 +67,89 @@ class RefitTest {
         var runs = new TrainRuns(temp);
         Path old = sales(0, 500);
         Path next = sales(500, 514);
-        List<Object> job = List.of(old, "--label=sales", "--model=auto", "--split-time=date", "--rounds=1", "--solvers=1", "--steps=80");
+        List<Object> job = List.of(
+                old, "--label=sales", "--model=auto", "--split-time=date", "--rounds=1", "--solvers=1", "--steps=80");
         JsonNode plain = runs.train("m", job);
         assertThat(plain.required("notes").toString()).contains("--refit");
         assertThat(rmse(next)).isGreaterThan(70);
         assertThat(notesOfContinuing(old, "--split-time=date")).isEmpty();
-        assertThat(notesOfContinuing(old, "--seed=2")).singleElement().asString().startsWith("warning:").contains("--seed 1");
-        assertThat(notesOfContinuing(next, "--seed=2")).singleElement().asString().startsWith("note:");
+        assertThat(notesOfContinuing(old, "--seed=2"))
+                .singleElement()
+                .asString()
+                .startsWith("warning:")
+                .contains("--seed 1");
+        assertThat(notesOfContinuing(next, "--seed=2"))
+                .singleElement()
+                .asString()
+                .startsWith("note:");
 
         JsonNode refitted = runs.train("m", job, "--refit");
         assertThat(refitted.required("project")).isEqualTo(plain.required("project"));
         assertThat(refitted.required("metrics")).isEqualTo(plain.required("metrics"));
         assertThat(rmse(next)).isLessThan(45);
         runs.assertReproduced("m", old);
-        assertThat(notesOfContinuing(old, "--split-time=date")).singleElement().asString().startsWith("warning:");
+        assertThat(notesOfContinuing(old, "--split-time=date"))
+                .singleElement()
+                .asString()
+                .startsWith("warning:");
     }
 
     @Tag("models")
     @ParameterizedTest
-    @ValueSource(strings = {"--model=trees --split-by=g --split-time=day", "--model=mlp --search=2", "--model=trees --validation"})
+    @ValueSource(
+            strings = {
+                "--model=trees --split-by=g --split-time=day",
+                "--model=mlp --search=2",
+                "--model=trees --validation"
+            })
     void aRefitWithLabelMeansAndWeightsIsReproduced(String flags) throws IOException {
         var random = new Random(1);
         List<String> lines = new ArrayList<>(List.of("g,day,shop,x,w,y"));
         for (int i = 0; i < 1_200; i++) {
             float x = random.nextFloat();
-            lines.add("g" + i % 30 + "," + i / 30 + ",s" + random.nextInt(300) + "," + x + "," + (1 + i % 4) + "," + (x > random.nextFloat()));
+            lines.add("g" + i % 30 + "," + i / 30 + ",s" + random.nextInt(300) + "," + x + "," + (1 + i % 4) + ","
+                    + (x > random.nextFloat()));
         }
         Path data = Files.write(temp.resolve("t.csv"), lines.subList(0, 1_001));
         lines.subList(1, 1_001).clear();
-        List<Object> separate = flags.endsWith("--validation") ? List.of("--validation", Files.write(temp.resolve("v.csv"), lines)) : List.of();
+        List<Object> separate = flags.endsWith("--validation")
+                ? List.of("--validation", Files.write(temp.resolve("v.csv"), lines))
+                : List.of();
         var runs = new TrainRuns(temp);
-        runs.train("m", data, "--label=y", "--refit", "--rounds=2", "--weight=w", "--class-weight=balanced", List.of(flags.replace(" --validation", "").split(" ")), separate);
-        assertThat(temp.resolve("m/README.md")).content().contains("refitted on " + (separate.isEmpty() ? "1,000" : "1,200"));
+        runs.train(
+                "m",
+                data,
+                "--label=y",
+                "--refit",
+                "--rounds=2",
+                "--weight=w",
+                "--class-weight=balanced",
+                List.of(flags.replace(" --validation", "").split(" ")),
+                separate);
+        assertThat(temp.resolve("m/README.md"))
+                .content()
+                .contains("refitted on " + (separate.isEmpty() ? "1,000" : "1,200"));
         runs.assertReproduced("m", data, separate);
     }
 
     private static RecordedRound round(int number, boolean averaged, long loss) {
-        return new RecordedRound(number, 1, false, List.of(), List.of(new RecordedRound.AcceptedUpdate(0, 0, averaged, "")), 0, loss);
+        return new RecordedRound(
+                number, 1, false, List.of(), List.of(new RecordedRound.AcceptedUpdate(0, 0, averaged, "")), 0, loss);
     }
 
     @Test
     void itStopsBeforeTheRoundsThatOverfitted() {
-        assertThat(Refit.usefulRounds(List.of(round(1, true, 100), round(2, true, 101), round(3, false, 101), round(4, true, 110)), 1)).isEqualTo(2);
-        assertThat(Refit.usefulRounds(List.of(round(1, false, 100), round(2, false, 100)), 1)).isEqualTo(2);
+        assertThat(Refit.usefulRounds(
+                        List.of(round(1, true, 100), round(2, true, 101), round(3, false, 101), round(4, true, 110)),
+                        1))
+                .isEqualTo(2);
+        assertThat(Refit.usefulRounds(List.of(round(1, false, 100), round(2, false, 100)), 1))
+                .isEqualTo(2);
     }
 
     @Test
     void aCommandThatDoesNotWaitCannotRefit() {
-        assertThatThrownBy(new OptionRules(ParsedFlags.of("--refit").with(TrainOption.DETACH, true))::check).hasMessageContaining("--refit needs");
+        assertThatThrownBy(new OptionRules(ParsedFlags.of("--refit").with(TrainOption.DETACH, true))::check)
+                .hasMessageContaining("--refit needs");
     }
 }

@@ -237,12 +237,18 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
     /** Under a split by time, groups that return are usually intended, so nothing is probed. */
     private Optional<SplitProbe> splitProbe(DataAnalysis data) {
         RecordLayout layout = RecordLayout.of(data.preprocessing());
-        if (layout.inputs().isEmpty() || splitting().timeColumn().isPresent() || !options().revision().isAtLeast(ReaderRevision.FOURTH)) {
+        if (layout.inputs().isEmpty()
+                || splitting().timeColumn().isPresent()
+                || !options().revision().isAtLeast(ReaderRevision.FOURTH)) {
             return Optional.empty();
         }
-        List<String> reserved = new ArrayList<>(List.of(options().label().orElse(data.preprocessing().target().column())));
+        List<String> reserved = new ArrayList<>(
+                List.of(options().label().orElse(data.preprocessing().target().column())));
         splitting().weightColumn().ifPresent(reserved::add);
-        return data.source.table().map(table -> new SplitProbe(table, layout, reserved, splitting().groupColumn()));
+        return data.source
+                .table()
+                .map(table ->
+                        new SplitProbe(table, layout, reserved, splitting().groupColumn()));
     }
 
     /**
@@ -267,10 +273,11 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
                         test.orElse(data.path),
                         source,
                         weighted ? sources.testWeights((TableSource) source) : WeightedRecords.EQUAL,
-                        source.table().flatMap(table -> splitting()
-                                .groupColumn()
-                                .flatMap(table::find)
-                                .map(column -> new GroupSplit(table, column, seed, progress)))));
+                        source.table()
+                                .flatMap(table -> splitting()
+                                        .groupColumn()
+                                        .flatMap(table::find)
+                                        .map(column -> new GroupSplit(table, column, seed, progress)))));
         return splitter;
     }
 

@@ -76,7 +76,8 @@ final class DataSplitter {
         test.flush();
         if (groups.isPresent() && scoredGroups.size() < testCount) {
             scoredGroups.clear();
-            notes.accept("note: the test set is too large to track its groups, so the score's interval counts rows and may be too narrow");
+            notes.accept(
+                    "note: the test set is too large to track its groups, so the score's interval counts rows and may be too narrow");
         }
     }
 
@@ -136,7 +137,9 @@ final class DataSplitter {
         });
         Optional<Preprocessing> fitted = means.finish(shards, List.of());
         EncodedExamples first = shards.get(0);
-        int[] sample = IntStream.range(0, first.count()).limit(sizes.validationTarget(count)).toArray();
+        int[] sample = IntStream.range(0, first.count())
+                .limit(sizes.validationTarget(count))
+                .toArray();
         return new ImportedData(shards, count, first.select(sample), List.of(), 0, fitted, List.of(), List.of());
     }
 
@@ -229,7 +232,10 @@ final class DataSplitter {
                     validationCount - validationLimit));
         }
         overlap.report(notes);
-        List<ScoreCaveat> caveats = data.source.table().map(table -> leaks.caveats(table, probe, LeakAdvice.FLAGS)).orElse(List.of());
+        List<ScoreCaveat> caveats = data.source
+                .table()
+                .map(table -> leaks.caveats(table, probe, LeakAdvice.FLAGS))
+                .orElse(List.of());
         caveats.forEach(caveat -> notes.accept(caveat.warning()));
         Optional<Preprocessing> fitted = means.finish(shards, List.of(validation, test));
         return new ImportedData(shards, training, validation.get(0), test, testCount, fitted, scoredGroups, caveats);

@@ -15,7 +15,13 @@ import java.util.regex.Pattern;
  * @param entities whether its name or number of values suggests that new values will occur
  * @param contrast the distance between labels within a group, relative to that between groups
  */
-record GroupProbe(RecordLayout layout, String column, List<List<ProbeRow>> groups, boolean ordered, boolean entities, double contrast) {
+record GroupProbe(
+        RecordLayout layout,
+        String column,
+        List<List<ProbeRow>> groups,
+        boolean ordered,
+        boolean entities,
+        double contrast) {
     private static final int MIN_GROUPS = 8;
     private static final int MIN_PAIRS = 30;
     private static final double MIN_MEAN_ROWS = 1.25;
@@ -56,7 +62,9 @@ record GroupProbe(RecordLayout layout, String column, List<List<ProbeRow>> group
         }
         double spread = layout.spread(flat(groups)) * (sample.size() - count);
         double between = ordered ? Math.min(spread, neighbours) : spread;
-        boolean entities = named || sample.values() >= MANY_VALUES || (count >= SEVERAL_VALUES && sample.size() <= FEW_ROWS * count);
+        boolean entities = named
+                || sample.values() >= MANY_VALUES
+                || (count >= SEVERAL_VALUES && sample.size() <= FEW_ROWS * count);
         return within < MAX_CONTRAST * between && between > MIN_ROUGHNESS * spread
                 ? Optional.of(new GroupProbe(layout, column, groups, ordered, entities, within / spread))
                 : Optional.empty();
@@ -80,7 +88,9 @@ record GroupProbe(RecordLayout layout, String column, List<List<ProbeRow>> group
 
     /** Lower for a likelier key. A trait that is constant within the groups has about the same contrast as their key. */
     double rank() {
-        return contrast - (ordered ? 0 : KEY_BONUS) - (IDENTIFIER.matcher(column).matches() ? KEY_BONUS : 0);
+        return contrast
+                - (ordered ? 0 : KEY_BONUS)
+                - (IDENTIFIER.matcher(column).matches() ? KEY_BONUS : 0);
     }
 
     /** An ordinary category, such as a region, has a gap only if the other columns reveal it. A model without skill has memorized nothing. */
@@ -98,11 +108,12 @@ record GroupProbe(RecordLayout layout, String column, List<List<ProbeRow>> group
         Set<String> without = new HashSet<>(unused);
         without.add(column);
         return ScoreGap.between(
-                new ProbeForest(layout, rows, entities ? unused : without).crossValidate(byRow, 0),
-                new ProbeForest(layout, rows, entities && ordered ? unused : without).crossValidate(byGroup, 0),
-                layout,
-                rows,
-                0,
-                byGroup).filter(ScoreGap::skilled);
+                        new ProbeForest(layout, rows, entities ? unused : without).crossValidate(byRow, 0),
+                        new ProbeForest(layout, rows, entities && ordered ? unused : without).crossValidate(byGroup, 0),
+                        layout,
+                        rows,
+                        0,
+                        byGroup)
+                .filter(ScoreGap::skilled);
     }
 }

@@ -76,7 +76,8 @@ final class GroupTimeSplit implements SplitRule {
         if (keys.isEmpty()) {
             throw new DataException(
                     DataException.Reason.SPLIT_INVALID,
-                    name + ": holding out a group of the latest rows would take a whole class or most rows from training",
+                    name
+                            + ": holding out a group of the latest rows would take a whole class or most rows from training",
                     "give --split-by a column with more groups, or leave out --split-by or --split-time");
         }
         var holdout = new Holdout(

@@ -82,7 +82,8 @@ final class LabelLeakCheck {
     private boolean leaks(RecordInput input, float constant, double baseline) {
         SortedMap<Float, List<Float>> byValue = new TreeMap<>();
         for (ByteBuffer record : sample) {
-            byValue.computeIfAbsent(input.read(record), first -> new ArrayList<>()).add(layout.label(record));
+            byValue.computeIfAbsent(input.read(record), first -> new ArrayList<>())
+                    .add(layout.label(record));
         }
         boolean numeric = input.kind() != RecordInput.Kind.CATEGORY;
         double tolerated = baseline * (classes > 0 ? MAX_CLASS_ERROR : MAX_NUMBER_ERROR);
@@ -93,12 +94,14 @@ final class LabelLeakCheck {
         if (error > 2 * MAX_GAP_ERROR * baseline || (classes > 0 && baseline < MIN_ROWS)) {
             return false;
         }
-        List<Float> gaps = byValue.remove(byValue.containsKey(input.missing()) ? input.missing() : defaultValue(byValue));
+        List<Float> gaps =
+                byValue.remove(byValue.containsKey(input.missing()) ? input.missing() : defaultValue(byValue));
         if (gaps == null) {
             return false;
         }
         float usual = typical(gaps);
-        return error(gaps, usual, usual) < MAX_GAP_ERROR * baseline && featureError(byValue, numeric, constant) < tolerated;
+        return error(gaps, usual, usual) < MAX_GAP_ERROR * baseline
+                && featureError(byValue, numeric, constant) < tolerated;
     }
 
     /** The value of most rows, such as a refund of 0; NaN if there is none. */

@@ -28,21 +28,27 @@ enum LeakAdvice {
         String remedy = this == FLAGS ? "add --split-by " + word(column) : "name it as person in the study file";
         return new ScoreCaveat(
                 time ? "SPLIT_MIXES_TIMES" : "SPLIT_MIXES_GROUPS",
-                "rows with the same " + Cells.quote(column) + " are on both sides of the split, which flatters the score: a quick model gets "
-                        + gap.random() + " this way, but " + gap.strict() + " for values that it has not seen; if you will predict for new ones, "
+                "rows with the same " + Cells.quote(column)
+                        + " are on both sides of the split, which flatters the score: a quick model gets "
+                        + gap.random() + " this way, but " + gap.strict()
+                        + " for values that it has not seen; if you will predict for new ones, "
                         + (time ? timeRemedy(column) : remedy));
     }
 
     ScoreCaveat times(String column, ScoreGap gap) {
         return new ScoreCaveat(
                 "SPLIT_MIXES_TIMES",
-                "the split ignores the order of " + Cells.quote(column) + ", which flatters the score: on the latest rows a quick model gets "
-                        + gap.random() + " this way, but " + gap.strict() + " if it learns only from earlier ones; if you will predict later rows, "
+                "the split ignores the order of " + Cells.quote(column)
+                        + ", which flatters the score: on the latest rows a quick model gets "
+                        + gap.random() + " this way, but " + gap.strict()
+                        + " if it learns only from earlier ones; if you will predict later rows, "
                         + timeRemedy(column));
     }
 
     private String timeRemedy(String column) {
-        return this == FLAGS ? "add --split-time " + word(column) : "set your latest rows aside, and score them with --test";
+        return this == FLAGS
+                ? "add --split-time " + word(column)
+                : "set your latest rows aside, and score them with --test";
     }
 
     /** A name that a shell would interpret is not offered for pasting. */

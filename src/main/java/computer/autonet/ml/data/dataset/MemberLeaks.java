@@ -35,14 +35,18 @@ final class MemberLeaks {
                 add(column, RecordInput.Kind.NUMBER, row -> column.value(row, kind) % WEEK_SECONDS);
                 add(column, RecordInput.Kind.NUMBER, row -> column.value(row, kind) % YEAR_SECONDS);
             } else {
-                add(column, kind == CellKind.WORD ? RecordInput.Kind.CATEGORY : RecordInput.Kind.NUMBER, row -> column.value(row, kind));
+                add(
+                        column,
+                        kind == CellKind.WORD ? RecordInput.Kind.CATEGORY : RecordInput.Kind.NUMBER,
+                        row -> column.value(row, kind));
             }
         }
         layout = new RecordLayout(inputs, columns.size(), classes, 1, false);
     }
 
     private void add(ParsedColumn column, RecordInput.Kind kind, IntToDoubleFunction reader) {
-        inputs.add(new RecordInput(column.key(), inputs.size(), kind, kind == RecordInput.Kind.CATEGORY ? -1 : MISSING));
+        inputs.add(
+                new RecordInput(column.key(), inputs.size(), kind, kind == RecordInput.Kind.CATEGORY ? -1 : MISSING));
         readers.add(reader);
     }
 

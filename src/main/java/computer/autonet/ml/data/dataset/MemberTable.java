@@ -225,7 +225,9 @@ public record MemberTable(
                 .mapToObj(i -> parsed.get(i).key())
                 .toList();
         new MemberLeaks(
-                        parsed.stream().filter(column -> !identifiers.contains(column.key())).toList(),
+                        parsed.stream()
+                                .filter(column -> !identifiers.contains(column.key()))
+                                .toList(),
                         label,
                         target instanceof ClassTarget classes ? classes.labels().size() : 0)
                 .check(table, used, person)

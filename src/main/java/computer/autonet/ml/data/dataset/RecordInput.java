@@ -42,7 +42,11 @@ record RecordInput(String column, int position, Kind kind, float missing) {
                 }
             }
             for (CategoricalColumn column : table.categorical()) {
-                inputs.add(new RecordInput(column.column(), inputs.size(), Kind.CATEGORY, column.categories().size()));
+                inputs.add(new RecordInput(
+                        column.column(),
+                        inputs.size(),
+                        Kind.CATEGORY,
+                        column.categories().size()));
             }
         });
         return inputs;

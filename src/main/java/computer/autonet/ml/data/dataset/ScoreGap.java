@@ -34,7 +34,13 @@ record ScoreGap(String random, String strict, boolean skilled) {
      *
      * @param clusters equal for rows whose errors are not independent
      */
-    static Optional<ScoreGap> between(ProbeForest random, ProbeForest strict, RecordLayout layout, List<ProbeRow> rows, int first, long[] clusters) {
+    static Optional<ScoreGap> between(
+            ProbeForest random,
+            ProbeForest strict,
+            RecordLayout layout,
+            List<ProbeRow> rows,
+            int first,
+            long[] clusters) {
         int count = rows.size() - first;
         double randomLoss = 0;
         double strictLoss = 0;
@@ -52,7 +58,9 @@ record ScoreGap(String random, String strict, boolean skilled) {
             sumAndCount[1]++;
         }
         double constant = layout.spread(rows) / 2;
-        boolean large = constant > 0 && Double.isFinite(strictLoss) && strictLoss > Math.max(MIN_LOSS_RATIO * randomLoss, randomLoss + MIN_EXCESS * constant);
+        boolean large = constant > 0
+                && Double.isFinite(strictLoss)
+                && strictLoss > Math.max(MIN_LOSS_RATIO * randomLoss, randomLoss + MIN_EXCESS * constant);
         boolean skilled = randomLoss < constant;
         double needed = skilled ? MIN_STANDARD_ERRORS : MIN_STANDARD_ERRORS_WITHOUT_SKILL;
         if (!large || !isSignificant(differences.values(), count, needed)) {
@@ -60,11 +68,17 @@ record ScoreGap(String random, String strict, boolean skilled) {
         }
         if (layout.classes() == 0) {
             return Optional.of(new ScoreGap(
-                    "an rmse of " + rounded(layout.scale() * Math.sqrt(randomLoss)), rounded(layout.scale() * Math.sqrt(strictLoss)), skilled));
+                    "an rmse of " + rounded(layout.scale() * Math.sqrt(randomLoss)),
+                    rounded(layout.scale() * Math.sqrt(strictLoss)),
+                    skilled));
         }
-        return Optional.of(randomAccuracy - strictAccuracy < MIN_ACCURACY_GAP
-                ? new ScoreGap("a Brier score of " + rounded(randomLoss), rounded(strictLoss), skilled)
-                : new ScoreGap("an accuracy of " + Math.round(100 * randomAccuracy) + "%", Math.round(100 * strictAccuracy) + "%", skilled));
+        return Optional.of(
+                randomAccuracy - strictAccuracy < MIN_ACCURACY_GAP
+                        ? new ScoreGap("a Brier score of " + rounded(randomLoss), rounded(strictLoss), skilled)
+                        : new ScoreGap(
+                                "an accuracy of " + Math.round(100 * randomAccuracy) + "%",
+                                Math.round(100 * strictAccuracy) + "%",
+                                skilled));
     }
 
     private static boolean isSignificant(Collection<double[]> clusters, int rows, double standardErrors) {

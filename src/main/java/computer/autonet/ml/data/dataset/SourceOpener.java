@@ -196,7 +196,8 @@ final class SourceOpener {
     /** The weights of test data. Without usable ones, its rows count equally. */
     WeightedRecords testWeights(TableSource test) {
         try {
-            return new WeightedRecords(splitting.weightColumn().flatMap(name -> WeightColumn.ofAllRows(test, name, options)));
+            return new WeightedRecords(
+                    splitting.weightColumn().flatMap(name -> WeightColumn.ofAllRows(test, name, options)));
         } catch (DataException unusable) {
             progress.accept("note: " + unusable.problem() + ", so the test rows count equally");
             return WeightedRecords.EQUAL;
@@ -289,7 +290,9 @@ final class SourceOpener {
     private TableFile openTable(DataPath data) {
         refuseLanguageOptions();
         refuseIf(options.imageSize().isPresent(), data.name() + " is a table", "leave out --image-size");
-        return TableFile.open(options.file(data.file(), data.name(), progress).withListColumn(TagColumn.namedIn(options)), options.columns());
+        return TableFile.open(
+                options.file(data.file(), data.name(), progress).withListColumn(TagColumn.namedIn(options)),
+                options.columns());
     }
 
     DataAnalysis inferUnlabelled(Path path) {
@@ -357,7 +360,9 @@ final class SourceOpener {
                 !options.columns().isEmpty()
                         || options.decimal().isPresent()
                         || options.dateOrder().isPresent()
-                        || options.task().filter(task -> task.isRegression() || task == LearningTask.TAGS).isPresent(),
+                        || options.task()
+                                .filter(task -> task.isRegression() || task == LearningTask.TAGS)
+                                .isPresent(),
                 ScratchFolder.nameOf(path) + " holds images, which have classes and no columns",
                 "leave out --label, --text, --ignore, --categorical, --numeric, --date-order, --decimal and --task");
         Preprocessing.TargetEncoding target = labelled

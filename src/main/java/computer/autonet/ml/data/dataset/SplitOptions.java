@@ -25,7 +25,8 @@ public record SplitOptions(
         if (validation.isPresent() && (groupColumn.isPresent() || timeColumn.isPresent())) {
             throw new DataException(
                     DataException.Reason.OPTIONS_INVALID,
-                    "--validation and " + (groupColumn.isPresent() ? "--split-by" : "--split-time") + " each choose the validation set",
+                    "--validation and " + (groupColumn.isPresent() ? "--split-by" : "--split-time")
+                            + " each choose the validation set",
                     "give only one of them");
         }
     }

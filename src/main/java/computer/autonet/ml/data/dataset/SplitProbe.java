@@ -57,7 +57,8 @@ final class SplitProbe {
         Set<String> keys = new HashSet<>();
         for (int index = 0; index < width; index++) {
             String key = Cells.columnKey(table.columns().get(index));
-            boolean watched = index < FIRST_COLUMNS || index >= width - LAST_COLUMNS || this.knownGroups.equals(Optional.of(key));
+            boolean watched =
+                    index < FIRST_COLUMNS || index >= width - LAST_COLUMNS || this.knownGroups.equals(Optional.of(key));
             if (watched && !key.isEmpty() && !excluded.contains(key) && keys.add(key)) {
                 columns.add(new Column(index, key, new GroupSample(capacity)));
             }
@@ -120,24 +121,37 @@ final class SplitProbe {
     }
 
     private List<ScoreCaveat> measure(
-            List<GroupProbe> groups, List<TimeProbe> times, Map<String, List<String>> cells, List<String> leaking, LeakAdvice advice) {
+            List<GroupProbe> groups,
+            List<TimeProbe> times,
+            Map<String, List<String>> cells,
+            List<String> leaking,
+            LeakAdvice advice) {
         List<String> timeKeys = times.stream().map(probe -> probe.column).toList();
         groups.sort(Comparator.comparingDouble(GroupProbe::rank));
         times.sort(Comparator.comparingDouble(TimeProbe::contrast));
         Optional<Map.Entry<String, ScoreGap>> byGroup = groups.stream()
                 .limit(MAX_MEASURED)
-                .flatMap(probe -> probe.measure(others(leaking, probe.column())).map(gap -> Map.entry(probe.column(), gap)).stream())
+                .flatMap(probe ->
+                        probe
+                                .measure(others(leaking, probe.column()))
+                                .map(gap -> Map.entry(probe.column(), gap))
+                                .stream())
                 .findFirst();
         // Rows of one day form a group too, and a split by time keeps them together.
         Optional<Map.Entry<String, ScoreGap>> byDay = byGroup.filter(found -> timeKeys.contains(found.getKey()));
-        Optional<String> grouping = byDay.isPresent() ? Optional.empty() : knownGroups.or(() -> byGroup.map(Map.Entry::getKey));
+        Optional<String> grouping =
+                byDay.isPresent() ? Optional.empty() : knownGroups.or(() -> byGroup.map(Map.Entry::getKey));
         Optional<Map.Entry<String, ScoreGap>> byTime = times.stream()
                 .limit(MAX_MEASURED)
-                .flatMap(probe -> probe.measure(others(leaking, probe.column), grouping.map(cells::get)).map(gap -> Map.entry(probe.column, gap)).stream())
+                .flatMap(probe -> probe
+                        .measure(others(leaking, probe.column), grouping.map(cells::get))
+                        .map(gap -> Map.entry(probe.column, gap))
+                        .stream())
                 .findFirst();
         List<ScoreCaveat> caveats = new ArrayList<>();
         byGroup.filter(found -> byDay.isEmpty() || byTime.isEmpty())
-                .ifPresent(found -> caveats.add(advice.groups(spelling(found.getKey()), found.getValue(), byDay.isPresent())));
+                .ifPresent(found ->
+                        caveats.add(advice.groups(spelling(found.getKey()), found.getValue(), byDay.isPresent())));
         byTime.ifPresent(found -> caveats.add(advice.times(spelling(found.getKey()), found.getValue())));
         return caveats;
     }

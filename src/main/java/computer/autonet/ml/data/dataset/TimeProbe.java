@@ -20,7 +20,8 @@ final class TimeProbe {
     /** Each of the two periods that are forecast has this share of the rows. */
     private static final double PERIOD = 0.15;
 
-    private static final Pattern CALENDAR = Pattern.compile("(.*_)?(timestamp|date)|(day|week|month|quarter|period)(_?(no|nr|num|number|id|index))?");
+    private static final Pattern CALENDAR =
+            Pattern.compile("(.*_)?(timestamp|date)|(day|week|month|quarter|period)(_?(no|nr|num|number|id|index))?");
     private static final Pattern CLOCK = Pattern.compile("t|ts|time|step|year");
     private static final Pattern BIRTH = Pattern.compile(".*(birth|born|geburt|naissance|nacimiento).*|dob");
 
@@ -42,7 +43,9 @@ final class TimeProbe {
                 order.add(row);
             }
         }
-        order.sort((a, b) -> times[a] == times[b] ? Long.compare(sample.get(a).hash, sample.get(b).hash) : Double.compare(times[a], times[b]));
+        order.sort((a, b) -> times[a] == times[b]
+                ? Long.compare(sample.get(a).hash, sample.get(b).hash)
+                : Double.compare(times[a], times[b]));
         for (int row : order) {
             rows.add(sample.get(row));
         }
@@ -55,7 +58,9 @@ final class TimeProbe {
      */
     static Optional<TimeProbe> screen(RecordLayout layout, String column, List<ProbeRow> sample, List<String> cells) {
         int input = layout.indexOf(column);
-        if (sample.size() < MIN_ROWS || BIRTH.matcher(column).matches() || (input >= 0 && !layout.inputs().get(input).isOrdered())) {
+        if (sample.size() < MIN_ROWS
+                || BIRTH.matcher(column).matches()
+                || (input >= 0 && !layout.inputs().get(input).isOrdered())) {
             return Optional.empty();
         }
         double[] times = input < 0 ? SampledTimes.ofDates(cells) : new double[cells.size()];
@@ -69,8 +74,15 @@ final class TimeProbe {
         }
         boolean sorted = isSorted(times);
         boolean calendar = CALENDAR.matcher(column).matches();
-        boolean certain = dates || areUnixTimes(times) || (sorted && (calendar || CLOCK.matcher(column).matches()));
-        if (!areMost(times) || !(certain || sorted || calendar || input < 0 || CLOCK.matcher(column).matches())) {
+        boolean certain = dates
+                || areUnixTimes(times)
+                || (sorted && (calendar || CLOCK.matcher(column).matches()));
+        if (!areMost(times)
+                || !(certain
+                        || sorted
+                        || calendar
+                        || input < 0
+                        || CLOCK.matcher(column).matches())) {
             return Optional.empty();
         }
         var probe = new TimeProbe(layout, column, sample, times);
@@ -175,7 +187,11 @@ final class TimeProbe {
     private boolean areMostlyNew(List<String> groups, int first) {
         Set<String> earlier = new HashSet<>();
         order.subList(0, first).forEach(row -> earlier.add(groups.get(row)));
-        long known = order.stream().skip(first).map(groups::get).filter(earlier::contains).count();
+        long known = order.stream()
+                .skip(first)
+                .map(groups::get)
+                .filter(earlier::contains)
+                .count();
         return 2 * known < order.size() - first;
     }
 }

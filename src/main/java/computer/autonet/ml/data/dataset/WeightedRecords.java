@@ -19,7 +19,10 @@ record WeightedRecords(Optional<ToDoubleFunction<TableRow>> weights) {
     }
 
     static byte[] append(byte[] record, float weight) {
-        return ByteBuffer.allocate(record.length + Float.BYTES).put(record).putFloat(weight).array();
+        return ByteBuffer.allocate(record.length + Float.BYTES)
+                .put(record)
+                .putFloat(weight)
+                .array();
     }
 
     byte[] record(byte[] packed) {

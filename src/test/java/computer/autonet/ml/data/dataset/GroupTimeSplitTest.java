@@ -29,14 +29,20 @@ class GroupTimeSplitTest {
         List<String> lines = new ArrayList<>(List.of("a,g,day,w,y"));
         for (int group = 0; group < groups; group++) {
             for (int day = group * stagger; day < group * stagger + days; day++) {
-                lines.add((1_000 * group + day) + ".1,g" + group + "," + day + "," + day % 3 + ",c" + (group + day) % 2);
+                lines.add(
+                        (1_000 * group + day) + ".1,g" + group + "," + day + "," + day % 3 + ",c" + (group + day) % 2);
             }
         }
         return Files.write(Files.createTempFile(temp, "", ".csv"), lines);
     }
 
     private static List<Row> rows(EncodedExamples set, DataAnalysis analysis) {
-        var a = analysis.preprocessing().input().tablePart().orElseThrow().numeric().get(0);
+        var a = analysis.preprocessing()
+                .input()
+                .tablePart()
+                .orElseThrow()
+                .numeric()
+                .get(0);
         return IntStream.range(0, set.count())
                 .mapToLong(i -> Math.round(set.numeric(i, 0) * a.scale() + a.mean()))
                 .mapToObj(value -> new Row(value / 1_000, value % 1_000))
@@ -45,12 +51,14 @@ class GroupTimeSplitTest {
 
     private static void assertSameGrouping(List<Long> keys, List<Row> rows) {
         List<Long> groups = rows.stream().map(Row::group).toList();
-        assertThat(keys.stream().map(keys::indexOf).toList()).isEqualTo(groups.stream().map(groups::indexOf).toList());
+        assertThat(keys.stream().map(keys::indexOf).toList())
+                .isEqualTo(groups.stream().map(groups::indexOf).toList());
     }
 
     @ParameterizedTest
     @CsvSource({"20,50,0,600,50", "100,10,10,800,200", "100,10,5,795,200", "2,500,0,400,100"})
-    void validationIsLaterThanTrainingAndSharesNoGroup(int groups, int days, int stagger, int trained, int held) throws IOException {
+    void validationIsLaterThanTrainingAndSharesNoGroup(int groups, int days, int stagger, int trained, int held)
+            throws IOException {
         try (var importer = new DataImporter(ReadOptions.labelled("y"), BOTH, line -> {})) {
             DataAnalysis analysis = importer.analyze(table(groups, days, stagger), () -> temp);
             ImportedData data = importer.splitShared(analysis, Optional.empty(), 1);
@@ -62,9 +70,12 @@ class GroupTimeSplitTest {
                     .hasSizeBetween(held - 1, held + 1)
                     .allMatch(row -> row.day() > lastDay)
                     .extracting(Row::group)
-                    .doesNotContainAnyElementsOf(training.stream().map(Row::group).toList());
+                    .doesNotContainAnyElementsOf(
+                            training.stream().map(Row::group).toList());
             assertSameGrouping(data.groups(), validation);
-            assertThat(rows(importer.unsplit(analysis, 1, 1, 1, true).shards().get(0), analysis)).hasSize(1_000).doesNotHaveDuplicates();
+            assertThat(rows(importer.unsplit(analysis, 1, 1, 1, true).shards().get(0), analysis))
+                    .hasSize(1_000)
+                    .doesNotHaveDuplicates();
         }
     }
 
@@ -72,18 +83,22 @@ class GroupTimeSplitTest {
     void aSingleGroupIsRefused() throws IOException {
         try (var importer = new DataImporter(ReadOptions.labelled("y"), BOTH, line -> {})) {
             DataAnalysis analysis = importer.analyze(table(1, 100, 0), () -> temp);
-            assertThatThrownBy(() -> importer.splitShared(analysis, Optional.empty(), 1)).hasMessageContaining("more groups");
+            assertThatThrownBy(() -> importer.splitShared(analysis, Optional.empty(), 1))
+                    .hasMessageContaining("more groups");
         }
     }
 
     @Test
     void everyTestRowCarriesItsGroupAndWeight() throws IOException {
-        try (var importer = new DataImporter(ReadOptions.labelled("y"), BOTH.weightedBy(Optional.of("w")), line -> {})) {
+        try (var importer =
+                new DataImporter(ReadOptions.labelled("y"), BOTH.weightedBy(Optional.of("w")), line -> {})) {
             DataAnalysis analysis = importer.analyze(table(20, 20, 0), () -> temp);
             ImportedData data = importer.splitShared(analysis, Optional.of(table(4, 3, 0)), 1);
             EncodedExamples test = data.test().get(0);
             assertSameGrouping(data.groups(), rows(test, analysis));
-            assertThat(IntStream.range(0, test.count()).mapToObj(test::weight)).hasSize(12).startsWith(Float.MIN_NORMAL, 1f, 2f);
+            assertThat(IntStream.range(0, test.count()).mapToObj(test::weight))
+                    .hasSize(12)
+                    .startsWith(Float.MIN_NORMAL, 1f, 2f);
         }
     }
 }

@@ -84,11 +84,13 @@ final class SeededTable {
             case HARMLESS_DATES -> series(i -> date(i / 2), (i, a) -> a);
             case WEEKLY_PATTERN -> series(SeededTable::date, (i, a) -> i % 7 < 2 ? 2.0 : 0);
             case SORTED_BY_MEASUREMENT -> series(i -> Integer.toString(500 + 3 * i), (i, a) -> 3.0 * i / size);
-            case SORTED_BY_CATEGORY -> IntStream.range(0, size).forEach(i -> {
-                int kind = 3 * i / size;
-                add(Integer.toString(i), kind, random.nextGaussian(), kind);
-            });
-            case NOISE -> series(i -> date(random.nextInt(90)), (i, a) -> random.nextExponential() * random.nextExponential());
+            case SORTED_BY_CATEGORY ->
+                IntStream.range(0, size).forEach(i -> {
+                    int kind = 3 * i / size;
+                    add(Integer.toString(i), kind, random.nextGaussian(), kind);
+                });
+            case NOISE ->
+                series(i -> date(random.nextInt(90)), (i, a) -> random.nextExponential() * random.nextExponential());
         }
     }
 
@@ -148,7 +150,9 @@ final class SeededTable {
         int classes = random.nextInt(1, 4);
         double[] sorted = rows.stream().mapToDouble(Row::value).sorted().toArray();
         List<String> lines = new ArrayList<>();
-        lines.add(IntStream.range(0, extraColumns).mapToObj(i -> "x" + i).collect(Collectors.joining(",", "k,a,b,", ",y")));
+        lines.add(IntStream.range(0, extraColumns)
+                .mapToObj(i -> "x" + i)
+                .collect(Collectors.joining(",", "k,a,b,", ",y")));
         for (Row row : rows) {
             int rank = Arrays.binarySearch(sorted, row.value());
             lines.add(row.cells() + "," + (classes == 1 ? rounded(row.value()) : "c" + classes * rank / sorted.length));

@@ -33,7 +33,8 @@ class SplitProbeTest {
     private List<String> warnings(Path file, ReadOptions options, SplitOptions splitting) {
         try (var importer = new DataImporter(options, splitting, line -> {})) {
             ImportedData data = importer.splitShared(importer.analyze(file, () -> temp), Optional.empty(), 1);
-            List<String> warnings = data.caveats().stream().map(ScoreCaveat::warning).toList();
+            List<String> warnings =
+                    data.caveats().stream().map(ScoreCaveat::warning).toList();
             assertThat(importer.notes()).containsAll(warnings);
             return warnings;
         }
@@ -69,7 +70,8 @@ class SplitProbeTest {
         for (int day = 0; day < days; day++) {
             price += random.nextInt(-20, 21);
             for (int shop = 0; shop < shops; shop++) {
-                lines.add(LocalDate.of(2023, 1, 1).plusDays(day) + ",s" + shop + "," + (10 * day + random.nextInt(30)) + "," + (price + random.nextInt(10)) + ".5");
+                lines.add(LocalDate.of(2023, 1, 1).plusDays(day) + ",s" + shop + "," + (10 * day + random.nextInt(30))
+                        + "," + (price + random.nextInt(10)) + ".5");
             }
         }
         return lines;
@@ -80,9 +82,11 @@ class SplitProbeTest {
         List<String> missed = new ArrayList<>();
         List<String> blamed = new ArrayList<>();
         for (int seed = 0; seed < 40; seed++) {
-            Shape shape = Shape.values()[seed % 20];
+            Shape shape = List.of(Shape.values()).get(seed % 20);
             List<String> found = warnings(SeededTable.lines(shape, seed));
-            if (shape.flag.isEmpty() ? !found.isEmpty() : found.stream().noneMatch(line -> line.endsWith(shape.flag + " k"))) {
+            if (shape.flag.isEmpty()
+                    ? !found.isEmpty()
+                    : found.stream().noneMatch(line -> line.endsWith(shape.flag + " k"))) {
                 (shape.flag.isEmpty() ? blamed : missed).add(shape + ", seed " + seed + ": " + found);
             }
         }
@@ -94,7 +98,9 @@ class SplitProbeTest {
     @Test
     void thePenguinsGetNoWarning() {
         for (String label : List.of("species", "sex", "body_mass_g")) {
-            assertThat(warnings(Path.of("examples/penguins.csv"), label)).as(label).isEmpty();
+            assertThat(warnings(Path.of("examples/penguins.csv"), label))
+                    .as(label)
+                    .isEmpty();
         }
     }
 
@@ -115,10 +121,14 @@ class SplitProbeTest {
     void coinTossesAreExposedWithTheSameFiguresInAnyRowOrder() throws IOException {
         List<String> lines = visits(100);
         List<String> found = warnings(lines);
-        assertThat(found).singleElement().asString().matches(".*'Patient ID'.*accuracy of (9\\d|100)% this way, but [45]\\d%.*--split-by patient_id");
+        assertThat(found)
+                .singleElement()
+                .asString()
+                .matches(".*'Patient ID'.*accuracy of (9\\d|100)% this way, but [45]\\d%.*--split-by patient_id");
         Collections.shuffle(lines.subList(1, lines.size()), new Random(2));
         assertThat(warnings(lines)).isEqualTo(found);
-        assertThat(warnings(write(lines), ReadOptions.labelled("y"), by("patient_id"))).isEmpty();
+        assertThat(warnings(write(lines), ReadOptions.labelled("y"), by("patient_id")))
+                .isEmpty();
     }
 
     @Test
@@ -129,9 +139,13 @@ class SplitProbeTest {
     @Test
     void timeIsFoundInAnIgnoredColumnAndBesideGroups() throws IOException {
         assertThat(warnings(write(prices(600, 1)), ReadOptions.labelled("y").ignoring("date"), SplitOptions.RANDOM))
-                .singleElement().asString().endsWith("--split-time date");
+                .singleElement()
+                .asString()
+                .endsWith("--split-time date");
         assertThat(warnings(write(prices(100, 10)), ReadOptions.labelled("y"), by("shop")))
-                .singleElement().asString().endsWith("--split-time date");
+                .singleElement()
+                .asString()
+                .endsWith("--split-time date");
     }
 
     private static SplitOptions by(String column) {
@@ -144,12 +158,14 @@ class SplitProbeTest {
         var random = new Random(1);
         List<String> lines = new ArrayList<>(List.of("fee,exit,y"));
         for (int i = 0; i < 700; i++) {
-            lines.add(random.nextFloat() + "," + (i % 5 == 0 && i % gapEvery > 0 ? prefix + i % 3 : gap) + "," + (i % 5 == 0));
+            lines.add(random.nextFloat() + "," + (i % 5 == 0 && i % gapEvery > 0 ? prefix + i % 3 : gap) + ","
+                    + (i % 5 == 0));
         }
         assertThat(warnings(lines)).hasSize(leak ? 1 : 0).allMatch(line -> line.contains("'exit' alone"));
     }
 
-    private List<String> memberNotes(List<String> lines, Preprocessing.TargetEncoding target, Optional<String> person) throws IOException {
+    private List<String> memberNotes(List<String> lines, Preprocessing.TargetEncoding target, Optional<String> person)
+            throws IOException {
         List<String> notes = new ArrayList<>();
         MemberTable.read(write(lines), ReadOptions.DEFAULTS, List.of(), target, person, notes::add);
         return notes;
@@ -167,6 +183,8 @@ class SplitProbeTest {
                         line -> assertThat(line).contains("'Patient ID'", "as person"));
         assertThat(memberNotes(visits(100), classes, Optional.of("patient_id"))).isEmpty();
         assertThat(memberNotes(prices(600, 1), new Preprocessing.NumberTarget("y", 0, 1, null), Optional.empty()))
-                .singleElement().asString().contains("order of 'date'", "--test");
+                .singleElement()
+                .asString()
+                .contains("order of 'date'", "--test");
     }
 }

@@ -133,7 +133,11 @@ class TreeEncodingTest {
         SplitTable table = trees(shops(1, 9_600, 100));
 
         assertThat(table.score(table.read(shops(2, 1_600, 100)))).isLessThan(24);
-        assertThat(table.notes).filteredOn(note -> note.contains("'shop'")).singleElement().asString().endsWith("--split-by shop");
+        assertThat(table.notes)
+                .filteredOn(note -> note.contains("'shop'"))
+                .singleElement()
+                .asString()
+                .endsWith("--split-by shop");
         assertThat(table.read("shop,rain,y\nnew,0.5,1\n").numeric(0, 1)).isZero();
         assertThat(table.notes).anyMatch(note -> note.contains("unknown to the model") && note.contains("1 row"));
         assertThat(new SplitTable(folder, shops(1, 1_600, 100), "mlp", SplitOptions.RANDOM).notes)
