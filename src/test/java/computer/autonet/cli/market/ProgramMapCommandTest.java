@@ -76,6 +76,8 @@ class ProgramMapCommandTest {
                 .hasMessageStartingWith("PROGRAM_FAILED: line 2 of the input: function:2:");
         assertThatThrownBy(() -> map("", bytes(rows + "{'a"))).hasMessageStartingWith("INPUT_INVALID: line 3");
         assertThatThrownBy(() -> map("", bytes(rows), "--gas=5")).hasMessageStartingWith("FLAG_INVALID");
+        assertThatThrownBy(() -> map("", bytes("// exported\n" + rows)))
+                .hasMessageStartingWith("INPUT_INVALID: line 1");
         assertThat(folder.resolve("out.jsonl")).doesNotExist();
 
         assertThat(map("return row.a[1]", bytes(rows + "{'a\n{'a':[]}"), "--keep-going"))

@@ -29,16 +29,21 @@ public final class RecordFile {
         List<String> start = TextLines.first(file, 2);
         if (file.isFolder()) {
             PartFiles.of(file).forEach(part -> forEach(part, rows));
-        } else if (!TableFile.hasJsonObjects(String.join("", start))) {
+        } else if (isJsonLines(start)) {
+            TextLines.forEach(file, (line, number) -> rows.accept(parse(line), number));
+        } else if (TableFile.hasJsonObjects(String.join("", start))) {
+            readDocument(file, rows);
+        } else {
             TableFile table = TableFile.open(file, List.of());
             table.forEachRecord(rows);
             table.skipped().forEach(skipped -> file.note(file.name() + ": " + skipped.describe()));
-        } else if (start.get(0).strip().startsWith("{")
-                && start.stream().anyMatch(line -> parse(line).isObject())) {
-            TextLines.forEach(file, (line, number) -> rows.accept(parse(line), number));
-        } else {
-            readDocument(file, rows);
         }
+    }
+
+    /** A comment or a code fence above the objects is a bad line, and not the header of a table. */
+    private static boolean isJsonLines(List<String> start) {
+        return start.stream().anyMatch(line -> parse(line).isObject())
+                && !start.get(0).strip().startsWith("[");
     }
 
     private static JsonNode parse(String line) {
