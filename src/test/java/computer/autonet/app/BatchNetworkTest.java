@@ -101,7 +101,7 @@ class BatchNetworkTest {
         try (Session session = connect()) {
             MarketClient market;
             try (Forked killed = terminal.start(infer)) {
-                killed.await("are kept in", 300);
+                killed.awaitWords("are kept in", 300);
                 market = new MarketClient(
                         session.client(),
                         session.await(session.client().processes(MarketRules.KIND))

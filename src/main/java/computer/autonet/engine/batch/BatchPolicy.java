@@ -2,6 +2,7 @@ package computer.autonet.engine.batch;
 
 import computer.autonet.base.Amount;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.market.MarketTerms;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -23,6 +24,11 @@ public record BatchPolicy(
 
     public long share() {
         return check.orElse(DEFAULT_CHECK);
+    }
+
+    /** A challenge costs fees and publishes rows. At a project's market it therefore needs an explicit share. */
+    public boolean challenges(MarketTerms terms) {
+        return share() > 0 && (check.isPresent() || terms.function().isPresent());
     }
 
     /** BATCH-02: without a limit, a provider must ask less than twice the lowest price. */

@@ -180,7 +180,7 @@ final class PieceAudit {
         job.journal().addBanned(provider);
         scheduler.restart(job.journal().banned(), job.journal().ranges());
         String cause = "request " + request + " to " + provider.brief() + ": " + problem;
-        job.progress().accept("warning: " + cause + "; this provider's rows are bought again");
+        job.progress().accept("warning: " + code + ": " + cause + "; this provider's rows are bought again");
         awaited++;
         loop.start(() -> challenge(request), outcome -> {
             awaited--;
@@ -191,7 +191,7 @@ final class PieceAudit {
 
     private String challenge(long request) {
         String manual = "get a refund with " + market.challengeCommand(request);
-        if (job.policy().share() == 0) {
+        if (!job.policy().challenges(market.terms())) {
             return manual;
         }
         try {

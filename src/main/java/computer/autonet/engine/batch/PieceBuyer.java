@@ -88,6 +88,11 @@ public final class PieceBuyer {
         }
     }
 
+    /** The latest false or unreadable answer. */
+    public Optional<RefusedException> fault() {
+        return audit.fault();
+    }
+
     private long now() {
         return job.clock.getAsLong();
     }

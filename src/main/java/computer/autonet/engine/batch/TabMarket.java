@@ -40,14 +40,14 @@ public final class TabMarket implements PieceMarket, AutoCloseable {
     private final MarketBuyer buyer;
     private volatile Map<Hash, MarketOffer> offers = Map.of();
 
-    /** An empty {@code allowed} admits any provider. {@code share} is the checked share, in millionths. */
-    public TabMarket(MarketClient market, SigningKey key, long tab, int round, Set<Hash> allowed, long share) {
+    /** An empty {@code allowed} admits any provider.  */
+    public TabMarket(MarketClient market, SigningKey key, long tab, int round, Set<Hash> allowed, BatchPolicy policy) {
         this.market = market;
         this.key = key;
         this.round = round;
         this.allowed = allowed;
-        this.share = share;
         terms = market.terms();
+        share = policy.challenges(terms) ? policy.share() : 0;
         law = market.await(market.client().law());
         buyer = new MarketBuyer(market, key, tab);
     }

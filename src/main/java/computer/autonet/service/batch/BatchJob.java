@@ -6,6 +6,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.batch.BatchJournal;
+import computer.autonet.engine.batch.BatchPolicy;
 import computer.autonet.engine.batch.LocalPieces;
 import computer.autonet.engine.batch.PieceBuyer;
 import computer.autonet.engine.batch.RowResult;
@@ -13,6 +14,7 @@ import computer.autonet.engine.batch.RowSpool;
 import computer.autonet.engine.batch.TabMarket;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.market.MarketProvider;
+import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Report;
@@ -32,6 +34,7 @@ final class BatchJob implements AutoCloseable {
     private final BatchOrder order;
     private final Consumer<String> progress;
     private @Nullable JournalFolder folder;
+    private Optional<RefusedException> fault = Optional.empty();
     private boolean delivered;
 
     BatchJob(BatchPurchase purchase) {
@@ -96,9 +99,10 @@ final class BatchJob implements AutoCloseable {
     }
 
     private void buy(SoldWork work, RowSpool rows, BatchJournal journal, MarketClient market, BuyerTabs.Funds funds) {
+        BatchPolicy policy = order.policy(funds.available());
         try (var local = new LocalPieces(rows, work.format(), work.local());
                 var sellers = new TabMarket(
-                        market, order.payer().key(), funds.tab(), work.round(), order.providers(), order.share())) {
+                        market, order.payer().key(), funds.tab(), work.round(), order.providers(), policy)) {
             if (order.share() > 0) {
                 var unused = local.load();
             }
@@ -107,15 +111,32 @@ final class BatchJob implements AutoCloseable {
                     work.format(),
                     local,
                     journal,
-                    order.policy(funds.available()),
+                    policy,
                     session.client().timer()::millis,
                     progress);
-            new PieceBuyer(job, sellers, new SecureRandom()).run();
+            var buyer = new PieceBuyer(job, sellers, new SecureRandom());
+            try {
+                buyer.run();
+            } finally {
+                fault = buyer.fault();
+            }
         } catch (RefusedException e) {
             if (e.is(Code.INSUFFICIENT_FUNDS)) {
                 journal.setTab(new BatchJournal.Tab(market.id(), funds.tab(), true));
             }
-            throw e.code().equals("ANSWER_FALSE") ? CliException.ours(e.code(), e.detail(), e.remedy()) : e;
+            throw withStatus(fault.filter(found -> work.function().isEmpty()).orElse(e));
+        }
+    }
+
+    private static RuntimeException withStatus(RefusedException e) {
+        return e.code().equals("ANSWER_FALSE") ? CliException.ours(e.code(), e.detail(), e.remedy()) : e;
+    }
+
+    /** BATCH-06: scripts that give {@code --check} at a project's market learn of a false answer from the exit status. */
+    void requireNoFault() {
+        if (fault.isPresent() && order.check().orElse(0) > 0 && !order.keepGoing()) {
+            progress.accept("the result is complete, and has no answer of that provider");
+            throw withStatus(fault.get());
         }
     }
 
@@ -130,9 +151,10 @@ final class BatchJob implements AutoCloseable {
     }
 
     private void warnOfFewJurors(MarketClient market) {
-        ProcessId court = market.terms().court();
+        MarketTerms terms = market.terms();
+        ProcessId court = terms.court();
         session.await(session.client().state(court, CourtState.Founded.class))
-                .filter(state -> order.share() > 0
+                .filter(state -> order.policy(Amount.ZERO).challenges(terms)
                         && state.jurors().size() < state.terms().seats())
                 .ifPresent(state -> progress.accept(
                         "warning: " + court.brief() + " has too few jurors now, so a false answer may go unpunished"));

@@ -66,11 +66,15 @@ public record FileInference(JobModel model, FileRequest request, Consumer<String
                         report);
                 delivered = delivery.test(report);
             } finally {
-                if (delivered) {
-                    job.delivered();
-                } else if (projectMarket) {
+                if (!delivered && projectMarket) {
                     backUp(task, lines, job.firstResults());
                 }
+            }
+            if (projectMarket) {
+                job.requireNoFault();
+            }
+            if (delivered) {
+                job.delivered();
             }
         }
         return report;

@@ -1,12 +1,18 @@
 package computer.autonet.service.batch;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.client.market.MarketDirectory;
+import computer.autonet.codec.Ids;
+import computer.autonet.codec.StorageCodec;
+import computer.autonet.codec.StorageCodec.Wish;
 import computer.autonet.engine.batch.BatchPolicy;
 import computer.autonet.port.market.LocalFunction;
+import computer.autonet.port.training.BlobRef;
 import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.market.MarketOffer;
@@ -18,12 +24,19 @@ import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.support.ProgressMeter;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Session;
+import computer.autonet.v1.ProlongBlobRequest;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 
 /** Finds or creates the market of a job (BATCH-08). */
 record JobMarkets(Session session, BatchOrder order, SoldWork work) {
+    private static final int MAX_TIME_SCALE = 20;
+    private static final int PARALLEL_CLAIMS = 8;
+    private static final long CLAIM_MILLIS = 60_000;
+
     /** The order's market, which must sell the work. */
     Optional<MarketClient> named() {
         return order.market().map(id -> {
@@ -68,22 +81,58 @@ record JobMarkets(Session session, BatchOrder order, SoldWork work) {
                 session.client(), order.payer().key(), terms(new MarketDirectory(session.client(), court())));
     }
 
+    /** Longer pieces get longer deadlines, up to those that workers accept. */
     private MarketTerms terms(MarketDirectory directory) {
-        return directory.defaultTerms(
-                work.sold().orElseThrow(), order.payer().key().identity().address());
+        SoldFunction sold = work.sold().orElseThrow();
+        Hash founder = order.payer().key().identity().address();
+        MarketTerms usual = directory.defaultTerms(sold, founder);
+        long scale = Math.max(1, Math.min(MAX_TIME_SCALE, order.pieceMillis() / BatchOrder.DEFAULT_PIECE_MILLIS));
+        return MarketTerms.ofFunction(
+                sold,
+                usual.court(),
+                founder,
+                usual.minStake(),
+                scale * usual.answerMillis(),
+                scale * usual.windowMillis());
     }
 
-    /** Uploads those of the function's files that the network lacks. */
+    /** Uploads those of the function's files that the network lacks. The others are not even read. */
     void publish() {
         LocalFunction local = work.function().orElseThrow();
-        if (!work.published()) {
-            ProgressMeter.forEach(
-                    "publishing",
-                    local.function().blobs(),
-                    "files",
-                    blob -> keep(session.awaitTransfer(local.blobs().read(blob))));
+        List<BlobRef> files = work.published() ? List.of() : local.function().blobs();
+        List<BlobRef> missing = new ArrayList<>();
+        for (int from = 0; from < files.size(); from += PARALLEL_CLAIMS) {
+            var claims = files.stream()
+                    .skip(from)
+                    .limit(PARALLEL_CLAIMS)
+                    .map(this::claim)
+                    .toList();
+            claims.forEach(claim -> session.awaitTransfer(claim).ifPresent(missing::add));
         }
+        ProgressMeter.forEach(
+                "publishing",
+                missing,
+                "files",
+                blob -> keep(session.awaitTransfer(local.blobs().read(blob))));
         keep(local.function().toBytes());
+    }
+
+    /** Claims a stored file by its hash (BLOB-18), or returns it. Its upload then reports any other cause than absence. */
+    private CompletionStage<Optional<BlobRef>> claim(BlobRef file) {
+        NetworkInfo network = session.await(session.client().network());
+        var whole =
+                new Wish(Optional.empty(), file.id(), file.size(), Optional.empty(), 0, Optional.empty(), List.of());
+        var request = ProlongBlobRequest.newBuilder()
+                .setKeep(Ids.bytes(StorageCodec.sign(order.payer().key(), network.id(), whole, network.nowMillis())));
+        return session.client()
+                .timer()
+                .within(
+                        CLAIM_MILLIS,
+                        session.gateway()
+                                .prolongBlob(request.build())
+                                .toCompletableFuture()
+                                .copy())
+                .handle((claimed, failure) -> failure == null ? Optional.empty() : Optional.of(file));
     }
 
     private void keep(byte[] blob) {

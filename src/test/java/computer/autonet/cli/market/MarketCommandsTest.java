@@ -113,7 +113,7 @@ class MarketCommandsTest {
                     .start()) {
                 assertThat(terminal.run(infer + " --check 100%").err())
                         .contains("ANSWER_FALSE", "challenged in trial:");
-                assertThat(terminal.run(infer + " --check 0%").err()).contains("ANSWER_INVALID", "market challenge");
+                assertThat(terminal.run(infer).err()).contains("ANSWER_INVALID", "market challenge");
             }
             assertThat(terminal.ok("market challenge --as buyer " + market.id() + " "
                                     + market.state().answered().lastKey())
@@ -187,8 +187,14 @@ class MarketCommandsTest {
                         .hasSize(1 + 1_024)
                         .endsWith("1023,1025,b,0.7500,,0.25,0.75,r");
                 assertThat(out).hasContent("old");
-                Shell.Ran resumed = terminal.run(infer + " --keep id --max-price 1 --out " + out);
-                assertThat(resumed.err()).contains("continuing: 1024 of 1100", "the model gives another answer");
+                String checking = infer + " --keep id --max-price 1 --check 5% --budget 1 --out " + out;
+                terminal.ok("market close --as buyer " + market.id());
+                Shell.Ran resumed = terminal.run(checking);
+                assertThat(resumed.err()).contains("continuing: 1024 of 1100", "\nANSWER_FALSE", "challenged in");
+                assertThat(resumed.exit()).isOne();
+                assertThat(out).content().hasLineCount(1_101).doesNotContain("0.7500");
+                assertThat(terminal.ok(checking).get("requests"))
+                        .isEqualTo(resumed.json().get("requests"));
             }
         }
     }
