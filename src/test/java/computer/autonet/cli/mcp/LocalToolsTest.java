@@ -68,6 +68,10 @@ class LocalToolsTest {
                         .at("/untrusted/omitted")
                         .asInt())
                 .isEqualTo(244);
+        for (String option : List.of("'explain':true", "'interval':90", "'threshold':'0.3'")) {
+            assertThat(server().call("predict", predict + "," + option + "}").toString())
+                    .contains("--" + option.split("'", -1)[1] + " needs");
+        }
         server().call("predict", predict + ",'out':'-'}");
         assertThat(Files.readAllLines(root.resolve("-"))).hasSize(345);
         assertThat(server().call("predict", predict + ",'out':'p.csv'}").toString())
