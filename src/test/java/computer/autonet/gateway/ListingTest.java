@@ -188,8 +188,9 @@ class ListingTest {
             assertThat(following.funded(Set.of())).hasSize(1);
 
             queried.clear();
-            assertThat(new MarketDirectory(client, court).findOrCreate(ADA, terms))
-                    .isEqualTo(funded);
+            assertThat(new MarketDirectory(client, court).matching(terms))
+                    .map(MarketDirectory.Listed::market)
+                    .containsExactly(funded);
             assertThat(queried).doesNotContain(idle.id());
             buyer.close();
             assertThat(done(client.openMarkets())).isEmpty();

@@ -8,7 +8,6 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
 import computer.autonet.protocol.court.CourtState;
-import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketStakes;
@@ -88,14 +87,6 @@ public final class MarketDirectory {
         }
         return MarketTerms.ofFunction(
                 function, court, founder, MarketStakes.deterrent(jury, law), ANSWER_MILLIS, WINDOW_MILLIS);
-    }
-
-    /** The first {@linkplain #matching matching} market, or else a new one. */
-    public MarketClient findOrCreate(SigningKey founder, MarketTerms wanted) {
-        return matching(wanted).stream()
-                .findFirst()
-                .map(Listed::market)
-                .orElseGet(() -> MarketClient.create(client, founder, wanted));
     }
 
     /** The open markets that a buyer can use instead of creating one with these terms; those with most active providers first. */

@@ -242,7 +242,7 @@ class FunctionMarketTest {
         MarketBuyer buyer = sim.buyer("1");
         assertThat(directory.funded(Set.of(sim.market.id()))).hasSize(2);
         assertThat(directory.funded(Set.of())).hasSize(3);
-        assertThat(directory.findOrCreate(key(BUYER), fair)).isEqualTo(sim.market);
+        assertThat(directory.matching(fair)).map(MarketDirectory.Listed::market).containsExactly(sim.market);
         buyer.close();
         assertThat(directory.funded(Set.of())).hasSize(2);
     }
