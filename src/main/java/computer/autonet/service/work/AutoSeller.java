@@ -111,6 +111,9 @@ final class AutoSeller implements AutoCloseable {
             nextReviewMillis = now + REVIEW_MILLIS;
             served.forEach(this::review);
             contended = false;
+        } else if (!stopped && served.values().stream().anyMatch(ServedMarket::isBusy)) {
+            // A machine with work need not hurry to find more.
+            return;
         }
         if (!stopped) {
             Set<ProcessId> skipped = new HashSet<>(served.keySet());

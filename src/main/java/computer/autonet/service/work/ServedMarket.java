@@ -50,6 +50,7 @@ final class ServedMarket implements AutoCloseable {
     private long activeMillis;
     private long fundedMillis;
     private long newestTab;
+    private boolean busy;
     private ProviderHistory history;
     private final ProviderHistory earlier;
 
@@ -81,6 +82,11 @@ final class ServedMarket implements AutoCloseable {
         return tabs.isEmpty() ? 0 : tabs.lastKey();
     }
 
+    /** Whether the last review found requests pending. */
+    boolean isBusy() {
+        return busy;
+    }
+
     /** The newest tab that this provider has been available to. */
     long newestTab() {
         return newestTab;
@@ -97,11 +103,12 @@ final class ServedMarket implements AutoCloseable {
         if (own == null || own.status() == ProviderStatus.LEAVING) {
             return Optional.of(Ending.IDLE);
         }
+        busy = own.pending() > 0;
         long tab = newestTab(state, nowMillis);
-        if (tab > newestTab || own.pending() > 0 || !own.history().equals(history)) {
+        if (tab > newestTab || busy || !own.history().equals(history)) {
             activeMillis = nowMillis;
         }
-        if (tab > 0 || own.pending() > 0) {
+        if (tab > 0 || busy) {
             fundedMillis = nowMillis;
         }
         newestTab = Math.max(newestTab, tab);
