@@ -1,5 +1,6 @@
 package computer.autonet.cli.node;
 
+import java.util.concurrent.atomic.AtomicLong;
 import computer.autonet.base.HostPort;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RemoteGateway;
@@ -19,6 +20,12 @@ import java.util.function.Consumer;
 final class RemoteNode implements AutoCloseable {
     private static final Duration LOOK = Duration.ofSeconds(1);
 
+    /** While no participant depends on the answer, a healthy node is asked only at every tenth look. */
+    private static final int IDLE_STRIDE = 10;
+
+    /** For how many looks a participant's question counts. */
+    private static final int WANTED_LOOKS = 600;
+
     /** The largest blob may take as long. */
     private static final Duration ANSWER = Duration.ofMinutes(1);
 
@@ -33,6 +40,7 @@ final class RemoteNode implements AutoCloseable {
     private final ScheduledExecutorService looks =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-health"));
     private final AtomicBoolean looking = new AtomicBoolean();
+    private final AtomicLong looksSinceWanted = new AtomicLong(WANTED_LOOKS);
     private volatile boolean serving;
 
     private RemoteNode(RemoteGateway gateway, Witness witness) {
@@ -58,7 +66,9 @@ final class RemoteNode implements AutoCloseable {
 
     /** One at a time: a node that does not answer is not asked ever more often. */
     private void look() {
-        if (!looking.compareAndSet(false, true)) {
+        long unwanted = looksSinceWanted.incrementAndGet();
+boolean skips = serving && unwanted > WANTED_LOOKS && unwanted % IDLE_STRIDE != 0;
+if (skips || !looking.compareAndSet(false, true)) {
             return;
         }
         var unused = gateway.serves()
@@ -93,6 +103,7 @@ final class RemoteNode implements AutoCloseable {
 
     /** Whether the node said so when it was last asked: a worker senses the network through it. */
     boolean serving() {
+looksSinceWanted.set(0);
         return serving;
     }
 

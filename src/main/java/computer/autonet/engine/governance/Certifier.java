@@ -177,7 +177,7 @@ public final class Certifier implements AutoCloseable {
     /** Does what is due now, on one thread at a time. */
     public void turn() {
         Collection<SigningKey> mine = members.get();
-        if (!fresh.getAsBoolean() || (mine.isEmpty() && !isTurnToServe())) {
+        if ((mine.isEmpty() && !isTurnToServe()) || !fresh.getAsBoolean()) {
             return;
         }
         try {

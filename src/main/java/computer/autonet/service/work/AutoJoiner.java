@@ -1,5 +1,6 @@
 package computer.autonet.service.work;
 
+import java.util.function.BooleanSupplier;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
@@ -58,6 +59,7 @@ import java.util.stream.Stream;
 public final class AutoJoiner implements AutoCloseable {
     static final Duration IDLE = Duration.ofMinutes(10);
     private static final long SCAN_SECONDS = 2;
+    private static final long BUSY_PAUSE_MILLIS = 8_000;
     private static final long WITHDRAWAL_MILLIS = 20_000;
     /** The pause between scans grows with the time that a listing takes, to spare a busy gateway. */
     private static final int PAUSE_PER_LISTING = 10;
@@ -139,6 +141,7 @@ public final class AutoJoiner implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-auto"));
     private final StakeBudget budget;
 
+    private volatile BooleanSupplier busy = () -> false;
     private boolean prepared;
     private long nextScanMillis;
     private long nextWithdrawalMillis;
@@ -174,6 +177,11 @@ public final class AutoJoiner implements AutoCloseable {
         Map<MemberKey, SigningKey> members = new LinkedHashMap<>();
         candidates.forEach((member, job) -> members.put(member, keys.signer(job.identity())));
         return new MachineStakes(client, members, policy, budget);
+    }
+
+    /** Spares the gateway while this machine has other work. */
+    void scanRarelyWhile(BooleanSupplier condition) {
+        busy = condition;
     }
 
     public void start() {
@@ -217,6 +225,9 @@ public final class AutoJoiner implements AutoCloseable {
         var due = new TreeSet<>(feed.poll());
         nextScanMillis = nowMillis
                 + Math.min(MAX_PAUSE_MILLIS, PAUSE_PER_LISTING * (client.timer().millis() - began));
+if (busy.getAsBoolean()) {
+nextScanMillis = Math.max(nextScanMillis, nowMillis + BUSY_PAUSE_MILLIS);
+}
         engagements.forEach((id, part) -> {
             // Before all reviews, so that a freed stake is offered in their order.
             if (part.started.isEmpty()) {

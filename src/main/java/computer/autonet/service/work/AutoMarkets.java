@@ -67,6 +67,7 @@ public final class AutoMarkets implements AutoCloseable {
         var models = new ModelPool(
                 new MarketModelLoader(trainer, threads), Runtime.getRuntime().maxMemory());
         seller = new AutoSeller(client, stakes, policy, models, requests, console);
+joiner.scanRarelyWhile(seller::isBusy);
         jury = new AutoJury(
                 client,
                 policy.court(),

@@ -100,6 +100,11 @@ final class AutoSeller implements AutoCloseable {
         return sawJob;
     }
 
+    /** Whether requests were pending at the last review. Any thread may call it. */
+    boolean isBusy() {
+        return served.values().stream().anyMatch(ServedMarket::isBusy);
+    }
+
     /** Does what is due. */
     void turn() {
         long now = nowMillis();
@@ -111,7 +116,7 @@ final class AutoSeller implements AutoCloseable {
             nextReviewMillis = now + REVIEW_MILLIS;
             served.forEach(this::review);
             contended = false;
-        } else if (!stopped && served.values().stream().anyMatch(ServedMarket::isBusy)) {
+        } else if (!stopped && isBusy()) {
             // A machine with work need not hurry to find more.
             return;
         }

@@ -14,7 +14,7 @@ import computer.autonet.protocol.market.ProviderStatus;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** An automatic provider in one market, and when it has last had work there. For one thread, except for {@link #leave}. */
+/** An automatic provider in one market, and when it has last had work there. For one thread, except for {@link #leave} and {@link #isBusy}. */
 final class ServedMarket implements AutoCloseable {
     /** Keeps the model loaded for a buyer's next command. */
     private static final long LINGER_MILLIS = 30_000;
@@ -50,7 +50,7 @@ final class ServedMarket implements AutoCloseable {
     private long activeMillis;
     private long fundedMillis;
     private long newestTab;
-    private boolean busy;
+    private volatile boolean busy;
     private ProviderHistory history;
     private final ProviderHistory earlier;
 
