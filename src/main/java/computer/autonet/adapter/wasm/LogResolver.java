@@ -3,6 +3,7 @@ package computer.autonet.adapter.wasm;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.port.Evaluator;
+import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.ProgramLogs;
 import computer.autonet.protocol.process.Result;
 import computer.autonet.protocol.program.Spawn;
@@ -10,17 +11,16 @@ import computer.autonet.protocol.program.TrainedModel;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Fetches the log and the blobs that a request names, and has them computed (FUNC-05). */
 final class LogResolver extends MeteredRows {
-    /** A program can name any blob as its module or model. */
-    private static final int MAX_MODULE_BYTES = 32 << 20;
+    /** A program can name any blob as its model. */
+    private static final int MAX_MODEL_BYTES = 32 << 20;
 
     /** A whole memory, with its page numbers and tables. */
     private static final int MAX_IMAGE_BYTES = 72 << 20;
 
-    /** Blobs are fetched beforehand, so that the shared compiler thread never waits for the network. */
+    /** Blobs are fetched beforehand, so that a program's thread never waits for the network. */
     private record Fetched(Map<BlobId, Bytes> blobs) implements Evaluator.Shelf {
         @Override
         public Optional<Bytes> blob(BlobId id) {
@@ -61,20 +61,40 @@ final class LogResolver extends MeteredRows {
 
         Spawn spawn = history.state().spawn().orElseThrow();
         var shelf = new Fetched(new HashMap<>());
-        Stream.concat(Stream.of(spawn.module()), spawn.model().map(TrainedModel::blob).stream())
-                .forEach(id -> logs.blob(id, MAX_MODULE_BYTES)
+        spawn.model()
+                .map(TrainedModel::blob)
+                .ifPresent(id -> logs.blob(id, MAX_MODEL_BYTES)
                         .ifPresent(content -> shelf.blobs().put(id, content)));
-        CompiledModule code = Programs.checkedCode(spawn.module(), shelf)
-                .orElseThrow(
-                        () -> unsupported("the program's module cannot run safely", "check it with program publish"));
+        CompiledModule code = code(spawn.module(), shelf, checkTime)
+                .orElseThrow(() -> unsupported(
+                        "the program's module is missing, unusable or larger than 4 MiB",
+                        "check the log with program export and verify"));
         var replay = new MessageReplay(history, shelf, checkTime);
         ProgramComputer computer = snapshot == null
                 ? new ProgramComputer(code)
                 : load(code, snapshot)
-                        .or(() -> WasmEnvironment.onOwnThread(() -> replay.rebuild(code, snapshot)))
+                        .or(() -> CancellableCall.run(() -> replay.rebuild(code, snapshot), checkTime))
                         .orElseThrow(() ->
                                 unsupported("the snapshot does not follow from the log", "resolve with --from-start"));
-        return WasmEnvironment.onOwnThread(() -> replay.resolve(computer, request));
+        return CancellableCall.run(() -> replay.resolve(computer, request), checkTime);
+    }
+
+    /** Buyers choose the modules, so only the bundled ones stay compiled after a request. */
+    private Optional<CompiledModule> code(BlobId module, Fetched shelf, Runnable checkTime) {
+        if (Lua.BY_NAME.values().stream()
+                .anyMatch(bundled -> BlobId.of(bundled.toArray()).equals(module))) {
+            return Programs.checkedCode(module, shelf);
+        }
+        return logs.blob(module, MarketFunction.MAX_MODULE_BYTES)
+                .flatMap(bytes -> CancellableCall.run(() -> compile(bytes), checkTime));
+    }
+
+    private static Optional<CompiledModule> compile(Bytes module) {
+        try {
+            return Optional.of(CompiledModule.compiled(module.toArray(), Optional.empty()));
+        } catch (UnusableModule e) {
+            return Optional.empty();
+        }
     }
 
     /** Empty if the snapshot was deleted (PROG-18), or is not the recorded memory. */

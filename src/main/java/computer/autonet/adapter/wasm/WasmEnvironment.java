@@ -178,7 +178,7 @@ final class WasmEnvironment implements Environment {
     }
 
     /** A failure of this machine, such as a full heap, is thrown and never becomes a reply. */
-    static <T> T onOwnThread(Supplier<T> work) {
+    private static <T> T onOwnThread(Supplier<T> work) {
         try {
             return CompletableFuture.supplyAsync(work, THREADS).join();
         } catch (CompletionException e) {

@@ -6,6 +6,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.port.environment.EnvironmentProgram;
 import computer.autonet.port.file.FileFormat;
 import computer.autonet.port.market.FunctionRuntime;
+import computer.autonet.port.market.MarketFunction;
 import computer.autonet.terminal.CliException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -17,6 +18,10 @@ public final class FunctionFile {
     /** A WebAssembly module, or Lua source. Lua reads all line ends alike, so they do not change the function's id. */
     public static EnvironmentProgram read(Path file) {
         if (FileFormat.of(file).equals(Optional.of(FileFormat.WASM))) {
+            if (file.toFile().length() > MarketFunction.MAX_MODULE_BYTES) {
+                throw CliException.users(
+                        "MODULE_UNUSABLE", file + " is larger than 4 MiB", "build it without debug information");
+            }
             return new EnvironmentProgram(ModuleFile.read(file).toArray(), new byte[0]);
         }
         Bytes source = NewProgram.luaSource(file);

@@ -22,6 +22,9 @@ public sealed interface MarketFunction {
 
     int GAS_PER_UNIT = 1_000_000;
 
+    /** Compiling a module is not paid for, and takes many times its size in memory. */
+    int MAX_MODULE_BYTES = 4 << 20;
+
     /** The blobs that a provider must fetch, without the description. */
     List<BlobRef> blobs();
 
@@ -114,7 +117,6 @@ public sealed interface MarketFunction {
     record RowProgram(BlobRef module, BlobRef script, int gas) implements Metered {
         public static final int MAX_GAS = 500_000_000;
         public static final int MAX_ROW_BYTES = 1 << 20;
-        private static final int MAX_MODULE_BYTES = 32 << 20;
         private static final int MAX_SCRIPT_BYTES = 8 << 20;
 
         public RowProgram {
