@@ -20,27 +20,44 @@ import java.util.regex.Pattern;
 
 /** An encrypted request, and the event that answered, declined or expired it. */
 record EndedRequest(MarketRequest request, Event outcome) {
+    private static final long RETRY_MILLIS = 5_000;
+    private static final long MAX_WAIT_MILLIS = 60_000;
+
     /** Only these codes, or a provider could pass its decline off as the market's refusal and never be avoided. */
     private static final Pattern REASON = Pattern.compile(
             "(INPUT_INVALID|PROMPT_INVALID|SETTINGS_INVALID|CONTEXT_EXCEEDED"
                     + "|MODEL_UNSUPPORTED|NO_SUCH_MODEL|TOO_LARGE|TIMEOUT|UNAVAILABLE): (.*); (.*)",
             Pattern.DOTALL);
 
-    /** Downloads and decrypts the answer, or the reason why there is none. */
-    CompletionStage<RequestOutcome> open(NetworkClient client, RequestSecret secret) {
+    /**
+     * Downloads and decrypts the answer, or the reason why there is none.
+     *
+     * @param windowMillis the time left for a challenge, of which a tenth may be spent waiting for a missing blob
+     */
+    CompletionStage<RequestOutcome> open(NetworkClient client, RequestSecret secret, long windowMillis) {
         if (!(outcome instanceof MarketEvent.Answered answer)) {
             return CompletableFuture.completedFuture(new RequestOutcome.Unpaid(reason(request.provider(), secret)));
         }
         Amount cost = request.price().share(answer.units(), 1);
         var challenge = new MarketCommand.ChallengeAnswer(
                 answer.request(), answer.slot(), Bytes.of(secret.salt().toArray()), Optional.empty());
-        return MarketPayload.of(answer)
-                .fetch(client)
+        long until = client.timer().millis() + Math.min(MAX_WAIT_MILLIS, windowMillis / 10);
+        return fetch(client, MarketPayload.of(answer), until)
                 .thenApply(found -> found.flatMap(encrypted -> secret.open(RequestSecret.Part.OUTPUT, encrypted))
                         .map(output -> new PaidAnswer(
                                 answer.request(), request.provider(), request.round(), answer.units(), cost, output))
                         .<RequestOutcome>map(paid -> new RequestOutcome.Answered(paid, challenge))
                         .orElseGet(() -> new RequestOutcome.Unreadable(cost, challenge)));
+    }
+
+    /** MARKET-20: the node that holds a blob may be away briefly, and a needless challenge costs the fees. */
+    private static CompletionStage<Optional<Bytes>> fetch(
+            NetworkClient client, MarketPayload payload, long untilMillis) {
+        return payload.fetch(client)
+                .thenCompose(found -> found.isPresent() || client.timer().millis() + RETRY_MILLIS > untilMillis
+                        ? CompletableFuture.completedFuture(found)
+                        : CompletableFuture.runAsync(() -> {}, client.timer().after(RETRY_MILLIS))
+                                .thenCompose(paused -> fetch(client, payload, untilMillis)));
     }
 
     private RefusedException reason(Hash provider, RequestSecret secret) {

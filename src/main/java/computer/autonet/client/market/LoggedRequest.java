@@ -9,6 +9,7 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.MarketEvent;
 import computer.autonet.protocol.market.MarketRequest;
+import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.market.RequestSecret;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Draft;
@@ -85,7 +86,12 @@ public record LoggedRequest(
                 .filter(event -> endedBy(event) == number)
                 .findFirst()
                 .orElseThrow();
-        return market.await(new EndedRequest(state, end).open(market.client(), secret));
+        MarketTerms terms = market.terms();
+        long leftMillis = askedMillis
+                + terms.answerMillis()
+                + terms.windowMillis()
+                - market.await(market.client().network()).nowMillis();
+        return market.await(new EndedRequest(state, end).open(market.client(), secret, leftMillis));
     }
 
     /** The input, in the log or in a blob. */

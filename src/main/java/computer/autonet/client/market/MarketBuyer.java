@@ -51,6 +51,7 @@ public final class MarketBuyer implements AutoCloseable {
     private final Hash account;
     private final boolean blobs;
     private final long timeoutMillis;
+    private final long windowMillis;
     private final Subscription watch;
     private final SecureRandom random = new SecureRandom();
 
@@ -74,6 +75,7 @@ public final class MarketBuyer implements AutoCloseable {
         MarketTab open = now.state().tabs().get(tab);
         account = open == null ? key.identity().address() : open.buyer();
         blobs = now.state().terms().orElseThrow().blobPayloads();
+        windowMillis = now.state().terms().orElseThrow().windowMillis();
         timeoutMillis = now.state().terms().orElseThrow().answerMillis() + MarketClient.PATIENCE_MILLIS;
         watch = market.client()
                 .watch(
@@ -280,7 +282,7 @@ public final class MarketBuyer implements AutoCloseable {
                                     payload.blob(),
                                     blobs))
                             .thenCompose(ask -> submit(ask, intent))
-                            .thenCompose(ended -> ended.open(market.client(), secret));
+                            .thenCompose(ended -> ended.open(market.client(), secret, windowMillis));
                 })
                 .exceptionallyCompose(failure ->
                         Causes.of(failure) instanceof RefusedException refused && FREE_REFUSALS.contains(refused.code())

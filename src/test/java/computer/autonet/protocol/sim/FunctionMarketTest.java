@@ -42,6 +42,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -245,6 +246,25 @@ class FunctionMarketTest {
         assertThat(directory.matching(fair)).map(MarketDirectory.Listed::market).containsExactly(sim.market);
         buyer.close();
         assertThat(directory.funded(Set.of())).hasSize(2);
+    }
+
+    @Test
+    @Tag("faults")
+    void market20ABuyerWaitsForAnAnswerThatIsBrieflyMissing() {
+        var sim = SimulatedMarket.ofFunction(1);
+        sim.serve(CHEAP, PRICE, ECHO);
+        var sent = sim.send(sim.buyer("1"), CHEAP, UNITS).toCompletableFuture();
+        sim.workshop.until(() -> !sim.state().answered().isEmpty());
+        Hash blob = sim.logged(MarketEvent.Answered.class)
+                .get(0)
+                .outputBlob()
+                .orElseThrow()
+                .hash();
+        byte[] content = Objects.requireNonNull(sim.workshop.blobs.remove(blob));
+        sim.workshop.pass(20_000);
+        assertThat(sent).isNotDone();
+        sim.workshop.blobs.put(blob, content);
+        assertThat(sim.market.await(sent)).isInstanceOf(RequestOutcome.Answered.class);
     }
 
     @Test
