@@ -1,6 +1,7 @@
 package computer.autonet.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.api.Autonet;
 import computer.autonet.api.InferEstimate;
@@ -16,6 +17,7 @@ import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.market.InferenceProvider;
 import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.port.file.FileAccess;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.market.Pieces;
@@ -32,10 +34,12 @@ import computer.autonet.testkit.Forked;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.Patience;
+import computer.autonet.testkit.Subprocess;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -151,19 +155,23 @@ class BatchNetworkTest {
         InferEstimate estimate = Autonet.estimateInfer(options, event -> {});
         assertThat(estimate.localIsSooner()).isTrue();
         assertThat(Autonet.infer(options, event -> {}).cost()).isEqualTo(estimate.cost());
+        assertThat(buyFromPython()).hasSameBinaryContentAs(home.resolve("bought.csv"));
 
         try (Session session = connect();
                 var models = new PublishedModels(BatchNetworkTest::lyingAfterTheFirstPiece)) {
             var market = new MarketClient(
                     session.client(),
                     session.await(session.client().processes(MarketRules.KIND)).get(0));
-            // At half the price, it gets every piece until it is caught.
+
             var listing = new InferenceProvider.Listing(Amount.parseTokens("0.000005"), Amount.ofTokens(100), 4, 0);
             Path input = texts(25_000);
             List<Progress> events = new ArrayList<>();
             try (var provider = new InferenceProvider(
                             market, liar, listing, models, ForkJoinPool.commonPool(), line -> {})
                     .start()) {
+                assertThatThrownBy(() -> Autonet.infer(
+                                options.providers(liar.identity()).pieceTime(Duration.ofSeconds(1)), events::add))
+                        .hasMessageStartingWith("ANSWER_FALSE");
                 assertThat(Autonet.infer(options, events::add).json()).contains("\"discarded\":true");
             }
 
@@ -179,6 +187,36 @@ class BatchNetworkTest {
                             .stake()
                             .covers(Amount.ofTokens(91)));
         }
+    }
+
+    private Path buyFromPython() throws Exception {
+        Path launcher = Files.writeString(
+                home.resolve("launcher"),
+                "#!/bin/sh\nexec '%s/bin/java' -XX:TieredStopAtLevel=1 -cp '%s' %s \"$@\"\n"
+                        .formatted(
+                                System.getProperty("java.home"),
+                                System.getProperty("java.class.path"),
+                                Main.class.getName()));
+        FileAccess.makePrivate(launcher, true);
+        String script = """
+                import autonet, sys
+                result = autonet.infer("texts.txt", model="base", out="python.csv", budget=1, as_="owner", journal="jobs",
+                    keystore="net/owner.p12", password=open("net/owner.password").read().strip(),
+                    gateway=sys.argv[1], program=sys.argv[2], progress=print)
+                print("cost", result["cost"])
+                """;
+        assertThat(Subprocess.output(List.of(
+                        "env",
+                        "--chdir=" + home,
+                        "PYTHONPATH=" + Path.of("sdk/python/src").toAbsolutePath(),
+                        "python3",
+                        "-B",
+                        "-c",
+                        script,
+                        gateway,
+                        launcher.toString())))
+                .contains("the providers read the rows", "cost 0.0001");
+        return home.resolve("python.csv");
     }
 
     private static MarketModel lyingAfterTheFirstPiece(

@@ -128,6 +128,7 @@ class GuidesTest {
         // The terminal has its own home, so a folder of that name stands for the download.
         Files.createDirectories(home.resolve(name).getParent());
         Files.createSymbolicLink(home.resolve(name), copy.toAbsolutePath());
+        terminal = new GuideTerminal(home, List.of("AUTONET_GATEWAY_PORT=" + port), List.of("-Xmx2g"));
         GuidePage page = read("docs/guides/embed.md");
         startNodeAndJoin(page);
 

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /** Records on disk what a job has asked, bought and checked (BATCH-07). Results stay on disk. Thread-safe. */
@@ -35,6 +36,7 @@ public final class BatchJournal implements AutoCloseable {
         INVALID,
         CHECKED,
         BANNED,
+        CHALLENGED,
         TAB
     }
 
@@ -59,6 +61,7 @@ public final class BatchJournal implements AutoCloseable {
     private final NavigableMap<Long, Long> invalidRows = new TreeMap<>();
     private final Set<Long> checked = new HashSet<>();
     private final Set<Hash> banned = new HashSet<>();
+    private final Set<Long> unchallenged = new TreeSet<>();
     private final JournalFile file;
     private Optional<Tab> tab = Optional.empty();
     private Amount cost = Amount.ZERO;
@@ -98,7 +101,11 @@ public final class BatchJournal implements AutoCloseable {
             case INVALID ->
                 invalidRows.put(ByteBuffer.wrap(RecordBytes.bytes(in)).getLong(), position);
             case CHECKED -> checked.add(in.getLong());
-            case BANNED -> banned.add(RecordBytes.hash(in));
+            case BANNED -> {
+                banned.add(RecordBytes.hash(in));
+                unchallenged.add(in.getLong());
+            }
+            case CHALLENGED -> unchallenged.remove(in.getLong());
             case TAB ->
                 tab = Optional.of(new Tab(ProcessId.parse(RecordBytes.text(in)), in.getLong(), in.getLong() != 0));
         }
@@ -159,8 +166,17 @@ public final class BatchJournal implements AutoCloseable {
         append(entry(Entry.CHECKED).put(request));
     }
 
-    void addBanned(Hash provider) {
-        append(entry(Entry.BANNED).put(provider.bytes()));
+    void addBanned(Hash provider, long request) {
+        append(entry(Entry.BANNED).put(provider.bytes()).put(request));
+    }
+
+    void addChallenged(long request) {
+        append(entry(Entry.CHALLENGED).put(request));
+    }
+
+    /** The requests that caused a ban, and whose challenge has no recorded outcome. */
+    synchronized List<Long> unchallenged() {
+        return List.copyOf(unchallenged);
     }
 
     public void setTab(Tab latest) {

@@ -31,8 +31,10 @@ public record BatchPolicy(
         return share() > 0 && (check.isPresent() || terms.function().isPresent());
     }
 
-    /** BATCH-02: without a limit, a provider must ask less than twice the lowest price. */
+    /** BATCH-02: without a limit, a provider must ask less than twice the lowest price, or at most the usual one. */
     public boolean accepts(Amount price, Amount lowest) {
-        return maxPrice.map(limit -> limit.covers(price)).orElseGet(() -> !price.covers(lowest.plus(lowest)));
+        return maxPrice.map(limit -> limit.covers(price))
+                .orElseGet(() -> !price.covers(lowest.plus(lowest))
+                        || usualPrice.filter(usual -> usual.covers(price)).isPresent());
     }
 }

@@ -45,7 +45,7 @@ final class PieceAudit {
 
     /** Decides on a piece that is about to be sent. */
     Optional<Started> sample(PieceScheduler.Piece piece) {
-        checks.countPiece(piece.provider());
+
         return enabled && (!known.contains(piece.provider()) || sampler.choose())
                 ? Optional.of(start(piece.provider(), piece.rows()))
                 : Optional.empty();
@@ -177,14 +177,19 @@ final class PieceAudit {
 
     /** Discards all of a provider's answers, and challenges this one. */
     void reject(Hash provider, long request, String code, String problem) {
-        job.journal().addBanned(provider);
+        job.journal().addBanned(provider, request);
         scheduler.restart(job.journal().banned(), job.journal().ranges());
         String cause = "request " + request + " to " + provider.brief() + ": " + problem;
         job.progress().accept("warning: " + code + ": " + cause + "; this provider's rows are bought again");
+        file(request, outcome -> fault = Optional.of(new RefusedException(code, cause, outcome)));
+    }
+
+    void file(long request, Consumer<String> then) {
         awaited++;
         loop.start(() -> challenge(request), outcome -> {
             awaited--;
-            fault = Optional.of(new RefusedException(code, cause, outcome));
+            job.journal().addChallenged(request);
+            then.accept(outcome);
             job.progress().accept("request " + request + ": " + outcome);
         });
     }
@@ -200,6 +205,15 @@ final class PieceAudit {
             return "its challenge was refused (" + e.getMessage() + ")"
                     + (e.is(Code.INSUFFICIENT_FUNDS) ? "; " + manual : "");
         }
+    }
+
+    /** The providers that must wait. A wait tells them something about the current block of the sample, so a new one begins. */
+    Set<Hash> held() {
+        Set<Hash> held = checks.held();
+        if (!held.isEmpty()) {
+            sampler.restart();
+        }
+        return held;
     }
 
     PieceChecks checks() {

@@ -100,6 +100,7 @@ public final class PieceBuyer {
     /** BATCH-07: collects the answers to an earlier run's open requests from the log. */
     private void resume() {
         scheduler.restart(journal.banned(), journal.ranges());
+        journal.unchallenged().forEach(request -> audit.file(request, outcome -> {}));
         journal.kept().forEach(audit::resume);
         List<BatchJournal.Sent> unresolved = journal.unresolved();
         if (unresolved.isEmpty()) {
@@ -114,10 +115,12 @@ public final class PieceBuyer {
                 journal.addUnpaid(sent.saltHash());
             } else {
                 PieceScheduler.Piece piece = scheduler.adopt(sent.provider(), sent.rows(), now());
+                PieceChecks.Check open = audit.checks().open(sent.provider());
                 Optional<PieceAudit.Started> check = audit.resample(sent);
-                loop.start(
-                        () -> unlessExpired(outcome.get()),
-                        ended -> settle(piece, Optional.of(sent.saltHash()), check, ended));
+                loop.start(() -> unlessExpired(outcome.get()), ended -> {
+                    audit.checks().end(open);
+                    settle(piece, Optional.of(sent.saltHash()), check, ended);
+                });
             }
         }
     }
@@ -153,8 +156,7 @@ public final class PieceBuyer {
         while (tabSpent.isEmpty()
                 && audit.failedRow().isEmpty()
                 && !audit.checks().areBehind(scheduler.meanRate())) {
-            Optional<PieceScheduler.Piece> next =
-                    scheduler.next(now(), audit.checks().held());
+            Optional<PieceScheduler.Piece> next = scheduler.next(now(), audit.held());
             if (next.isEmpty()) {
                 return;
             }
@@ -163,6 +165,7 @@ public final class PieceBuyer {
     }
 
     private void send(PieceScheduler.Piece piece) {
+        PieceChecks.Check open = audit.checks().open(piece.provider());
         Optional<PieceAudit.Started> check = audit.sample(piece);
         long slot = quotes.nextSlot();
         var recorded = new AtomicReference<Optional<Hash>>(Optional.empty());
@@ -178,7 +181,10 @@ public final class PieceBuyer {
                         job.rows.request(piece.rows(), job.format),
                         piece.units(),
                         writeAhead),
-                outcome -> settle(piece, Objects.requireNonNull(recorded.get()), check, outcome));
+                outcome -> {
+                    audit.checks().end(open);
+                    settle(piece, Objects.requireNonNull(recorded.get()), check, outcome);
+                });
     }
 
     private void settle(

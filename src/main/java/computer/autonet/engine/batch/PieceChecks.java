@@ -28,8 +28,10 @@ final class PieceChecks {
         this.windowMillis = windowMillis;
     }
 
-    void countPiece(Hash provider) {
+    /** Until it is ended, a piece holds its provider as a check would. Otherwise a hold would reveal the sample before the answer. */
+    Check open(Hash provider) {
         sent.merge(provider, 1L, Long::sum);
+        return begin(provider, 0);
     }
 
     Check begin(Hash provider, long units) {

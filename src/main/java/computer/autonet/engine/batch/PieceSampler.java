@@ -26,6 +26,10 @@ final class PieceSampler {
         this.random = random;
     }
 
+    void restart() {
+        left = 0;
+    }
+
     boolean choose() {
         if (left == 0) {
             left = BLOCK;

@@ -37,6 +37,9 @@ final class BatchJob implements AutoCloseable {
     private Optional<RefusedException> fault = Optional.empty();
     private boolean delivered;
 
+    /** At a project's market, a command that kept no answer starts afresh. */
+    private boolean keepsBans;
+
     BatchJob(BatchPurchase purchase) {
         session = purchase.session();
         order = purchase.order();
@@ -60,6 +63,7 @@ final class BatchJob implements AutoCloseable {
                 work.sold().map(sold -> sold.description().toString()).orElse("round " + work.round()),
                 rows.digest().toHex()));
         folder = JournalFolder.open(order.journals(), id, progress);
+        keepsBans = work.function().isPresent();
         Path path = folder.path();
         BatchJournal journal = folder.journal();
         MarketClient market = named.or(() -> journal.tab().map(tab -> new MarketClient(session.client(), tab.market())))
@@ -80,11 +84,10 @@ final class BatchJob implements AutoCloseable {
         progress.accept("note: the providers read the rows that they compute");
         noteSmallStakes(markets.withinLimit(providers), rows);
         warnOfFewJurors(market);
-        // Closing also stops an earlier run's requests that are still on their way.
-        journal.tab()
+        BuyerTabs.Funds funds = journal.tab()
                 .filter(tab -> ownTab || (tab.spent() && order.budget().isPresent()))
-                .ifPresent(tab -> tabs.close(tab.number()));
-        BuyerTabs.Funds funds = ownTab ? tabs.lock() : tabs.reuseOrLock();
+                .map(tab -> tabs.replace(tab.number()))
+                .orElseGet(() -> ownTab ? tabs.lock() : tabs.reuseOrLock());
         try {
             journal.setTab(new BatchJournal.Tab(market.id(), funds.tab(), false));
             progress.accept("until the result is complete, paid answers are kept in " + path);
@@ -218,7 +221,7 @@ final class BatchJob implements AutoCloseable {
         if (folder != null) {
             BatchJournal journal = folder.journal();
             boolean needed = !delivered && journal.hasPurchases();
-            folder.close(!needed);
+            folder.close(!needed && (delivered || !keepsBans || journal.banned().isEmpty()));
             if (needed) {
                 progress.accept("the journal has " + Report.count(journal.rows(), "row")
                         + "; the same command continues, and does not pay for them again");

@@ -41,8 +41,23 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
         return open.orElseGet(this::lock);
     }
 
+    /**
+     * Closes an earlier run's tab, which also stops its requests that are still on their way. After that run's payments, the
+     * balance may cover only a part of the budget.
+     */
+    Funds replace(long tab) {
+        Amount balance = session.await(session.client().account(order.payer().owner()))
+                .state()
+                .balance();
+        Amount available = balance.plus(close(tab));
+        return available.isZero() ? lock() : lock(budget(order).min(available));
+    }
+
     Funds lock() {
-        Amount amount = budget(order);
+        return lock(budget(order));
+    }
+
+    private Funds lock(Amount amount) {
         BatchOrder.Payer payer = order.payer();
         long tab = market.lock(
                 payer.key(),
@@ -60,15 +75,17 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
                         CliException.users("BUDGET_MISSING", "you have no open tab at this market", "give --budget"));
     }
 
-    /** Does nothing if the tab is closed already. */
-    void close(long tab) {
+    /** Returns what was left; nothing if the tab is closed already. */
+    Amount close(long tab) {
         try {
-            progress.accept("closed the tab; "
-                    + market.closeTab(order.payer().key(), tab).brief() + " ATN returned");
+            Amount left = market.closeTab(order.payer().key(), tab);
+            progress.accept("closed the tab; " + left.brief() + " ATN returned");
+            return left;
         } catch (RefusedException e) {
             if (!e.is(Code.NO_SUCH_LOCK)) {
                 throw e;
             }
+            return Amount.ZERO;
         }
     }
 

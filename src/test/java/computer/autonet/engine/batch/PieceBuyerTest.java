@@ -77,6 +77,7 @@ class PieceBuyerTest {
         long paid;
         long lostRequest;
         boolean lostArrives;
+        volatile boolean courtIsDown;
 
         @Override
         public MarketTerms terms() {
@@ -140,6 +141,9 @@ class PieceBuyerTest {
 
         @Override
         public ProcessId challenge(long request) {
+            if (courtIsDown) {
+                throw new IllegalStateException("killed");
+            }
             challenged.add(request);
             return terms().court();
         }
@@ -232,6 +236,18 @@ class PieceBuyerTest {
 
         assertThat(buy(numbers(40), AMPLE)).isEqualTo(numbers(40));
         assertThat(market.paid).isEqualTo(40);
+    }
+
+    @Test
+    void batch07AnInterruptedChallengeIsFiledByTheNextRun() throws IOException {
+        providers.put(FIRST, LIE);
+        market.courtIsDown = true;
+        assertThatThrownBy(() -> buy(numbers(2), AMPLE)).hasMessage("killed");
+
+        market.courtIsDown = false;
+        providers.put(SECOND, ECHO);
+        assertThat(buy(numbers(2), AMPLE)).isEqualTo(numbers(2));
+        assertThat(market.challenged).containsExactly(1L);
     }
 
     @Test

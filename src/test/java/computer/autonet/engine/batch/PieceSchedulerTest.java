@@ -3,6 +3,7 @@ package computer.autonet.engine.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
 import computer.autonet.protocol.law.Law;
 import java.util.Optional;
 import java.util.Random;
@@ -72,6 +73,32 @@ class PieceSchedulerTest {
         job.run();
 
         assertThat(job.sellers.get(0).rows).isZero();
+    }
+
+    @Test
+    void batch02ACheapProviderWithoutRoomDoesNotExcludeTheUsualPrice() {
+        var job = new SimulatedJob(1_000, 2, 1);
+        job.sellers.get(0).price = SimulatedJob.PRICE.share(1, 10);
+        job.sellers.get(0).room = Amount.ZERO;
+
+        assertThat(job.run()).isLessThan(70_000);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void batch05AnOpenPieceHoldsItsProviderWhetherOrNotItIsSampled(boolean sampled) {
+        var checks = new PieceChecks(SimulatedJob.WINDOW_MILLIS);
+        Hash provider = Hash.digest("provider");
+        checks.open(provider);
+        if (sampled) {
+            checks.begin(provider, 1);
+        }
+        for (int i = 0; i < PieceChecks.MAX_LAG; i++) {
+            assertThat(checks.held()).isEmpty();
+            checks.end(checks.open(provider));
+        }
+
+        assertThat(checks.held()).containsExactly(provider);
     }
 
     @Test

@@ -98,7 +98,7 @@ final class SimulatedJob implements RowSizes {
                 .filter(each -> each.address.equals(piece.provider()))
                 .findFirst()
                 .orElseThrow();
-        checks.countPiece(seller.address);
+        PieceChecks.Check open = checks.open(seller.address);
         if (seller.rows == 0 || sampler.choose()) {
             check(piece);
         }
@@ -112,6 +112,7 @@ final class SimulatedJob implements RowSizes {
             seller.largestPiece = Math.max(seller.largestPiece, piece.units());
             events.add(new Due(seller.freeMillis + TRANSFER_MILLIS, () -> {
                 answered.set((int) piece.rows().from(), (int) piece.rows().to());
+                checks.end(open);
                 scheduler.answered(piece, piece.units(), now);
             }));
         }
