@@ -39,6 +39,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -78,6 +79,7 @@ public final class InferenceProvider implements AutoCloseable {
     /** The same for every round of a project. */
     private volatile boolean batches;
 
+    private final AtomicLong answerBytes = new AtomicLong();
     private @Nullable Subscription watch;
 
     /** Models run on {@code executor}; each request in a language model's batch takes one of its threads. Nothing happens before {@link #start}. */
@@ -289,6 +291,7 @@ public final class InferenceProvider implements AutoCloseable {
             throw new CancellationException("the request is already declined");
         }
         Bytes encrypted = seal(secret, RequestSecret.Part.OUTPUT, output.bytes());
+        answerBytes.addAndGet(encrypted.size());
         return MarketPayload.store(
                         market.client(),
                         key,
@@ -335,6 +338,11 @@ public final class InferenceProvider implements AutoCloseable {
                         + Causes.of(failure).getMessage());
             }
         });
+    }
+
+    /** The size of the answers since the last call. */
+    public long takeAnswerBytes() {
+        return answerBytes.getAndSet(0);
     }
 
     /** Declines what is pending and leaves the market, so that stopping costs nothing. */
