@@ -55,7 +55,8 @@ public abstract sealed class HeldOutMetrics permits ClassificationMetrics, Regre
                     for (int index = start; index < end; index++) {
                         Optional<Long> group = groups.isEmpty() ? Optional.empty() : Optional.of(keys.next());
                         metrics.add(set, index, predictions[index - start], new RowWeight(1, group));
-                        if (weighted.isPresent()) {
+                        // Encoded weights are positive, so the smallest stands for 0.
+                        if (weighted.isPresent() && set.weight(index) > Float.MIN_NORMAL) {
                             weighted.get()
                                     .add(
                                             set,
@@ -67,8 +68,10 @@ public abstract sealed class HeldOutMetrics permits ClassificationMetrics, Regre
                 }
             }
         }
-        return Optional.of(
-                new Measured(metrics, weighted, groups.stream().distinct().count()));
+        return Optional.of(new Measured(
+                metrics,
+                weighted.filter(any -> any.count() > 0),
+                groups.stream().distinct().count()));
     }
 
     private static HeldOutMetrics empty(ExampleSchema schema) {

@@ -26,7 +26,7 @@ final class SampleMean {
     }
 
     /**
-     * The rows' variance divided by the cluster-robust variance of their mean, and reduced by Student's t because few groups estimate
+     * The rows' variance divided by the leave-one-group-out jackknife variance of their mean, and reduced by Student's t because few groups estimate
      * that poorly. It lies between the effective numbers of groups and of rows.
      */
     double effectiveCount() {
@@ -37,16 +37,15 @@ final class SampleMean {
         double variance = 0;
         for (RunningMoments group : groups.values()) {
             double share = group.weight() / rows.weight();
-            double deviation = share * (group.mean() - rows.mean());
+            double deviation = share * (group.mean() - rows.mean()) / (1 - share);
             squaredShares += share * share;
             variance += deviation * deviation;
         }
-        int freedom = groups.size() - 1;
-        if (freedom == 0 || rows.variance() == 0) {
+        if (groups.size() == 1 || !Double.isFinite(variance) || rows.variance() == 0) {
             return 1 / squaredShares;
         }
-        double widening = studentOverNormal(freedom);
-        double estimate = rows.variance() / (variance * groups.size() / freedom);
+        double widening = studentOverNormal(Math.max(1, 1 / squaredShares - 1));
+        double estimate = rows.variance() / (variance * (groups.size() - 1) / groups.size());
         return Math.max(1 / squaredShares, Math.min(rows.effectiveCount(), estimate) / widening / widening);
     }
 

@@ -78,6 +78,7 @@ public record ModelVerification(Path path, Map<InputRole, Path> files, int threa
                     .with("updates", record.updateCount())
                     .with("validation " + result.metric(), result.value())
                     .with("validation loss", result.loss())
+                    .with("measured", Optional.of(retrained.measured()).filter(lines -> !lines.isEmpty()))
                     .with("shown", "training on this data gives exactly this model and its validation metrics");
             notShown.add("who trained it and where, or the card's project, checks and pay");
             notShown.add(

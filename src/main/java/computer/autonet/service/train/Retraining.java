@@ -32,6 +32,8 @@ final class Retraining {
 
     /** The flags of files whose digests differ from the record's. They may still hold the same examples. */
     private final List<String> changedFiles = new ArrayList<>();
+    /** The true result and warnings, if the card or the report is worded otherwise. */
+    private final List<String> measured = new ArrayList<>();
 
     /** @param notShown receives each claim that this verification cannot check */
     Retraining(RecordedFolder folder, SuppliedInputs supplied, TrainingListener listener, Consumer<String> notShown) {
@@ -43,7 +45,7 @@ final class Retraining {
     }
 
     /** The validation of the result round, and the recorded files of which only the digest is confirmed. */
-    record Result(RoundReport validation, List<String> notRecomputed) {}
+    record Result(RoundReport validation, List<String> notRecomputed, List<String> measured) {}
 
     Result run(int threads) {
         TrainSettings settings = supplied.settings(folder.path());
@@ -126,14 +128,14 @@ final class Retraining {
         RoundReport report = Objects.requireNonNull(outcome.curve().get(record.resultRound()));
         List<String> notRecomputed = new ArrayList<>(compareFiles(workflow.trainer(), outcome, report, inputs));
         notRecomputed.forEach(name -> notShown.accept("what " + name
-                + " says where its wording differs from this verification's; the record has the checked figures"));
+                + " says where its wording differs from this verification's; rely on the lines 'measured'"));
         if (supplied.lacks(InputRole.BASE)) {
             notRecomputed.addAll(folder.baseFiles());
         }
         folder.unconfirmedRevision()
                 .ifPresent(commit -> notShown.accept(
                         "that the Hub's commit " + commit + ", which the adapter names, has this base model"));
-        return new Result(report, notRecomputed);
+        return new Result(report, notRecomputed, measured);
     }
 
     private void compareBase(RecordedData found) {
@@ -196,7 +198,8 @@ final class Retraining {
                                 trainer,
                                 listener))
                         .orElse(outcome.model()));
-        RecordedFigures.compare(RecordedFigures.of(scores, saved, inputs.encoder()), record.figures(), notShown);
+        Map<String, Double> figures = RecordedFigures.of(scores, saved, inputs.encoder());
+        RecordedFigures.compare(figures, record.figures(), notShown);
         var card = new ProjectCard(
                 saved,
                 record.recipe(),
@@ -213,10 +216,19 @@ final class Retraining {
             wording.requireScores(scores, saved.manifest().schema().metric());
             return folder.requireFilesOf(saved, card.build(wording.data(), scores, refitted, Map.of()));
         }
-        return folder.requireFilesOf(
+        String score = "/metrics/" + saved.manifest().schema().metric().label();
+        if (figures.containsKey(score) && !record.figures().containsKey(score)) {
+            throw new ModelMismatch("the record lacks the figure " + score);
+        }
+        List<String> reworded = folder.requireFilesOf(
                 saved,
                 card.build(
                         inputs.data(), scores, refitted, StatisticsFiles.of(trainer, outcome.model(), saved, inputs)));
+        if (!reworded.isEmpty()) {
+            measured.add(scores.headline(saved.manifest().schema().metric()));
+            scores.evaluation().ifPresent(known -> known.warnings().forEach(each -> measured.add(each.warning())));
+        }
+        return reworded;
     }
 
     /** Without {@code --base} the folder's preprocessing reads the data, which gives only the counts. */

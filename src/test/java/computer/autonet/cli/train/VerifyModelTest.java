@@ -194,11 +194,16 @@ class VerifyModelTest {
         model.replace("report.html", "Learning curve", "Loss by round");
         model.set("/figures/later", 1);
         assertThat(Printed.by("verify", model.path().toString(), "--data", DATA.toString()))
-                .contains("reproduced true", "not recomputed README.md, report.html", "does not compute: 'later'");
+                .contains("reproduced true", "not recomputed README.md, report.html", "does not compute: 'later'")
+                .contains("measured   accuracy ", "measured   warning: the model never predicts");
+        model.set("/figures", Map.of());
+        assertThat(model.exposedBy(DATA)).isEqualTo("the record lacks the figure /metrics/accuracy");
 
         useFirstVersion();
         model.replace("README.md", "by always predicting", "for the constant");
         assertThat(model.exposedBy(DATA)).startsWith("README.md differs");
+        Files.write(model.path().resolve("model-columns.onnx"), new byte[1]);
+        assertThat(model.checkFiles().problem().orElseThrow()).contains("is not in the record; delete it");
     }
 
     @ParameterizedTest
@@ -515,7 +520,7 @@ class VerifyModelTest {
                 .as("fields on which this model does not depend")
                 .allMatch(
                         pointer -> pointer.matches(
-                                "/data/inputs/0/digest.*|/figures|/withdrawnRounds|/data/treesAllowed|.*/(momentum|averaged|eightBit|patience|proposers|samples|hiddenTasks|challengeMillis)"));
+                                "/data/inputs/0/digest.*|/withdrawnRounds|/data/treesAllowed|.*/(momentum|averaged|eightBit|patience|proposers|samples|hiddenTasks|challengeMillis)"));
     }
 
     @Test

@@ -54,6 +54,8 @@ class VerifyRunsTest {
     @ValueSource(
             strings = {
                 "--label=species --model=auto",
+                "--label=body_mass_g --task=amount --model=trees --split-by=year --refit --rounds=1",
+                "--label=island --task=tags --weight=year --rounds=1 --steps=8",
                 "--label=sex --model=trees --search=4 --rounds=2",
                 "--label=sex --search=6 --rounds=2 --steps=8",
                 "--label=body_mass_g --solvers=8 --rounds=3 --steps=8 --seed=-9007199254740993",
@@ -124,7 +126,7 @@ class VerifyRunsTest {
 
     private void assertFalseDescriptionsAreFound(Path data, Path base) throws IOException {
         var forged = ForgedFolder.copy(folder.resolve("model"), folder.resolve("forged"));
-        forged.replace("README.md", "split +", "$09");
+        forged.replace("README.md", "(split|tasks) +", "$09");
         assertThat(problem(forged.path(), data, base)).startsWith("README.md differs in a figure");
         assertThat(forged.exposedBy(data)).startsWith("README.md differs in a figure");
     }

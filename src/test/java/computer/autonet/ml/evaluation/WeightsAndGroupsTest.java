@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -30,7 +31,8 @@ class WeightsAndGroupsTest {
             if (schema.hasTags()) {
                 examples.withTags(BitSet.valueOf(new long[] {row.label()}));
             }
-            examples.addFeatures(new float[1], new int[0], (float) row.label()).weigh((float) row.weight());
+            examples.addFeatures(new float[1], new int[0], (float) row.label())
+                    .weigh(Math.max(Float.MIN_NORMAL, (float) row.weight()));
             for (int output = 0; output < predictions[i].length; output++) {
                 predictions[i][output] = row.prediction().get(output);
             }
@@ -104,6 +106,26 @@ class WeightsAndGroupsTest {
         }
         assertThat(grouped / 300.0).isBetween(0.92, 0.99);
         assertThat(independent / 300.0).isLessThan(0.7);
+    }
+
+    @Test
+    void aDominantGroupDoesNotNarrowTheInterval() {
+        List<Row> rows = IntStream.range(0, 250)
+                .mapToObj(row -> binary(1, 1, row % (row < 200 ? 5 : 2) > 0 ? 1 : 0))
+                .toList();
+        List<Long> groups =
+                LongStream.range(0, 250).map(row -> Math.max(199, row)).boxed().toList();
+
+        assertThat(coversHalf(measure(TWO_CLASSES, rows, groups))).isOne();
+    }
+
+    @Test
+    void aClassWithoutWeightIsNotMeasured() {
+        var measured = measure(TWO_CLASSES, List.of(binary(0, 0, 1), binary(1, 2, 1)), List.of());
+
+        assertThat(measured.weighted().orElseThrow().presentClasses())
+                .map(ClassCounts::label)
+                .containsExactly(1);
     }
 
     private static int coversHalf(HeldOutMetrics.Measured measured) {

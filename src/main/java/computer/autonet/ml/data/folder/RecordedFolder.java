@@ -78,14 +78,16 @@ public record RecordedFolder(Path path, ModelStatement statement, SavedModel mod
                         && !statement.subjects().containsKey(name))
                 .toList();
         others.stream()
-                .filter(name -> statement.version() != RecordVersion.V1 || !name.equals(ColumnsOnnx.FILE))
                 .filter(name -> ModelFolder.ENTRIES.stream().anyMatch(name::equalsIgnoreCase)
                         || (name.equals(ModelFolder.REPORT)
                                 && files.has(name)
                                 && text(files, name).startsWith(ModelFolder.REPORT_MARK)))
                 .findFirst()
                 .ifPresent(name -> {
-                    throw new ModelMismatch(name + " is not in the record");
+                    throw new ModelMismatch(name + " is not in the record"
+                            + (ModelFolder.LATER_FILES.contains(name)
+                                    ? "; delete it if another model left it there"
+                                    : ""));
                 });
         return new RecordedFolder(path, statement, model, others);
     }
