@@ -260,7 +260,7 @@ public sealed class DataImporter implements AutoCloseable permits LegacyImporter
         List<DataAnalysis> parts = new ArrayList<>(List.of(data));
         splitting().validation().ifPresent(path -> parts.add(sources.openValidation(path, data.files())));
         return new DataSplitter(scratch, data, WeightedRecords.EQUAL, seed, sizes, progress)
-                .keepAll(parts, sources::weights, singleRule(data, splitting(), seed));
+                .keepAll(parts, part -> sources.weights(part, parts), singleRule(data, splitting(), seed));
     }
 
     final DataSplitter splitter(DataAnalysis data, Optional<Path> test, long seed, SetSizes sizes) {

@@ -7,9 +7,11 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -35,6 +37,7 @@ final class DataSplitter {
     private final CrossFitting means;
     private final InputGrid grid;
     private final List<Long> scoredGroups = new ArrayList<>();
+    private final List<ScoreCaveat> caveats = new ArrayList<>();
     private long trainingCount;
     private long validationCount;
     private long testCount;
@@ -70,14 +73,32 @@ final class DataSplitter {
             test.append(record, testWeights.weightOf(example));
             overlap.add(Part.TEST, encoder.withoutTags(record), example.name);
             if (groups.isPresent() && scoredGroups.size() < MAX_GROUPED_ROWS) {
-                scoredGroups.add(groups.get().group(example));
+                scoredGroups.add(groups.get().valueOf(groups.get().group(example)));
             }
         });
         test.flush();
-        if (groups.isPresent() && scoredGroups.size() < testCount) {
+        if (scoredGroups.size() < testCount) {
             scoredGroups.clear();
+        }
+    }
+
+    private void checkTestGroups(SplitRule rule, GroupIndex index) {
+        Set<Long> unseen = new HashSet<>(scoredGroups);
+        int all = unseen.size();
+        if (all == 0) {
             notes.accept(
-                    "note: the test set is too large to track its groups, so the score's interval counts rows and may be too narrow");
+                    "note: the test set lacks the column of --split-by or is too large to track it, so the score's interval counts rows and may be too narrow");
+            return;
+        }
+        index.forEach(group -> unseen.remove(rule.valueOf(group.key())));
+        if (unseen.size() < all) {
+            caveats.add(new ScoreCaveat(
+                    "TEST_GROUPS_SEEN",
+                    String.format(
+                            Locale.ROOT,
+                            "%,d of %,d test groups also occur in the training data, so the test score may not hold for new groups",
+                            all - unseen.size(),
+                            all)));
         }
     }
 
@@ -159,6 +180,9 @@ final class DataSplitter {
         sizes.requireEnough(count);
         Holdout holdout = rule.choose(index, sizes.validationTarget(count), validationLimit);
         noteUnvalidatedClasses(holdout);
+        if (rule.holdsOutGroups() && hasTest()) {
+            checkTestGroups(rule, index);
+        }
         long training = count - holdout.size() - holdout.unused();
         boolean grouped = !(rule instanceof RandomSplit && grid.isDiscrete());
         var shards = new SpooledSets(scratch, data.schema(), sizes.shards(training));
@@ -232,10 +256,7 @@ final class DataSplitter {
                     validationCount - validationLimit));
         }
         overlap.report(notes);
-        List<ScoreCaveat> caveats = data.source
-                .table()
-                .map(table -> leaks.caveats(table, probe, LeakAdvice.FLAGS))
-                .orElse(List.of());
+        data.source.table().ifPresent(table -> caveats.addAll(leaks.caveats(table, probe, LeakAdvice.FLAGS)));
         caveats.forEach(caveat -> notes.accept(caveat.warning()));
         Optional<Preprocessing> fitted = means.finish(shards, List.of(validation, test));
         return new ImportedData(shards, training, validation.get(0), test, testCount, fitted, scoredGroups, caveats);

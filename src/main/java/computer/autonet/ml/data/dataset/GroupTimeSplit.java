@@ -50,6 +50,11 @@ final class GroupTimeSplit implements SplitRule {
     }
 
     @Override
+    public long valueOf(long key) {
+        return key >>> 1;
+    }
+
+    @Override
     public boolean holdsOutGroups() {
         return true;
     }

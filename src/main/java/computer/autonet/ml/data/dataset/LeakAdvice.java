@@ -29,8 +29,8 @@ enum LeakAdvice {
         return new ScoreCaveat(
                 time ? "SPLIT_MIXES_TIMES" : "SPLIT_MIXES_GROUPS",
                 "rows with the same " + Cells.quote(column)
-                        + " are on both sides of the split, which flatters the score: a quick model gets "
-                        + gap.random() + " this way, but " + gap.strict()
+                        + " are on both sides of the split, which flatters the validation score: a quick model gets "
+                        + gap.random() + " under a random split, but " + gap.strict()
                         + " for values that it has not seen; if you will predict for new ones, "
                         + (time ? timeRemedy(column) : remedy));
     }
@@ -39,8 +39,8 @@ enum LeakAdvice {
         return new ScoreCaveat(
                 "SPLIT_MIXES_TIMES",
                 "the split ignores the order of " + Cells.quote(column)
-                        + ", which flatters the score: on the latest rows a quick model gets "
-                        + gap.random() + " this way, but " + gap.strict()
+                        + ", which flatters the validation score: on the latest rows a quick model gets "
+                        + gap.random() + " under a random split, but " + gap.strict()
                         + " if it learns only from earlier ones; if you will predict later rows, "
                         + timeRemedy(column));
     }

@@ -19,6 +19,7 @@ import computer.autonet.ml.data.text.TextTokenizer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -183,14 +184,24 @@ final class SourceOpener {
 
     /** The weights of training or validation data that was opened here. */
     WeightedRecords weights(DataAnalysis data) {
+        return weights(data, List.of(data));
+    }
+
+    /** The same for one of several parts that are trained on together. */
+    WeightedRecords weights(DataAnalysis data, List<DataAnalysis> parts) {
         refuseIf(
                 splitting.weightColumn().isPresent() && !(data.source instanceof TableSource),
                 "--weight needs a table with a label",
                 "leave it out");
-        return new WeightedRecords(data.source
-                .table()
-                .map(weightColumns::get)
-                .flatMap(column -> column.normalized((TableSource) data.source)));
+        Map<WeightColumn, TableSource> tables = new LinkedHashMap<>();
+        for (DataAnalysis part : parts) {
+            part.source
+                    .table()
+                    .map(weightColumns::get)
+                    .ifPresent(column -> tables.put(column, (TableSource) part.source));
+        }
+        return new WeightedRecords(
+                data.source.table().map(weightColumns::get).flatMap(column -> column.normalized(tables)));
     }
 
     /** The weights of test data. Without usable ones, its rows count equally. */

@@ -13,6 +13,11 @@ interface SplitRule {
      */
     Holdout choose(GroupIndex index, long target, long limit);
 
+    /** Equal for the keys of one value of {@code --split-by}, under any rule that {@link #holdsOutGroups}. */
+    default long valueOf(long key) {
+        return key & Long.MAX_VALUE;
+    }
+
     /** Whether the keys of the held-out examples are those of {@code --split-by}. */
     default boolean holdsOutGroups() {
         return false;

@@ -7,6 +7,7 @@ import computer.autonet.ml.data.table.TableFile;
 import computer.autonet.ml.data.table.TableRow;
 import java.math.BigDecimal;
 import java.util.DoubleSummaryStatistics;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -42,7 +43,8 @@ final class WeightColumn {
     /** The {@link #normalized} weights of a table that keeps its rows of weight 0. */
     static Optional<ToDoubleFunction<TableRow>> ofAllRows(TableSource source, String name, ReadOptions options) {
         TableFile table = source.table().orElseThrow();
-        return new WeightColumn(table, table.require(name), options).normalized(source);
+        var column = new WeightColumn(table, table.require(name), options);
+        return column.normalized(Map.of(column, source));
     }
 
     private boolean isZero(TableRow row) {
@@ -61,16 +63,16 @@ final class WeightColumn {
         return weight;
     }
 
-    /** Checks the labelled rows, and scales their weights to a mean of 1. Empty if all are equal. */
-    Optional<ToDoubleFunction<TableRow>> normalized(TableSource source) {
+    /** Checks the labelled rows, and scales the weights to a mean of 1 over all these tables. Empty if all are equal. */
+    Optional<ToDoubleFunction<TableRow>> normalized(Map<WeightColumn, TableSource> tables) {
         var range = new DoubleSummaryStatistics();
         // An exact sum does not depend on the order of the rows.
         var sum = new AtomicReference<>(BigDecimal.ZERO);
-        source.forEachLabelled(row -> {
-            double weight = read(row);
+        tables.forEach((column, source) -> source.forEachLabelled(row -> {
+            double weight = column.read(row);
             range.accept(weight);
             sum.accumulateAndGet(new BigDecimal(weight), BigDecimal::add);
-        });
+        }));
         if (range.getMin() >= range.getMax()) {
             return Optional.empty();
         }

@@ -80,6 +80,34 @@ class GroupTimeSplitTest {
     }
 
     @Test
+    void groupsThatTestAndTrainingShareAreCounted() throws IOException {
+        for (SplitOptions options :
+                List.of(BOTH, new SplitOptions(Optional.empty(), Optional.of("g"), Optional.empty()))) {
+            try (var importer = new DataImporter(ReadOptions.labelled("y"), options, line -> {})) {
+                DataAnalysis analysis = importer.analyze(table(10, 6, 0), () -> temp);
+                assertThat(importer.splitShared(analysis, Optional.of(table(15, 2, 0)), 1)
+                                .caveats())
+                        .anyMatch(caveat -> caveat.message().startsWith("10 of 15 test groups"));
+            }
+        }
+    }
+
+    @Test
+    void aRefitKeepsTheRatioOfWeightsBetweenFiles() throws IOException {
+        Path old = Files.writeString(temp.resolve("old.csv"), "a,w,y\n" + "0.5,1,p\n1.5,1,q\n".repeat(6));
+        Path recent = Files.writeString(temp.resolve("new.csv"), "a,w,y\n" + "0.5,7,p\n1.5,7,q\n".repeat(6));
+        var options = new SplitOptions(Optional.of(recent), Optional.empty(), Optional.empty(), Optional.of("w"));
+        try (var importer = new DataImporter(ReadOptions.labelled("y"), options, line -> {})) {
+            EncodedExamples all = importer.unsplit(importer.analyze(old, () -> temp), 1, 1, 1, true)
+                    .shards()
+                    .get(0);
+            assertThat(IntStream.range(0, all.count()).mapToObj(all::weight))
+                    .hasSize(24)
+                    .containsOnly(0.25f, 1.75f);
+        }
+    }
+
+    @Test
     void aSingleGroupIsRefused() throws IOException {
         try (var importer = new DataImporter(ReadOptions.labelled("y"), BOTH, line -> {})) {
             DataAnalysis analysis = importer.analyze(table(1, 100, 0), () -> temp);

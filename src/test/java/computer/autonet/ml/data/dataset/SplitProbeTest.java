@@ -124,7 +124,8 @@ class SplitProbeTest {
         assertThat(found)
                 .singleElement()
                 .asString()
-                .matches(".*'Patient ID'.*accuracy of (9\\d|100)% this way, but [45]\\d%.*--split-by patient_id");
+                .matches(
+                        ".*'Patient ID'.*accuracy of (9\\d|100)% under a random split, but [45]\\d%.*--split-by patient_id");
         Collections.shuffle(lines.subList(1, lines.size()), new Random(2));
         assertThat(warnings(lines)).isEqualTo(found);
         assertThat(warnings(write(lines), ReadOptions.labelled("y"), by("patient_id")))
