@@ -17,8 +17,7 @@ public record ColumnRange(double below, double above, long rows) {
     /** Fewer rows do not show what is ordinary. */
     private static final int MIN_ROWS = 20;
 
-    static SortedMap<String, ColumnRange> measure(
-            Preprocessing.TableInput table, List<EncodedExamples> training, List<EncodedExamples> validation) {
+    static SortedMap<String, ColumnRange> measure(Preprocessing.TableInput table, List<EncodedExamples> training) {
         int[] inputs = inputs(table);
         float[] lowest = new float[inputs.length];
         float[] highest = new float[inputs.length];
@@ -36,7 +35,6 @@ public record ColumnRange(double below, double above, long rows) {
         };
         if (inputs.length > 0) {
             training.forEach(scan);
-            validation.forEach(scan);
         }
         SortedMap<String, ColumnRange> ranges = new TreeMap<>();
         for (int i = 0; i < inputs.length; i++) {

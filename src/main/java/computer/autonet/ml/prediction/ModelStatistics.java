@@ -52,7 +52,7 @@ public record ModelStatistics(
                 .input()
                 .tablePart()
                 .filter(table -> !training.isEmpty())
-                .map(table -> ColumnRange.measure(table, training, validation))
+                .map(table -> ColumnRange.measure(table, training))
                 .orElseGet(TreeMap::new);
         List<EncodedExamples> known = training.isEmpty() ? validation : training;
         List<int[]> covers =

@@ -18,7 +18,11 @@ final class RangeCheck {
     private static final double MIN_SHIFTED_SHARE = 0.1;
     private static final int LISTED_COLUMNS = 5;
 
+    /** One value that is this many times too far counts in an input of any length. */
+    private static final int EXTREME_FACTOR = 10;
+
     private static final class Tally {
+        boolean extreme;
         long count;
         String firstLine = "";
 
@@ -56,6 +60,7 @@ final class RangeCheck {
                     column.outside.add(batch.origins().get(row));
                     if (column.range.isFarFrom(value)) {
                         column.far.add(batch.origins().get(row));
+                        column.far.extreme |= column.range.isFarFrom(value / EXTREME_FACTOR);
                     }
                 }
             }
@@ -79,7 +84,9 @@ final class RangeCheck {
         if (column.outside.count >= Math.max(MIN_SHIFTED_ROWS, MIN_SHIFTED_SHARE * rows + 8 * expectedRecords)) {
             return Optional.of(describe(column, column.outside));
         }
-        return column.far.count > expectedRecords / 2 ? Optional.of(describe(column, column.far)) : Optional.empty();
+        return column.far.extreme || column.far.count > expectedRecords / 2
+                ? Optional.of(describe(column, column.far))
+                : Optional.empty();
     }
 
     private String describe(Column column, Tally tally) {

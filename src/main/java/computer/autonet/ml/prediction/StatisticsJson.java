@@ -59,6 +59,6 @@ record StatisticsJson(int version, String model, String manifest, ModelStatistic
         return new DataException(
                 DataException.Reason.MODEL_MALFORMED,
                 ModelStatistics.FILE + " is damaged or from a later version",
-                "use the whole folder as train wrote it, or upgrade Autonet");
+                "restore it, upgrade Autonet, or delete it to predict without explanations and intervals");
     }
 }

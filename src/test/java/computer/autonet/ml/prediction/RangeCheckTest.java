@@ -23,8 +23,7 @@ class RangeCheckTest {
     private final Random random = new Random(1);
 
     private static Optional<String> warning(double[] training, double... values) {
-        var check =
-                new RangeCheck(MODEL, ColumnRange.measure(TABLE, List.of(standardized(training, training)), List.of()));
+        var check = new RangeCheck(MODEL, ColumnRange.measure(TABLE, List.of(standardized(training, training))));
         check.add(new InputBatch(
                 standardized(training, values),
                 IntStream.rangeClosed(1, values.length)
@@ -80,10 +79,18 @@ class RangeCheckTest {
     }
 
     @Test
+    void oneValueInTheWrongUnitGetsAWarningInALongInput() {
+        double[] values = draw(random::nextDouble, 1_000);
+        values[6] = 100;
+        assertThat(warning(draw(random::nextDouble, 100), values).orElseThrow())
+                .contains("1 of 1000 rows, first at line 7");
+    }
+
+    @Test
     void aRangeDoesNotGiveTheExtremeValue() {
         double[] values = draw(random::nextDouble, 30);
         values[0] = 4.321;
-        assertThat(ColumnRange.measure(TABLE, List.of(standardized(new double[] {-1, 1}, values)), List.of()))
+        assertThat(ColumnRange.measure(TABLE, List.of(standardized(new double[] {-1, 1}, values))))
                 .containsEntry("x", new ColumnRange(2, 6, 30));
     }
 }
