@@ -172,11 +172,6 @@ public final class NumberFit {
         return needsRows ? min : bulk.low();
     }
 
-    /** Whether it has outliers that are not placeholders. */
-    public boolean hasOutliers() {
-        return bulk.outliers().size() > placeholders.size();
-    }
-
     private BigDecimal offset() {
         return shifted ? decimals.min() : BigDecimal.ZERO;
     }

@@ -9,6 +9,7 @@ import computer.autonet.ml.data.dataset.Preprocessing.TargetEncoding;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.data.table.DecimalMark;
 import computer.autonet.ml.data.table.TableRow;
+import computer.autonet.port.training.Distribution;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
@@ -46,6 +47,9 @@ sealed interface CellReaders permits FormattedCells, LegacyCells {
             ToDoubleFunction<TableRow> values = numbers(index, number.asColumn(), notes);
             return row -> {
                 double value = values.applyAsDouble(row);
+                if (value == 0 && number.distribution() == Distribution.GAMMA) {
+                    notes.add("the model learned only amounts above 0, so a 0 inflates its loss and deviance", row);
+                }
                 return Double.isNaN(value) ? "" : Float.toString((float) value);
             };
         }

@@ -34,8 +34,12 @@ record InferredLabel(TargetEncoding target, ColumnFormat format, ColumnUse use, 
             LearningTask task = options.task().orElseGet(() -> task(column, options, textUse));
             if (task.isRegression()) {
                 NumberFit fit = fit(table, column, progress);
-                advice.aboutNumbers(fit, isWhole(column));
-                return task == LearningTask.REGRESSION ? regression(column, fit) : withLogLink(column, fit, task);
+                if (task != LearningTask.REGRESSION) {
+                    return withLogLink(column, fit, task);
+                }
+                // Asking for a regression, as a scikit-learn regressor always does, is no choice of a loss.
+                new LabelAdvice(column.place(), progress).aboutNumbers(fit, isWhole(column));
+                return regression(column, fit);
             }
         }
         if (values.cardinality() > DataLimits.MAX_CLASSES) {

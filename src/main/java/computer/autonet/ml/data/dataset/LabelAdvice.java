@@ -38,8 +38,7 @@ record LabelAdvice(String place, Consumer<String> progress) {
     }
 
     void aboutNumbers(NumberFit fit, boolean whole) {
-        if (!fit.hasOutliers()
-                && fit.adjustment().flatMap(ValueAdjustment::exactOffset).isEmpty()) {
+        if (fit.adjustment().flatMap(ValueAdjustment::exactOffset).isEmpty()) {
             aboutSkew(
                     fit.min(),
                     fit.mean(),

@@ -119,7 +119,7 @@ final class TagColumn {
         return DataLimits.exceeded(place(), ExampleSchema.MAX_TAGS, "tags", "check the label, or remove rare tags");
     }
 
-    /** Gives a row's known tags as {@link TagSets#split} reads them; empty if it has no label. */
+    /** Gives a row's known tags as {@link TagSets#split} reads them; empty if it has no label, or only unknown tags. */
     static Function<TableRow, String> reader(int index, TagTarget target, ColumnNotes notes) {
         Map<String, Integer> known =
                 Preprocessing.indexOf(target.tags().stream().map(TagSyntax::key).toList());
@@ -140,7 +140,7 @@ final class TagColumn {
                     .sorted()
                     .map(target.tags()::get)
                     .collect(Collectors.joining(TagSets.SEPARATOR));
-            return tags.isEmpty() ? TagSets.NONE : tags;
+            return keys.isEmpty() ? TagSets.NONE : tags;
         };
     }
 

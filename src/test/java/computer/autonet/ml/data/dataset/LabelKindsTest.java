@@ -84,8 +84,8 @@ class LabelKindsTest {
         ColumnFixture read = labels("a;b#a#NA", "--task=tags");
         assertThat(read.examples.count()).isEqualTo(160);
 
-        read.read("x,y\n1,B|a\n2,\n3,NA\n4,new;b\n");
-        assertThat(read.truths).containsExactly("a;b", "[]", "", "b");
+        read.read("x,y\n1,B|a\n2,\n3,NA\n4,new;b\n5,new\n");
+        assertThat(read.truths).containsExactly("a;b", "[]", "", "b", "");
         assertThat(read.notes()).contains("line 5", "unknown to the model");
         read.read("x,y\n1,\n2,\n");
         assertThat(read.truths).containsExactly("", "");
@@ -98,6 +98,23 @@ class LabelKindsTest {
 
         assertThat(model.schema().target()).isEqualTo(new ExampleSchema.Regression(0, 2, expected));
         assertThat(model.toJson().at("/target/type").asText()).isEqualTo("log-regression");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1.5#2#3#4#6#9#14#25#60#200", "1.5#2#3#4#5#6#7#8#9#10#11#5000"})
+    void anyPlainRegressionOfASkewedLabelIsReported(String cells) throws IOException {
+        assertThat(labels(cells).notes()).contains("--task amount");
+        assertThat(labels(cells).model.schema().hasLogLink()).isFalse();
+        assertThat(labels(cells, "--task=regression").notes()).contains("--task amount");
+        assertThat(labels(cells, "--task=amount").notes()).doesNotContain("skewed");
+    }
+
+    @Test
+    void aZeroIsReportedToAModelThatLearnedNone() throws IOException {
+        ColumnFixture read = labels("0.5#5", "--task=amount");
+        read.read("x,y\n1,2\n1,0\n");
+
+        assertThat(read.notes()).contains("line 3", "inflates");
     }
 
     @Test
@@ -120,7 +137,6 @@ class LabelKindsTest {
             delimiter = '=',
             value = {
                 "0#0#0#0#0#0#0#0#0#0#0#0#1#1#1#1#1#2#2#3 = classification = count",
-                "1.5#2#3#4#6#9#14#25#60#200 = regression = amount",
                 "bug;login#login;bug#bug = classification = tags",
                 "[1, 2]#[2]#[1] = classification = tags"
             })
