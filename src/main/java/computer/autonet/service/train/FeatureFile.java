@@ -18,11 +18,13 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -62,6 +64,22 @@ final class FeatureFile implements FeatureSource, AutoCloseable {
 
     static Hash key(Bytes row) {
         return Hash.digest(row.toArray());
+    }
+
+    /** The existing file for these rows with the largest checked share, in millionths, or a new one if that is below {@code share}. */
+    static Path choose(Path folder, Hash rows, long share) throws IOException {
+        String prefix = "features-" + rows.brief() + "-";
+        long best = share;
+        if (Files.isDirectory(folder)) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, prefix + "[0-9]".repeat(7))) {
+                for (Path file : files) {
+                    best = Math.max(
+                            best,
+                            Long.parseLong(String.valueOf(file.getFileName()).substring(prefix.length())));
+                }
+            }
+        }
+        return folder.resolve(prefix + String.format(Locale.ROOT, "%07d", best));
     }
 
     static boolean isComplete(Path path, long rows, int width) {

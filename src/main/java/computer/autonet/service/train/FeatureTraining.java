@@ -102,9 +102,8 @@ record FeatureTraining(TrainWorkflow workflow, DispatchingTrainer trainer, Featu
     /** The file with the features, which are bought unless an earlier run has saved them. */
     private Path obtain(BaseFunctions.Encoder encoder, ImportedData data, Report report) throws IOException {
         try (var rows = new RowSpool()) {
-            Hash name = Hash.digest(encoder.local().function().id() + " " + addDistinct(data, encoder.width(), rows)
-                    + " " + order.check().orElse(BatchPolicy.DEFAULT_CHECK));
-            Path file = options.folder().resolve("features-" + name.brief());
+            Hash name = Hash.digest(encoder.local().function().id() + " " + addDistinct(data, encoder.width(), rows));
+            Path file = FeatureFile.choose(options.folder(), name, order.check().orElse(BatchPolicy.DEFAULT_CHECK));
             report.with("file", file);
             if (FeatureFile.isComplete(file, rows.count(), encoder.width())) {
                 workflow.listener().line("purchase   none: the features are in %s", file);

@@ -3,6 +3,9 @@ package computer.autonet.service.train;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.base.Hash;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -35,5 +38,15 @@ class FeatureOptionsTest {
                         local.with(TrainOption.CHECK, 0.5), "FLAG_INVALID: --check applies only")
                 .forEach((settings, error) ->
                         assertThatThrownBy(new FeatureOptions(settings)::check).hasMessageStartingWith(error));
+    }
+
+    @Test
+    void featuresAreReusedUnlessMoreChecksAreWanted(@TempDir Path folder) throws IOException {
+        Hash rows = Hash.digest("rows");
+        Path half = Files.createFile(FeatureFile.choose(folder, rows, 500_000));
+
+        assertThat(FeatureFile.choose(folder, rows, 50_000)).isEqualTo(half);
+        assertThat(FeatureFile.choose(folder, rows, 1_000_000)).doesNotExist();
+        assertThat(FeatureFile.choose(folder, Hash.digest("others"), 0)).doesNotExist();
     }
 }
