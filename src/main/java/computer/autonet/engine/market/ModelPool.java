@@ -1,5 +1,8 @@
 package computer.autonet.engine.market;
 
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
@@ -29,6 +32,9 @@ public final class ModelPool {
 
     private final MarketModel.Loader loader;
     private final long heapBytes;
+    private final Executor closer;
+    private final AtomicLong usedBytes = new AtomicLong();
+    private final AtomicBoolean jurorLacksRoom = new AtomicBoolean();
     private final Map<ProcessId, Lease> open = new HashMap<>();
 
     /** One market's models. Close it once for each time that it was opened. */
@@ -41,6 +47,7 @@ public final class ModelPool {
         private Lease(ProcessId market, long bytes) {
             this.market = market;
             this.bytes = bytes;
+usedBytes.addAndGet(bytes);
         }
 
         public PublishedModels models() {
@@ -50,15 +57,24 @@ public final class ModelPool {
         @Override
         public void close() {
             synchronized (ModelPool.this) {
-                if (--users == 0) {
-                    open.remove(market);
-                    models.close();
+                if (--users > 0) {
+                    return;
                 }
+                open.remove(market);
             }
+            closer.execute(() -> {
+                try {
+                    models.close();
+                } finally {
+                    usedBytes.addAndGet(-bytes);
+                }
+            });
         }
     }
 
-    public ModelPool(MarketModel.Loader loader, long heapBytes) {
+    /** @param closer closes a model, which waits for its running answers */
+    public ModelPool(MarketModel.Loader loader, long heapBytes, Executor closer) {
+this.closer = closer;
         this.loader = loader;
         this.heapBytes = heapBytes;
     }
@@ -72,7 +88,7 @@ public final class ModelPool {
         return open(market.id(), size(market), heapBytes / 2);
     }
 
-    /** Judges answers, and closes each model afterwards. It may use more of the heap, so that sales cannot keep it from voting. */
+    /** Judges answers, and closes each model afterwards. It may use more of the heap than sales. */
     public ChallengeExaminer examiner(NetworkClient client, Duration limit) {
         return (subject, challenge) -> {
             if (!(challenge instanceof MarketCommand.ChallengeAnswer)) {
@@ -80,13 +96,22 @@ public final class ModelPool {
             }
             try (Lease lease = open(subject, size(new MarketClient(client, subject)), heapBytes / 4 * 3)) {
                 return new AnswerExaminer(client, lease.models(), limit).examine(subject, challenge);
-            }
+            } catch (RefusedException e) {
+if (e.is(Code.FULL)) {
+jurorLacksRoom.set(true);
+}
+throw e;
+}
         };
     }
 
+    /** Whether served models have kept a juror from opening one since the last call. It tries once more, a minute later. */
+    public boolean takeJurorsRequest() {
+        return jurorLacksRoom.getAndSet(false);
+    }
+
     private synchronized Lease open(ProcessId market, long bytes, long limit) {
-        long free =
-                limit - open.values().stream().mapToLong(other -> other.bytes).sum();
+        long free = limit - usedBytes.get();
         if (bytes > limit || (bytes > free && !open.containsKey(market))) {
             throw new RefusedException(
                     (bytes > limit ? Code.TOO_LARGE : Code.FULL).name(),

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.trial;
 
+import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
@@ -182,7 +183,7 @@ public final class TrialRules implements Rules<TrialState, TrialCommand, TrialEv
             acts.send(
                     state.matter().court(),
                     new CourtCommand.Settle(
-                            state.matter().number(), state.ruling(), state.panels(), state.abstainers()));
+                            state.matter().number(), state.ruling(), state.panels(), state.abstainers(state.matter().court().equals(NetworkCourt.id(context.genesis().networkId())))));
         }
     }
 

@@ -76,14 +76,16 @@ public sealed interface TrialState {
             return matter.unlessAdmitted(own + 1);
         }
 
-        /** TRIAL-13: the judges who neither earn nor lose, because an honest one may be unable to see or to recompute. */
-        List<Identity> abstainers() {
-            if (!matter.admitsImages() && !matter.recomputed()) {
-                return List.of();
-            }
+        /**
+         * TRIAL-13: the judges who neither earn nor lose, because an honest one may be unable to see or to recompute.
+         *
+         * @param atNetworkCourt COURT-11: its jurors enlist automatically, so anyone could bring them a matter that they cannot compute
+         */
+        List<Identity> abstainers(boolean atNetworkCourt) {
+boolean lenient = matter.admitsImages() || matter.recomputed();
             return panels.stream()
                     .flatMap(panel -> panel.seats().stream())
-                    .filter(seat -> seat.seal().isEmpty() || seat.choice() == 0 || differsOnRefusal(seat))
+                    .filter(seat -> lenient ? seat.seal().isEmpty() || seat.choice() == 0 || differsOnRefusal(seat) : atNetworkCourt && seat.choice() == 0)
                     .map(JurySeat::juror)
                     .toList();
         }

@@ -65,7 +65,7 @@ public final class AutoMarkets implements AutoCloseable {
         MachineStakes stakes = joiner.stakesAt(policy.court());
         NetworkClient client = stakes.client();
         var models = new ModelPool(
-                new MarketModelLoader(trainer, threads), Runtime.getRuntime().maxMemory());
+                new MarketModelLoader(trainer, threads), Runtime.getRuntime().maxMemory(), requests);
         seller = new AutoSeller(client, stakes, policy, models, requests, console);
 joiner.scanRarelyWhile(seller::isBusy);
         jury = new AutoJury(
@@ -132,8 +132,8 @@ joiner.scanRarelyWhile(seller::isBusy);
     @Override
     public void close() {
         timer.shutdownNow();
-        requests.shutdownNow();
         jury.close();
-        seller.close();
+seller.close();
+requests.shutdownNow();
     }
 }

@@ -1,5 +1,7 @@
 package computer.autonet.service.work;
 
+import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.storage.Allowance;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
@@ -45,6 +47,9 @@ final class AutoSeller implements AutoCloseable {
     private static final long LONGEST_PAUSE_MILLIS = 6 * 3_600_000;
     private static final int MAX_REMEMBERED = 4_096;
 
+    /** Half of a node's default daily quota (BLOB-08). The rest is for training. */
+    private static final long UPLOAD_BYTES_PER_ATN = 32L << 20;
+
     /** What keeps this machine out of a market. */
     private static final class Hold {
         long untilMillis;
@@ -76,6 +81,9 @@ final class AutoSeller implements AutoCloseable {
 
     private boolean contended;
     private long nextReviewMillis;
+    private long pausedUntilMillis;
+    private Allowance uploads = Allowance.NONE;
+    private long uploadsPerDay;
 
     AutoSeller(
             NetworkClient client,
@@ -109,18 +117,24 @@ final class AutoSeller implements AutoCloseable {
     void turn() {
         long now = nowMillis();
         if (now >= nextResumeMillis) {
-            resume();
+AccountState account = await(client.account(address)).state();
+uploadsPerDay = Allowance.ofDay(account.total(), UPLOAD_BYTES_PER_ATN);
+resume(account);
             nextResumeMillis = now + AutoJoiner.IDLE.toMillis();
         }
+if (models.takeJurorsRequest()) {
+pause(2 * PAUSE_MILLIS, "a trial needs the memory");
+}
         if (now >= nextReviewMillis) {
             nextReviewMillis = now + REVIEW_MILLIS;
-            served.forEach(this::review);
+            limitUploads(now);
+served.forEach(this::review);
             contended = false;
         } else if (!stopped && isBusy()) {
             // A machine with work need not hurry to find more.
             return;
         }
-        if (!stopped) {
+        if (!stopped && now >= pausedUntilMillis) {
             Set<ProcessId> skipped = new HashSet<>(served.keySet());
             holds.forEach((id, hold) -> {
                 if (hold.untilMillis > now) {
@@ -140,8 +154,8 @@ final class AutoSeller implements AutoCloseable {
     }
 
     /** A stake from before a restart gets requests, so it needs a provider or must leave. Other courts' markets are left alone. */
-    private void resume() {
-        for (Lock lock : await(client.account(address)).state().locks().values()) {
+    private void resume(AccountState account) {
+        for (Lock lock : account.locks().values()) {
             if (StakeBudget.isProviderStake(lock) && !served.containsKey(lock.holder())) {
                 var market = new MarketClient(client, lock.holder());
                 resume(new Listed(market, market.state()));
@@ -213,6 +227,7 @@ final class AutoSeller implements AutoCloseable {
             provider = new InferenceProvider(
                     market, key, listing, lease.models(), executor, line -> print("in", market.id(), line));
             provider.start();
+nextResumeMillis = 0;
             served.put(market.id(), new ServedMarket(market, listed.state(), address, provider, lease, nowMillis()));
             hold(market.id()).said = "";
         } catch (RuntimeException | LinkageError e) {
@@ -260,6 +275,21 @@ final class AutoSeller implements AutoCloseable {
         }
         contended = false;
         print("left", id, why + "; the stake returns after the last challenge window");
+    }
+
+    /** Prices count no bytes, so a function with large outputs could use up the key's quota. */
+    private void limitUploads(long now) {
+        long bytes = served.values().stream().mapToLong(ServedMarket::takeAnswerBytes).sum();
+        long left = uploads.left(uploadsPerDay, now);
+        uploads = uploads.take(Math.min(bytes, left), uploadsPerDay, now).orElse(uploads);
+        if (bytes > left) {
+            pause(60 * PAUSE_MILLIS, "answers have used half of this key's daily quota");
+        }
+    }
+
+    private void pause(long millis, String why) {
+        pausedUntilMillis = Math.max(pausedUntilMillis, nowMillis() + millis);
+        served.forEach((id, market) -> leave(id, market, why));
     }
 
     private void backOff(ProcessId id) {

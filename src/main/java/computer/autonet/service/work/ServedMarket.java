@@ -50,6 +50,7 @@ final class ServedMarket implements AutoCloseable {
     private long activeMillis;
     private long fundedMillis;
     private long newestTab;
+    private boolean declining;
     private volatile boolean busy;
     private ProviderHistory history;
     private final ProviderHistory earlier;
@@ -105,7 +106,10 @@ final class ServedMarket implements AutoCloseable {
         }
         busy = own.pending() > 0;
         long tab = newestTab(state, nowMillis);
-        if (tab > newestTab || busy || !own.history().equals(history)) {
+        boolean earned = own.history().answered() > history.answered();
+// Requests that only ever end in declines are not work.
+declining = !earned && (declining || own.history().declined() > history.declined());
+if (earned || (!declining && (busy || tab > newestTab))) {
             activeMillis = nowMillis;
         }
         if (tab > 0 || busy) {
@@ -136,6 +140,10 @@ final class ServedMarket implements AutoCloseable {
         }
         return contended && nowMillis - joinedMillis >= TURN_MILLIS ? Optional.of(Ending.DISPLACED) : Optional.empty();
     }
+
+    long takeAnswerBytes() {
+ return provider.takeAnswerBytes();
+ }
 
     void leave() {
         provider.leave();

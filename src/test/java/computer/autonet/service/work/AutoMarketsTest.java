@@ -1,5 +1,12 @@
 package computer.autonet.service.work;
 
+import computer.autonet.base.Bytes;
+import computer.autonet.engine.market.ModelPool;
+import computer.autonet.protocol.market.MarketCommand;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.concurrent.CancellationException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static computer.autonet.service.work.SellingNetwork.BUYER;
 import static computer.autonet.service.work.SellingNetwork.HONEST;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -100,6 +107,56 @@ class AutoMarketsTest {
         fund(next, "1");
         net.run(4);
         assertThat(next.state().providers()).containsOnlyKeys(honest.address());
+    }
+
+    @Test
+    void court11AJurorThatCannotComputeLosesNoBond() {
+        net.node();
+        Machine unable = net.worker(1, "", (request, units, cancelled) -> {
+            throw new MarketModel.InvalidRequestException("MODEL_UNSUPPORTED", "too new", "upgrade");
+        });
+        Machine liar = net.worker(2, "", LIAR);
+        MarketClient market = net.market();
+        MarketBuyer buyer = fund(market, "1");
+        net.run(4);
+        for (int trial = 0; trial < 4; trial++) {
+            challenge(market, buyer, liar);
+        }
+        net.run(60);
+
+        assertThat(market.state().trials()).isEmpty();
+        assertThat(unable.printed.toString()).contains("voted");
+        assertThat(unable.account().total()).isEqualTo(Amount.ofTokens(600));
+    }
+
+    @Test
+    void sell05DeclinedRequestsDoNotHoldAWorker() {
+        Machine worker = net.worker(1, "", (request, units, cancelled) -> {
+            throw new CancellationException();
+        });
+        MarketClient market = net.market();
+        MarketBuyer buyer = fund(market, "1");
+        for (int request = 0; request < 3; request++) {
+            net.run(180);
+            assertThatThrownBy(() -> buyer.ask(ROW, 1)).hasMessageContaining("UNAVAILABLE");
+        }
+        net.run(90);
+
+        assertThat(worker.serves(market)).isFalse();
+    }
+
+    @Test
+    void sell04AModelKeepsItsMemoryUntilItIsClosedAndAJurorAsksForRoom() {
+        List<Runnable> closing = new ArrayList<>();
+        var pool = new ModelPool((definition, parameters, blobs) -> HONEST, 130L << 20, closing::add);
+        MarketClient other = net.market();
+        var challenge = new MarketCommand.ChallengeAnswer(1, 2, Bytes.EMPTY, Optional.empty());
+        pool.open(net.market()).close();
+
+        assertThatThrownBy(() -> pool.examiner(net.client, Duration.ofMinutes(1)).examine(other.id(), challenge)).hasMessageStartingWith("FULL");
+        assertThat(pool.takeJurorsRequest()).isTrue();
+        closing.forEach(Runnable::run);
+        assertThat(pool.open(other).models()).isNotNull();
     }
 
     @Test

@@ -96,7 +96,7 @@ final class SellingNetwork {
                                 .join();
                         return model;
                     },
-                    1L << 30);
+                    1L << 30, Runnable::run);
             seller = new AutoSeller(
                     own, stakes, new SellerPolicy(court, Amount.parseTokens(price)), models, network.clock, console);
             jury = new AutoJury(
