@@ -48,8 +48,11 @@ nodes:
   # Further settings, as src/main/resources/application.conf explains them, below autonet. ${POD_INDEX} is the number of a pod:
   #   settings: |
   #     work = [{ role = solver, identity = solver-1, data { set = digits, seed = 1, share = ${POD_INDEX}, shares = 3 } }]
+  # To sell computation and judge it, add auto = true and the court of the network's network.conf. Models use the host's cores,
+  # up to eight, unless threads = N or a CPU limit is set.
   settings: ""
   # Further variables of the environment, such as {AUTONET_LOG: INFO}.
+  # With a court, set {AUTONET_MODEL_CACHE_GIB: "2"}: cached weights share the disk with the blobs.
   environment: {}
   resources:
     requests: {cpu: "1", memory: 2Gi}

@@ -1,5 +1,7 @@
 package computer.autonet.service.train;
 
+import computer.autonet.protocol.court.NetworkCourt;
+import computer.autonet.terminal.Session;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.port.environment.EnvironmentException;
 import computer.autonet.port.training.TrainingException;
@@ -22,8 +24,10 @@ final class SearchDefaults {
     /** The same, except that a search which was launched with three solvers continues, and is not paid for again. */
     static TrainSettings forLaunch(NetworkTraining given, ProjectLauncher launcher, TrainingOffer offer) {
         TrainSettings settings = given.settings();
-        boolean continues = applies(settings)
-                && new OwnerPayments(launcher.session(), launcher.owner().identity()).hasProjects()
+        Session session = launcher.session();
+// The releases that defaulted to three cannot use a network that began with its own court.
+boolean continues = applies(settings) && NetworkCourt.of(session.await(session.client().genesis())).isEmpty()
+                && new OwnerPayments(session, launcher.owner().identity()).hasProjects()
                 && isLaunched(given, order -> launcher.isLaunched(order, offer));
         return continues ? settings : onNetwork(settings);
     }

@@ -1,5 +1,7 @@
 package computer.autonet.cli.train;
 
+import computer.autonet.codec.LawCodec;
+import java.util.TreeMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -77,7 +79,9 @@ class NetworkSavingsTest {
 
     @Test
     void aSearchHasOneSolverUnlessItWasLaunchedWithThree() throws Exception {
-        new StaffedNode(folder, "", Optional.empty()).run(KnownVersions.latest(), node -> {
+        var law = new TreeMap<>(LawCodec.toText(KnownVersions.latest()));
+law.put("rules-version", "4");
+new StaffedNode(folder, "", Optional.empty()).run(LawCodec.fromText(law), node -> {
             var runs = new TrainRuns(folder);
             List<Object> job = List.of(
                     TrainRuns.PENGUINS,
