@@ -136,9 +136,9 @@ public final class ProfileCommands implements Runnable {
             var unusedContext = GatewayAddress.of(profile.gateways(), profile.authority(), profile.clientCertificate())
                     .tls();
             store.write(profile);
-if (flags.gateway != null && flags.court == null && profile.court().isPresent()) {
-output.progress("note: the profile keeps its court; for another network, give --court ID or none");
-}
+            if (flags.gateway != null && flags.court == null && profile.court().isPresent()) {
+                output.progress("note: the profile keeps its court; for another network, give --court ID or none");
+            }
             if (use) {
                 store.use(name);
             }

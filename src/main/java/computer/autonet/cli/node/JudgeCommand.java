@@ -187,7 +187,8 @@ public final class JudgeCommand implements Callable<Integer> {
             Duration limit = Duration.ofMillis(Math.min(terms.sealMillis(), terms.openMillis()) / 2);
             var models = new ModelPool(
                     new MarketModelLoader(trainer, cores.count()),
-                    Runtime.getRuntime().maxMemory(), Runnable::run);
+                    Runtime.getRuntime().maxMemory(),
+                    Runnable::run);
             List<ChallengeExaminer> examiners =
                     List.of(new RoundAuditor(client, trainer, key).examiner(limit), models.examiner(client, limit));
             return serve(id, "by computation", new ComputingJuror(client, key, id, examiners, this::print)::turn);

@@ -1,6 +1,5 @@
 package computer.autonet.cli.node;
 
-import java.util.concurrent.atomic.AtomicLong;
 import computer.autonet.base.HostPort;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RemoteGateway;
@@ -14,6 +13,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /** A connection to a node's gateway from outside the cluster, with what the node says about its own health. */
@@ -67,8 +67,8 @@ final class RemoteNode implements AutoCloseable {
     /** One at a time: a node that does not answer is not asked ever more often. */
     private void look() {
         long unwanted = looksSinceWanted.incrementAndGet();
-boolean skips = serving && unwanted > WANTED_LOOKS && unwanted % IDLE_STRIDE != 0;
-if (skips || !looking.compareAndSet(false, true)) {
+        boolean skips = serving && unwanted > WANTED_LOOKS && unwanted % IDLE_STRIDE != 0;
+        if (skips || !looking.compareAndSet(false, true)) {
             return;
         }
         var unused = gateway.serves()
@@ -103,7 +103,7 @@ if (skips || !looking.compareAndSet(false, true)) {
 
     /** Whether the node said so when it was last asked: a worker senses the network through it. */
     boolean serving() {
-looksSinceWanted.set(0);
+        looksSinceWanted.set(0);
         return serving;
     }
 

@@ -1,8 +1,5 @@
 package computer.autonet.engine.market;
 
-import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
@@ -21,6 +18,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * The models that one program has open for strangers' markets. Its provider and its jurors share each, and a model's declared size
@@ -47,7 +47,7 @@ public final class ModelPool {
         private Lease(ProcessId market, long bytes) {
             this.market = market;
             this.bytes = bytes;
-usedBytes.addAndGet(bytes);
+            usedBytes.addAndGet(bytes);
         }
 
         public PublishedModels models() {
@@ -74,7 +74,7 @@ usedBytes.addAndGet(bytes);
 
     /** @param closer closes a model, which waits for its running answers */
     public ModelPool(MarketModel.Loader loader, long heapBytes, Executor closer) {
-this.closer = closer;
+        this.closer = closer;
         this.loader = loader;
         this.heapBytes = heapBytes;
     }
@@ -97,11 +97,11 @@ this.closer = closer;
             try (Lease lease = open(subject, size(new MarketClient(client, subject)), heapBytes / 4 * 3)) {
                 return new AnswerExaminer(client, lease.models(), limit).examine(subject, challenge);
             } catch (RefusedException e) {
-if (e.is(Code.FULL)) {
-jurorLacksRoom.set(true);
-}
-throw e;
-}
+                if (e.is(Code.FULL)) {
+                    jurorLacksRoom.set(true);
+                }
+                throw e;
+            }
         };
     }
 

@@ -1,12 +1,12 @@
 package computer.autonet.protocol.trial;
 
-import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.committee.CommitteeCommand;
 import computer.autonet.protocol.court.CourtCommand;
+import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.process.Acts;
 import computer.autonet.protocol.process.Code;
@@ -183,7 +183,12 @@ public final class TrialRules implements Rules<TrialState, TrialCommand, TrialEv
             acts.send(
                     state.matter().court(),
                     new CourtCommand.Settle(
-                            state.matter().number(), state.ruling(), state.panels(), state.abstainers(state.matter().court().equals(NetworkCourt.id(context.genesis().networkId())))));
+                            state.matter().number(),
+                            state.ruling(),
+                            state.panels(),
+                            state.abstainers(state.matter()
+                                    .court()
+                                    .equals(NetworkCourt.id(context.genesis().networkId())))));
         }
     }
 

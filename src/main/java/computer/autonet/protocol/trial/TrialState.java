@@ -82,10 +82,12 @@ public sealed interface TrialState {
          * @param atNetworkCourt COURT-11: its jurors enlist automatically, so anyone could bring them a matter that they cannot compute
          */
         List<Identity> abstainers(boolean atNetworkCourt) {
-boolean lenient = matter.admitsImages() || matter.recomputed();
+            boolean lenient = matter.admitsImages() || matter.recomputed();
             return panels.stream()
                     .flatMap(panel -> panel.seats().stream())
-                    .filter(seat -> lenient ? seat.seal().isEmpty() || seat.choice() == 0 || differsOnRefusal(seat) : atNetworkCourt && seat.choice() == 0)
+                    .filter(seat -> lenient
+                            ? seat.seal().isEmpty() || seat.choice() == 0 || differsOnRefusal(seat)
+                            : atNetworkCourt && seat.choice() == 0)
                     .map(JurySeat::juror)
                     .toList();
         }

@@ -1,11 +1,11 @@
 package computer.autonet.service.train;
 
-import computer.autonet.protocol.court.NetworkCourt;
-import computer.autonet.terminal.Session;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.port.environment.EnvironmentException;
 import computer.autonet.port.training.TrainingException;
+import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.support.UserError;
+import computer.autonet.terminal.Session;
 import java.util.function.Predicate;
 
 /** On a network a search's trials run side by side, so averaging several solvers in each would only add work. */
@@ -25,8 +25,9 @@ final class SearchDefaults {
     static TrainSettings forLaunch(NetworkTraining given, ProjectLauncher launcher, TrainingOffer offer) {
         TrainSettings settings = given.settings();
         Session session = launcher.session();
-// The releases that defaulted to three cannot use a network that began with its own court.
-boolean continues = applies(settings) && NetworkCourt.of(session.await(session.client().genesis())).isEmpty()
+        // The releases that defaulted to three cannot use a network that began with its own court.
+        boolean continues = applies(settings)
+                && NetworkCourt.of(session.await(session.client().genesis())).isEmpty()
                 && new OwnerPayments(session, launcher.owner().identity()).hasProjects()
                 && isLaunched(given, order -> launcher.isLaunched(order, offer));
         return continues ? settings : onNetwork(settings);

@@ -1,6 +1,5 @@
 package computer.autonet.service.work;
 
-import java.util.function.BooleanSupplier;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
@@ -49,6 +48,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -225,9 +225,9 @@ public final class AutoJoiner implements AutoCloseable {
         var due = new TreeSet<>(feed.poll());
         nextScanMillis = nowMillis
                 + Math.min(MAX_PAUSE_MILLIS, PAUSE_PER_LISTING * (client.timer().millis() - began));
-if (busy.getAsBoolean()) {
-nextScanMillis = Math.max(nextScanMillis, nowMillis + BUSY_PAUSE_MILLIS);
-}
+        if (busy.getAsBoolean()) {
+            nextScanMillis = Math.max(nextScanMillis, nowMillis + BUSY_PAUSE_MILLIS);
+        }
         engagements.forEach((id, part) -> {
             // Before all reviews, so that a freed stake is offered in their order.
             if (part.started.isEmpty()) {

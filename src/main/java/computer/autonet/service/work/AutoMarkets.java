@@ -67,7 +67,7 @@ public final class AutoMarkets implements AutoCloseable {
         var models = new ModelPool(
                 new MarketModelLoader(trainer, threads), Runtime.getRuntime().maxMemory(), requests);
         seller = new AutoSeller(client, stakes, policy, models, requests, console);
-joiner.scanRarelyWhile(seller::isBusy);
+        joiner.scanRarelyWhile(seller::isBusy);
         jury = new AutoJury(
                 client,
                 policy.court(),
@@ -133,7 +133,7 @@ joiner.scanRarelyWhile(seller::isBusy);
     public void close() {
         timer.shutdownNow();
         jury.close();
-seller.close();
-requests.shutdownNow();
+        seller.close();
+        requests.shutdownNow();
     }
 }

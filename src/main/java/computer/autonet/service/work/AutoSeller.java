@@ -1,7 +1,5 @@
 package computer.autonet.service.work;
 
-import computer.autonet.protocol.account.AccountState;
-import computer.autonet.protocol.storage.Allowance;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
@@ -16,6 +14,7 @@ import computer.autonet.client.market.MarketDirectory.Listed;
 import computer.autonet.engine.market.InferenceProvider;
 import computer.autonet.engine.market.ModelPool;
 import computer.autonet.engine.market.SellerPolicy;
+import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.Lock;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
@@ -23,6 +22,7 @@ import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.MarketProvider;
 import computer.autonet.protocol.market.ProviderStatus;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.storage.Allowance;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Map;
@@ -117,18 +117,18 @@ final class AutoSeller implements AutoCloseable {
     void turn() {
         long now = nowMillis();
         if (now >= nextResumeMillis) {
-AccountState account = await(client.account(address)).state();
-uploadsPerDay = Allowance.ofDay(account.total(), UPLOAD_BYTES_PER_ATN);
-resume(account);
+            AccountState account = await(client.account(address)).state();
+            uploadsPerDay = Allowance.ofDay(account.total(), UPLOAD_BYTES_PER_ATN);
+            resume(account);
             nextResumeMillis = now + AutoJoiner.IDLE.toMillis();
         }
-if (models.takeJurorsRequest()) {
-pause(2 * PAUSE_MILLIS, "a trial needs the memory");
-}
+        if (models.takeJurorsRequest()) {
+            pause(2 * PAUSE_MILLIS, "a trial needs the memory");
+        }
         if (now >= nextReviewMillis) {
             nextReviewMillis = now + REVIEW_MILLIS;
             limitUploads(now);
-served.forEach(this::review);
+            served.forEach(this::review);
             contended = false;
         } else if (!stopped && isBusy()) {
             // A machine with work need not hurry to find more.
@@ -227,7 +227,7 @@ served.forEach(this::review);
             provider = new InferenceProvider(
                     market, key, listing, lease.models(), executor, line -> print("in", market.id(), line));
             provider.start();
-nextResumeMillis = 0;
+            nextResumeMillis = 0;
             served.put(market.id(), new ServedMarket(market, listed.state(), address, provider, lease, nowMillis()));
             hold(market.id()).said = "";
         } catch (RuntimeException | LinkageError e) {
@@ -279,7 +279,9 @@ nextResumeMillis = 0;
 
     /** Prices count no bytes, so a function with large outputs could use up the key's quota. */
     private void limitUploads(long now) {
-        long bytes = served.values().stream().mapToLong(ServedMarket::takeAnswerBytes).sum();
+        long bytes = served.values().stream()
+                .mapToLong(ServedMarket::takeAnswerBytes)
+                .sum();
         long left = uploads.left(uploadsPerDay, now);
         uploads = uploads.take(Math.min(bytes, left), uploadsPerDay, now).orElse(uploads);
         if (bytes > left) {

@@ -107,9 +107,9 @@ final class ServedMarket implements AutoCloseable {
         busy = own.pending() > 0;
         long tab = newestTab(state, nowMillis);
         boolean earned = own.history().answered() > history.answered();
-// Requests that only ever end in declines are not work.
-declining = !earned && (declining || own.history().declined() > history.declined());
-if (earned || (!declining && (busy || tab > newestTab))) {
+        // Requests that only ever end in declines are not work.
+        declining = !earned && (declining || own.history().declined() > history.declined());
+        if (earned || (!declining && (busy || tab > newestTab))) {
             activeMillis = nowMillis;
         }
         if (tab > 0 || busy) {
@@ -142,8 +142,8 @@ if (earned || (!declining && (busy || tab > newestTab))) {
     }
 
     long takeAnswerBytes() {
- return provider.takeAnswerBytes();
- }
+        return provider.takeAnswerBytes();
+    }
 
     void leave() {
         provider.leave();

@@ -1,7 +1,5 @@
 package computer.autonet.cli.train;
 
-import computer.autonet.codec.LawCodec;
-import java.util.TreeMap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +9,7 @@ import computer.autonet.base.BlobId;
 import computer.autonet.client.NetworkInfo;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.KnownVersions;
+import computer.autonet.codec.LawCodec;
 import computer.autonet.codec.StorageCodec;
 import computer.autonet.codec.StorageCodec.Wish;
 import computer.autonet.engine.work.Town;
@@ -23,6 +22,7 @@ import computer.autonet.v1.ProlongBlobRequest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -80,8 +80,8 @@ class NetworkSavingsTest {
     @Test
     void aSearchHasOneSolverUnlessItWasLaunchedWithThree() throws Exception {
         var law = new TreeMap<>(LawCodec.toText(KnownVersions.latest()));
-law.put("rules-version", "4");
-new StaffedNode(folder, "", Optional.empty()).run(LawCodec.fromText(law), node -> {
+        law.put("rules-version", "4");
+        new StaffedNode(folder, "", Optional.empty()).run(LawCodec.fromText(law), node -> {
             var runs = new TrainRuns(folder);
             List<Object> job = List.of(
                     TrainRuns.PENGUINS,

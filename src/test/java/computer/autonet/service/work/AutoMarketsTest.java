@@ -1,18 +1,13 @@
 package computer.autonet.service.work;
 
-import computer.autonet.base.Bytes;
-import computer.autonet.engine.market.ModelPool;
-import computer.autonet.protocol.market.MarketCommand;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.concurrent.CancellationException;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static computer.autonet.service.work.SellingNetwork.BUYER;
 import static computer.autonet.service.work.SellingNetwork.HONEST;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
+import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
@@ -23,22 +18,27 @@ import computer.autonet.client.market.MarketClient;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.codec.LawCodec;
 import computer.autonet.engine.challenge.ChallengeFiler;
+import computer.autonet.engine.market.ModelPool;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.protocol.court.CourtRules;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.service.work.SellingNetwork.Machine;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -153,7 +153,9 @@ class AutoMarketsTest {
         var challenge = new MarketCommand.ChallengeAnswer(1, 2, Bytes.EMPTY, Optional.empty());
         pool.open(net.market()).close();
 
-        assertThatThrownBy(() -> pool.examiner(net.client, Duration.ofMinutes(1)).examine(other.id(), challenge)).hasMessageStartingWith("FULL");
+        assertThatThrownBy(
+                        () -> pool.examiner(net.client, Duration.ofMinutes(1)).examine(other.id(), challenge))
+                .hasMessageStartingWith("FULL");
         assertThat(pool.takeJurorsRequest()).isTrue();
         closing.forEach(Runnable::run);
         assertThat(pool.open(other).models()).isNotNull();

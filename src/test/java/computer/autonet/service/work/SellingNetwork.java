@@ -96,7 +96,8 @@ final class SellingNetwork {
                                 .join();
                         return model;
                     },
-                    1L << 30, Runnable::run);
+                    1L << 30,
+                    Runnable::run);
             seller = new AutoSeller(
                     own, stakes, new SellerPolicy(court, Amount.parseTokens(price)), models, network.clock, console);
             jury = new AutoJury(
