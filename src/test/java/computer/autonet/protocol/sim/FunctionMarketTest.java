@@ -217,7 +217,7 @@ class FunctionMarketTest {
     void market22FalsifyingAFewPiecesPaysOnlyAboveTheCostLimit() {
         assertThat(new MarketCheating(1, MarketCheating.MAX_COST).falsifying(Set.of(1, 2)))
                 .isNegative();
-        assertThat(new MarketCheating(1, MarketCheating.MAX_COST.share(3, 2)).falsifying(Set.of(1)))
+        assertThat(new MarketCheating(1, MarketCheating.MAX_COST.share(2, 1)).falsifying(Set.of(1)))
                 .isPositive();
     }
 

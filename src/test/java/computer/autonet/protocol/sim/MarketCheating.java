@@ -22,10 +22,13 @@ import java.util.stream.IntStream;
 
 /** What a cheat gains over honest work in a simulated batch job, in ATN. Computing a piece costs its whole price, which favours cheats most. */
 record MarketCheating(long seed, Amount pieceCost) {
-    static final int PIECES = 6;
+    static final int PIECES = 14;
 
     private static final double CHECKED = 0.05;
-    private static final int LAG = 2;
+
+    /** The batch client's limit. The buyer here is a model of that client. */
+    private static final int LAG = 10;
+
     private static final int UNITS = 1_000;
 
     /** The dearest piece that MARKET-22 allows at the simulated stake. */
