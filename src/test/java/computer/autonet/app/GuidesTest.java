@@ -141,7 +141,7 @@ class GuidesTest {
                 .content()
                 .hasLineCount(201)
                 .contains(",e383,id\n");
-        assertThat(terminal.service().text()).contains("serving");
+        terminal.service().awaitWords("serving", SECONDS);
         page.assertFinished();
     }
 

@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 /**
  * The buyer's limits for one run of a job.
  *
+ * @param anyPrice whether every provider up to {@code maxPrice} is used, which is otherwise only a ceiling
  * @param usualPrice that of the workers that may still join the market
  * @param check the share of pieces to recompute, in millionths; if empty, the default
  * @param pieceMillis the intended time of a piece, of which all other waits are multiples
@@ -16,6 +17,7 @@ import java.util.OptionalLong;
 public record BatchPolicy(
         Amount budget,
         Optional<Amount> maxPrice,
+        boolean anyPrice,
         Optional<Amount> usualPrice,
         OptionalLong check,
         boolean keepGoing,
@@ -31,10 +33,11 @@ public record BatchPolicy(
         return share() > 0 && (check.isPresent() || terms.function().isPresent());
     }
 
-    /** BATCH-02: without a limit, a provider must ask less than twice the lowest price, or at most the usual one. */
+    /** BATCH-02: by default a provider must ask less than twice the lowest price, or at most the usual one. */
     public boolean accepts(Amount price, Amount lowest) {
-        return maxPrice.map(limit -> limit.covers(price))
-                .orElseGet(() -> !price.covers(lowest.plus(lowest))
-                        || usualPrice.filter(usual -> usual.covers(price)).isPresent());
+        boolean competitive = !price.covers(lowest.plus(lowest))
+                || usualPrice.filter(usual -> usual.covers(price)).isPresent();
+        return (anyPrice || competitive)
+                && maxPrice.map(limit -> limit.covers(price)).orElse(true);
     }
 }

@@ -37,13 +37,18 @@ final class BatchStatus implements AutoCloseable {
         }
         shownMillis = now;
         List<ProviderQuote> usable = scheduler.usable(now);
-        if (job.policy().maxPrice().isEmpty()
+        if (terms.function().isPresent()
+                && job.policy().maxPrice().isEmpty()
                 && !usable.isEmpty()
                 && !job.policy()
                         .accepts(
                                 quotes.get(quotes.size() - 1).price(),
                                 usable.get(0).price())) {
             sayOnce("note: providers that ask twice the lowest price or more get no rows; --max-price includes them");
+        }
+        if (job.policy().challenges(terms) && usable.stream().anyMatch(this::isUndeterred)) {
+            sayOnce(
+                    "warning: a provider's stake is small for its price, so lying may pay for it; raise --check, or choose others with --provider");
         }
         long done = scheduler.doneRows();
         long count = job.rows().count();
@@ -62,6 +67,12 @@ final class BatchStatus implements AutoCloseable {
                 usable.size() == 1 ? "" : "s");
         listener.accept(new Activity(
                 text + left.map(Activity::clause).orElse(""), OptionalDouble.of((double) done / count), left));
+    }
+
+    private boolean isUndeterred(ProviderQuote quote) {
+        return scheduler.openPieces().stream()
+                .anyMatch(piece -> piece.provider().equals(quote.provider())
+                        && !quote.maxPiece().covers(piece.reserved()));
     }
 
     void waitFor(boolean room) {

@@ -111,7 +111,7 @@ final class PieceScheduler {
             return Optional.empty();
         }
         List<ProviderQuote> usable = usable(now);
-        boolean anyPrice = policy.maxPrice().isPresent() || now - pieceMillis >= firstMillis;
+        boolean anyPrice = policy.anyPrice() || now - pieceMillis >= firstMillis;
         firstMillis = usable.isEmpty() ? firstMillis : Math.min(firstMillis, now);
         double left = millisLeft(now).orElse(Double.MAX_VALUE);
         for (ProviderQuote quote : usable.stream()

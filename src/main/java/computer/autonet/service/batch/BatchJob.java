@@ -83,7 +83,7 @@ final class BatchJob implements AutoCloseable {
         }
         progress.accept("note: the providers read the rows that they compute");
         noteSmallStakes(markets.withinLimit(providers), rows);
-        warnOfFewJurors(market);
+        warnOfFewJurors(work, market);
         BuyerTabs.Funds funds = journal.tab()
                 .filter(tab -> ownTab || (tab.spent() && order.budget().isPresent()))
                 .map(tab -> tabs.replace(tab.number()))
@@ -102,7 +102,7 @@ final class BatchJob implements AutoCloseable {
     }
 
     private void buy(SoldWork work, RowSpool rows, BatchJournal journal, MarketClient market, BuyerTabs.Funds funds) {
-        BatchPolicy policy = order.policy(funds.available());
+        BatchPolicy policy = order.policy(work, funds.available());
         try (var local = new LocalPieces(rows, work.format(), work.local());
                 var sellers = new TabMarket(
                         market, order.payer().key(), funds.tab(), work.round(), order.providers(), policy)) {
@@ -153,11 +153,11 @@ final class BatchJob implements AutoCloseable {
         }
     }
 
-    private void warnOfFewJurors(MarketClient market) {
+    private void warnOfFewJurors(SoldWork work, MarketClient market) {
         MarketTerms terms = market.terms();
         ProcessId court = terms.court();
         session.await(session.client().state(court, CourtState.Founded.class))
-                .filter(state -> order.policy(Amount.ZERO).challenges(terms)
+                .filter(state -> order.policy(work, Amount.ZERO).challenges(terms)
                         && state.jurors().size() < state.terms().seats())
                 .ifPresent(state -> progress.accept(
                         "warning: " + court.brief() + " has too few jurors now, so a false answer may go unpunished"));

@@ -51,12 +51,18 @@ public record BatchOrder(
         }
     }
 
-    BatchPolicy policy(Amount available) {
+    BatchPolicy policy(SoldWork work, Amount available) {
         Optional<Amount> usual = market.isEmpty() && providers.isEmpty()
                 ? Optional.of(Amount.parseTokens(SellerPolicy.DEFAULT_PRICE))
                 : Optional.empty();
         return new BatchPolicy(
-                budget.map(available::min).orElse(available), maxPrice, usual, check, keepGoing, pieceMillis);
+                budget.map(available::min).orElse(available),
+                maxPrice,
+                maxPrice.isPresent() && work.function().isPresent(),
+                usual,
+                check,
+                keepGoing,
+                pieceMillis);
     }
 
     long share() {

@@ -151,7 +151,7 @@ record JobMarkets(Session session, BatchOrder order, SoldWork work) {
 
     /** Those of them that are within the price limit. */
     List<MarketProvider> withinLimit(List<MarketProvider> providers) {
-        BatchPolicy policy = order.policy(Amount.ZERO);
+        BatchPolicy policy = order.policy(work, Amount.ZERO);
         return providers.stream()
                 .filter(each -> policy.accepts(
                         each.offer().price(), providers.get(0).offer().price()))

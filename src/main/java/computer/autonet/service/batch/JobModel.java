@@ -1,6 +1,7 @@
 package computer.autonet.service.batch;
 
 import computer.autonet.base.Bytes;
+import computer.autonet.base.CodedException;
 import computer.autonet.base.Hash;
 import computer.autonet.engine.batch.PieceFormat;
 import computer.autonet.ml.data.folder.ModelFolder;
@@ -13,12 +14,14 @@ import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.DataFileException;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.support.Interruptibly;
+import computer.autonet.support.UserError;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Report;
 import java.io.IOException;
@@ -50,7 +53,7 @@ public record JobModel(
     /** A trained model's folder or archive, or a pretrained base by its name or folder. */
     public static JobModel local(Path source, int threads, Consumer<String> progress) {
         if (namesBase(source)) {
-            return of(BaseFunctions.of(source.toString(), progress), false, 0, threads);
+            return of(base(source, progress), false, 0, threads);
         }
         SavedModel saved = ModelFolder.read(source);
         return new JobModel(
@@ -62,6 +65,26 @@ public record JobModel(
                 true,
                 saved::preprocessing,
                 () -> MarketModelLoader.open(saved, threads));
+    }
+
+    /** A name that the Hub cannot supply may be a mistyped folder, and fails with that code. */
+    private static LocalFunction base(Path source, Consumer<String> progress) {
+        try {
+            return BaseFunctions.of(source.toString(), progress);
+        } catch (DataFileException hub) {
+            if (Files.notExists(source) && !hub.code().equals("MODEL_UNSUPPORTED")) {
+                try {
+                    ModelFolder.read(source);
+                } catch (CodedException folder) {
+                    throw new UserError(
+                            folder.code(),
+                            folder.problem() + " (as a Hugging Face name: " + hub.getMessage() + ")",
+                            folder.remedy(),
+                            folder);
+                }
+            }
+            throw hub;
+        }
     }
 
     /** Whether it is a Hugging Face folder or name. A missing entry of an existing folder is a mistyped path. */

@@ -28,7 +28,15 @@ record OpenAiRequests(boolean generates, PromptSettings defaults) {
 
     private static final int MAX_TEXTS = 2_048;
     private static final int MAX_CHOICES = 32;
-    private static final Set<String> LABELS = Set.of("model", "user", "metadata", "store", "service_tier");
+    private static final Set<String> LABELS = Set.of(
+            "model",
+            "user",
+            "metadata",
+            "store",
+            "service_tier",
+            "prompt_cache_key",
+            "safety_identifier",
+            "parallel_tool_calls");
     private static final Set<String> SAMPLING =
             Set.of("max_tokens", "max_completion_tokens", "temperature", "top_p", "seed", "stop", "n");
 

@@ -13,6 +13,7 @@ import computer.autonet.ml.data.DataFile;
 import computer.autonet.ml.data.dataset.TextInputs;
 import computer.autonet.ml.data.table.TextLines;
 import computer.autonet.ml.inference.MarketJson;
+import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.training.DataFileException;
 import computer.autonet.service.serve.Predictor;
@@ -75,6 +76,11 @@ final class TextTask implements FileTask {
         if (openAi) {
             FileRequest.refuseIf(
                     !request.input().keep().isEmpty(), "--keep does not apply to batch lines", "use their custom_id");
+            if (model.generates()) {
+                GenerationSettings usual = request.prompts().generation();
+                file.note("a line without its own settings gets --max-tokens " + usual.maxTokens() + ", --temperature "
+                        + usual.temperature() + " and --top-p " + usual.topP());
+            }
             var requests = new OpenAiRequests(model.generates(), request.prompts());
             TextLines.forEach(file, (text, number) -> {
                 JsonNode line = MarketJson.read(Bytes.of(text.getBytes(UTF_8)));

@@ -64,7 +64,8 @@ final class SimulatedJob implements RowSizes {
 
     /** The time until every row is answered and the sample is checked. */
     long run() {
-        var policy = new BatchPolicy(budget, maxPrice, Optional.of(PRICE), OptionalLong.of(share), false, 10_000);
+        var policy = new BatchPolicy(
+                budget, maxPrice, maxPrice.isPresent(), Optional.of(PRICE), OptionalLong.of(share), false, 10_000);
         var scheduler =
                 new PieceScheduler(this, new PieceFormat.Sizes(8, batchRows, 4_096, 4_096, 4_096), policy, 180_000, 0);
         var sampler = new PieceSampler(share, random);

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.app.demo.LocalMarket;
 import computer.autonet.base.Amount;
+import computer.autonet.engine.batch.BatchPolicy;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.inference.MarketJson;
+import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.PieceRows;
 import computer.autonet.terminal.Report;
 import computer.autonet.testkit.LocalModels;
@@ -19,6 +22,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -120,6 +125,32 @@ class FileInferenceTest {
                 .contains("INPUT_INVALID", "many")
                 .endsWith(",b");
         assertThat(mixed.get(4)).startsWith("3,5,,").contains("3 cells");
+    }
+
+    @Test
+    void batch02AtAProjectsMarketThePriceLimitIsOnlyACeiling() {
+        var order = new BatchOrder(
+                BatchOrder.Payer.of(LocalMarket.key("buyer")),
+                Optional.empty(),
+                Optional.of(Amount.ofTokens(100)),
+                Set.of(),
+                OptionalLong.empty(),
+                Optional.of("market"),
+                Optional.empty(),
+                false,
+                10_000,
+                Optional.empty());
+        var round = new SoldWork(
+                Optional.empty(),
+                true,
+                1,
+                ModelFormats.embeddings(),
+                () -> (request, units, cancelled) -> new MarketModel.Output(request, units));
+        BatchPolicy policy = order.policy(round, Amount.ZERO);
+
+        assertThat(policy.accepts(Amount.ofTokens(50), Amount.ofTokens(1))).isFalse();
+        assertThat(policy.accepts(Amount.ofTokens(50), Amount.ofTokens(50))).isTrue();
+        assertThat(policy.accepts(Amount.ofTokens(101), Amount.ofTokens(101))).isFalse();
     }
 
     @ParameterizedTest
