@@ -15,6 +15,7 @@ import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.core.importer.Location;
@@ -40,7 +41,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import com.tngtech.archunit.core.domain.properties.HasName;
 import picocli.CommandLine.Command;
 
 /** The directions between layers (docs/architecture.md), each as a rule that names what a layer may use. */
@@ -379,9 +379,10 @@ class ArchitectureTest {
             ROOT + "cli.project..");
 
     /** The classes of higher layers that client commands share with the model server. They obey the same rules. */
-    private static final DescribedPredicate<JavaClass> CLIENT_CODE =
-            CLIENT_COMMANDS.or(belongToAnyOf(Predictor.class, RemoteModel.class, Samples.class))
-                    .or(HasName.Predicates.nameMatching(".*[.]serve[.](Prediction(Output|Table|Csv)|PrintLimits|ExplanationColumns)([$].*)?"));
+    private static final DescribedPredicate<JavaClass> CLIENT_CODE = CLIENT_COMMANDS
+            .or(belongToAnyOf(Predictor.class, RemoteModel.class, Samples.class))
+            .or(HasName.Predicates.nameMatching(
+                    ".*[.]serve[.](Prediction(Output|Table|Csv)|PrintLimits|ExplanationColumns)([$].*)?"));
 
     @ArchTest
     static final ArchRule clientCommands = classes()

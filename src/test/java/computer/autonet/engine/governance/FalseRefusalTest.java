@@ -21,6 +21,7 @@ import computer.autonet.engine.sync.StateServer;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.committee.CommitteeCommand;
+import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.message.Message;
 import computer.autonet.protocol.process.Draft;
@@ -40,7 +41,6 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import computer.autonet.protocol.committee.CommitteeState;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** WORK-01: a payment is made once whatever the gateway says, and programs can still share a key. */
@@ -289,7 +289,9 @@ class FalseRefusalTest {
             }
             departed.take(EntryCodec.read(account, forge(template, Bytes.of(raw))));
         }
-        assertThat(departed.leaveTooFewOf(network.kernels.state(network.committee, CommitteeState.class).members()))
+        assertThat(departed.leaveTooFewOf(network.kernels
+                        .state(network.committee, CommitteeState.class)
+                        .members()))
                 .isEqualTo(wrong.equals("nothing"));
     }
 
