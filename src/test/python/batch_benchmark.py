@@ -73,6 +73,7 @@ def measure_part(job: Job, local: Run, workers: int, variant: str) -> dict[str, 
             network.buy(job.infer("../warm-up.csv", "warm-up.csv"))
         started = sum(worker.cpu_seconds() for worker in network.workers) / workers
         command = job.infer("../rows.csv", "bought.csv")
+        estimate = network.buy([*command[: -len(TIMERS)], "--estimate", "--machines", str(workers)]).result
         faults = [partial(disturb, network, local_seconds / workers / 3)] if variant == "faults" else []
         bought, used = network.measure(command, *faults)
     if not filecmp.cmp(folder / "bought.csv", job.folder / "local-rows.csv", shallow=False):
@@ -84,6 +85,8 @@ def measure_part(job: Job, local: Run, workers: int, variant: str) -> dict[str, 
         "Speedup": local_seconds / bought.seconds,
         "CpuRatio": sum(value for key, value in used.items() if key.endswith("CpuSeconds")) / local.cpu_seconds,
         "MachineSeconds": bought.seconds / SLOWDOWN,
+        # The estimate is for machines with one whole core.
+        "EstimateRatio": estimate["networkSeconds"] / (bought.seconds * CORES),
         "WorkerStartCpuSeconds": started,
     }
 
