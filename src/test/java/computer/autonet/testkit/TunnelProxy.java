@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
 public final class TunnelProxy implements AutoCloseable {
     public static final String BASIC_LOGIN = "Basic bWU6c2VjcmV0QA==";
 
-    private static final Pattern LOGIN = Pattern.compile("(?i)Proxy-Authorization: (.*)");
+    private static final Pattern LOGIN = Pattern.compile("(?i)Proxy-Authorization: *(.*)");
 
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
