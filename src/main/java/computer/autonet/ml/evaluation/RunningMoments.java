@@ -29,7 +29,7 @@ final class RunningMoments {
         return weight;
     }
 
-    /** Kish's effective sample size: so many values of equal weight give an equally precise mean. */
+    /** Kish's effective sample size: the number of equally weighted values whose mean is as precise. */
     double effectiveCount() {
         return weight / squaredWeights * weight;
     }

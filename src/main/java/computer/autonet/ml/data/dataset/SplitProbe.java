@@ -162,7 +162,7 @@ final class SplitProbe {
         return others;
     }
 
-    /** Whether most cells are filled, and no value has so many rows that it must be an ordinary category or a default. */
+    /** Whether most cells are filled, and no value is frequent enough to be an ordinary category or a default. */
     private static boolean isSpreadOut(List<String> cells) {
         Map<String, Integer> counts = new HashMap<>();
         int missing = 0;
