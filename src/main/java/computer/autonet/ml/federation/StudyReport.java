@@ -36,15 +36,14 @@ record StudyReport(
         if (detailed) {
             recipe.put("attendance", attendance.describe());
         }
-        ModelCard card = ModelCard.ofStudy(
+        return ModelCard.ofStudy(
                 study.name(),
                 Stream.concat(Stream.of(rows()), fitted.schema().stream()).toList(),
                 recipe,
                 result(),
-                Stream.concat(guarantee.stream(), warning.stream()).toList());
-        return detailed
-                ? card.withReport(Stream.concat(figureLines(), warningLines()).toList(), page(List.of(), List.of()))
-                : card;
+                Stream.concat(guarantee.stream(), warning.stream()).toList(),
+                detailed ? Stream.concat(figureLines(), warningLines()).toList() : List.of(),
+                detailed ? Optional.of(page(List.of(), List.of())) : Optional.empty());
     }
 
     private Map<String, String> recipe() {

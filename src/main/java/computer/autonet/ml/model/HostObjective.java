@@ -47,12 +47,7 @@ public sealed interface HostObjective extends Objective {
     }
 
     /** The deviance of a count or an amount, in units of the average label. The output is the prediction's logarithm. */
-    record Deviance(ExampleSchema.Regression target) implements HostObjective {
-        @Override
-        public int outputs() {
-            return 1;
-        }
-
+    record Deviance(ExampleSchema.Regression target) implements HostObjective, Objective.OfNumber {
         private double mean(float value) {
             return target.distribution().inverseLink(value);
         }
@@ -66,22 +61,6 @@ public sealed interface HostObjective extends Objective {
         public double slope(float value, int output, EncodedExamples examples, int index) {
             double mean = mean(value);
             return 2 * target.distribution().errorWeight(mean) * (mean - examples.target(index));
-        }
-
-        /** The mean deviance estimates the dispersion, as the squared error estimates the variance. */
-        @Override
-        public float penaltyFactor(float loss) {
-            return Math.min(loss, 1);
-        }
-
-        @Override
-        public double maxLoss() {
-            return MAX_LOSS;
-        }
-
-        @Override
-        public int outcome(float[] output, EncodedExamples examples, int index) {
-            return Float.floatToIntBits(output[0]);
         }
 
         @Override

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /** What a network's outputs mean: their loss, metric and predictions (KERNEL-06). */
-public sealed interface Objective permits Objective.OnBackend, HostObjective {
+public sealed interface Objective permits Objective.OnBackend, Objective.OfNumber, HostObjective {
     /** The cap on any measured loss, also after weighting. */
     double MAX_LOSS = 1e6;
 
@@ -90,6 +90,31 @@ public sealed interface Objective permits Objective.OnBackend, HostObjective {
         }
     }
 
+    /** An objective with one output, which stands for a number. */
+    sealed interface OfNumber extends Objective permits LeastSquares, HostObjective.Deviance {
+        @Override
+        default int outputs() {
+            return 1;
+        }
+
+        /** The loss estimates the variance or dispersion of the noise, to which the best ridge penalty is proportional. */
+        @Override
+        default float penaltyFactor(float loss) {
+            return Math.min(loss, 1);
+        }
+
+        /** An error of 1,000 standard deviations, so that real outliers count in full towards the RMSE. */
+        @Override
+        default double maxLoss() {
+            return MAX_LOSS;
+        }
+
+        @Override
+        default int outcome(float[] output, EncodedExamples examples, int index) {
+            return Float.floatToIntBits(output[0]);
+        }
+    }
+
     /** Cross entropy over {@code outputs} classes. */
     record Classification(int outputs) implements OnBackend {
         @Override
@@ -141,12 +166,7 @@ public sealed interface Objective permits Objective.OnBackend, HostObjective {
     }
 
     /** Squared error of the standardized target. */
-    record LeastSquares(ExampleSchema.Regression target) implements OnBackend {
-        @Override
-        public int outputs() {
-            return 1;
-        }
-
+    record LeastSquares(ExampleSchema.Regression target) implements OnBackend, OfNumber {
         @Override
         public <T> T lossTensor(Ops<T> ops, T outputs, EncodedExamples examples, int[] indices) {
             float[] targets = new float[indices.length];
@@ -154,23 +174,6 @@ public sealed interface Objective permits Objective.OnBackend, HostObjective {
                 targets[i] = examples.target(indices[i]);
             }
             return ops.squaredError(outputs, targets);
-        }
-
-        /** The loss estimates the variance of the noise, to which the best ridge penalty is proportional. */
-        @Override
-        public float penaltyFactor(float loss) {
-            return Math.min(loss, 1);
-        }
-
-        /** An error of 1,000 standard deviations, so that real outliers count in full towards the RMSE. */
-        @Override
-        public double maxLoss() {
-            return MAX_LOSS;
-        }
-
-        @Override
-        public int outcome(float[] output, EncodedExamples examples, int index) {
-            return Float.floatToIntBits(output[0]);
         }
 
         @Override

@@ -37,20 +37,21 @@ record ProjectCard(
                     "the saved model was trained again on all examples; the scores are those from before");
         }
         return new ModelCard(
-                        claims.project(),
-                        Stream.concat(data.stream(), bought().stream()).toList(),
-                        settings,
-                        curve.entrySet().stream()
-                                .map(point -> new ModelCard.RoundMetric(
-                                        point.getKey(), point.getValue().value()))
-                                .toList(),
-                        result + "; model of round " + resultRound + (refitted ? ", before the refit" : ""),
-                        claims.contributors(),
-                        ModelCard.CHECK_FILES
-                                + source.map(RecordedData::verifyFlags).orElse(""),
-                        scores.details(),
-                        Optional.of(report(result, settings, scores)))
-                .with(baseModel(), attachments);
+                claims.project(),
+                Stream.concat(data.stream(), bought().stream()).toList(),
+                settings,
+                curve.entrySet().stream()
+                        .map(point -> new ModelCard.RoundMetric(
+                                point.getKey(), point.getValue().value()))
+                        .toList(),
+                result + "; model of round " + resultRound + (refitted ? ", before the refit" : ""),
+                claims.contributors(),
+                ModelCard.CHECK_FILES + source.map(RecordedData::verifyFlags).orElse(""),
+                scores.details(),
+                Optional.of(report(result, settings, scores)),
+                List.of(),
+                baseModel(),
+                attachments);
     }
 
     private Optional<String> bought() {

@@ -40,32 +40,6 @@ public record ModelCard(
     /** The command that compares the current folder with its record. */
     public static final String CHECK_FILES = "autonet verify .";
 
-    /** The card of a project. */
-    public ModelCard(
-            String project,
-            List<String> data,
-            Map<String, String> recipe,
-            List<RoundMetric> curve,
-            String result,
-            List<Contributor> contributors,
-            String verifyCommand,
-            List<String> evaluation,
-            Optional<String> html) {
-        this(
-                project,
-                data,
-                recipe,
-                curve,
-                result,
-                contributors,
-                verifyCommand,
-                evaluation,
-                html,
-                List.of(),
-                Optional.empty(),
-                Map.of());
-    }
-
     /** A card without an evaluation or a report. */
     public ModelCard(
             String project,
@@ -75,12 +49,30 @@ public record ModelCard(
             String result,
             List<Contributor> contributors,
             String verifyCommand) {
-        this(project, data, recipe, curve, result, contributors, verifyCommand, List.of(), Optional.empty());
+        this(
+                project,
+                data,
+                recipe,
+                curve,
+                result,
+                contributors,
+                verifyCommand,
+                List.of(),
+                Optional.empty(),
+                List.of(),
+                Optional.empty(),
+                Map.of());
     }
 
     /** The card of a federation's study. */
     public static ModelCard ofStudy(
-            String name, List<String> data, Map<String, String> recipe, String result, List<String> privacy) {
+            String name,
+            List<String> data,
+            Map<String, String> recipe,
+            String result,
+            List<String> privacy,
+            List<String> evaluation,
+            Optional<String> html) {
         return new ModelCard(
                 name,
                 data,
@@ -89,45 +81,11 @@ public record ModelCard(
                 result,
                 List.of(),
                 "",
-                List.of(),
-                Optional.empty(),
-                privacy,
-                Optional.empty(),
-                Map.of());
-    }
-
-    /** With further metrics and a report.html. */
-    public ModelCard withReport(List<String> metrics, String page) {
-        return new ModelCard(
-                project,
-                data,
-                recipe,
-                curve,
-                result,
-                contributors,
-                verifyCommand,
-                metrics,
-                Optional.of(page),
-                privacy,
-                baseModel,
-                attachments);
-    }
-
-    /** With the name of a base model, and with further files. */
-    public ModelCard with(Optional<String> base, Map<String, byte[]> files) {
-        return new ModelCard(
-                project,
-                data,
-                recipe,
-                curve,
-                result,
-                contributors,
-                verifyCommand,
                 evaluation,
                 html,
                 privacy,
-                base,
-                files);
+                Optional.empty(),
+                Map.of());
     }
 
     /** The card that a node can write from a project's state, without its data or logs. */

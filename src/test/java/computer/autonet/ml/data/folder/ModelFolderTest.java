@@ -27,11 +27,15 @@ class ModelFolderTest {
         return LocalModels.train(LocalModels.PENGUINS, ReadOptions.labelled(label), Optional.empty());
     }
 
+    private static ModelCard card(Optional<String> html, Optional<String> base) {
+        return new ModelCard(
+                "", List.of(), Map.of(), List.of(), "", List.of(), "", List.of(), html, List.of(), base, Map.of());
+    }
+
     @Test
     void aReportIsReplacedWithItsModelUnlessTheUserWroteIt() throws IOException {
         SavedModel model = train("species");
-        Function<String, ModelCard> card = html ->
-                new ModelCard("", List.of(), Map.of(), List.of(), "", List.of(), "", List.of(), Optional.of(html));
+        Function<String, ModelCard> card = html -> card(Optional.of(html), Optional.empty());
         Path report = temp.resolve("report.html");
 
         ModelFolder.write(temp, model, card.apply("first"));
@@ -119,7 +123,7 @@ class ModelFolderTest {
         Path data = Files.writeString(temp.resolve("rows.csv"), "text,stars,y\n" + "good,5,a\nbad,1,b\n".repeat(10));
         Path folder = temp.resolve("model");
         SavedModel model = LocalModels.textAndColumns(data, LocalModels.tinyEncoder(temp.resolve("encoder")));
-        ModelFolder.write(folder, model, LocalModels.CARD.with(Optional.of("acme/tiny"), Map.of()));
+        ModelFolder.write(folder, model, card(Optional.empty(), Optional.of("acme/tiny")));
         Path tokenizer = folder.resolve("tokenizer.json");
         Files.writeString(tokenizer, Files.readString(tokenizer).replace("\n", "\r\n"));
 
