@@ -3,6 +3,7 @@ package computer.autonet.api;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.service.train.StatusLine;
+import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainSettings;
 import computer.autonet.service.train.TrainingListener;
 import computer.autonet.service.train.TrainingRun;
@@ -33,9 +34,19 @@ final class TrainingCall implements TrainingListener {
         this.listener = Objects.requireNonNull(listener);
     }
 
-    /** Returns the JSON result. */
+    /** Returns the JSON result, with every warning that the listener received. */
     String run(TrainSettings settings) {
-        return run(new TrainingRun(settings, this)::run);
+        // A study's "warnings" are those that all members share.
+        String key = settings.has(TrainOption.FEDERATION) ? "local warnings" : "warnings";
+        var training = new TrainingRun(settings, this);
+        return run(() -> {
+            Report result = training.run();
+            List<String> messages = warnings().stream()
+                    .map(Progress.Warning::message)
+                    .distinct()
+                    .toList();
+            return messages.isEmpty() ? result : result.with(key, (Object) messages);
+        });
     }
 
     String run(Callable<Report> work) {

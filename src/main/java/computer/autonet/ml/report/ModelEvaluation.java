@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * @param measuredOn {@code test} or {@code validation}
  * @param balanced whether the model was trained with balanced class weights
  * @param importance empty unless the model reads a table's columns
- * @param caveats what the data itself showed before training
+ * @param caveats what the data and the training showed, apart from the metrics
  * @param version of the record whose card and report it words
  */
 public record ModelEvaluation(

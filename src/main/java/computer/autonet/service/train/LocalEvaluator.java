@@ -1,6 +1,7 @@
 package computer.autonet.service.train;
 
 import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.dataset.ScoreCaveat;
 import computer.autonet.ml.data.folder.RecordVersion;
 import computer.autonet.ml.evaluation.HeldOutMetrics;
 import computer.autonet.ml.evaluation.PermutationImportance;
@@ -12,6 +13,7 @@ import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.Trainer;
+import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.support.Interruptibly;
 import computer.autonet.support.ProgressMeter;
 import java.util.ArrayList;
@@ -61,8 +63,15 @@ final class LocalEvaluator {
                         preprocessing.target(),
                         ClassWeights.of(manifest).isBalanced(),
                         importance(shuffled.get(0)),
-                        read.map(TrainingInputs::caveats).orElse(List.of()),
+                        first ? List.of() : caveats(inputs),
                         version));
+    }
+
+    private List<ScoreCaveat> caveats(ModelDelivery.LocalInputs inputs) {
+        List<ScoreCaveat> caveats =
+                new ArrayList<>(inputs.read().map(TrainingInputs::caveats).orElse(List.of()));
+        inputs.unchanged(Parameters.of(parameters)).ifPresent(caveats::add);
+        return caveats;
     }
 
     private List<ColumnEffect> importance(EncodedExamples examples) {

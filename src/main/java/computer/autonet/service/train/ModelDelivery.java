@@ -6,6 +6,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.BlobCipher;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.UnreachableException;
+import computer.autonet.ml.data.dataset.ScoreCaveat;
 import computer.autonet.ml.data.folder.ModelFolder;
 import computer.autonet.ml.data.folder.Provenance;
 import computer.autonet.ml.data.folder.RecordVersion;
@@ -94,6 +95,19 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
             return read.flatMap(TrainingInputs::refit);
         }
 
+        /** The warning for a project that ended with its initial parameters. */
+        Optional<ScoreCaveat> unchanged(Parameters result) {
+            if (!result.id().equals(initial.parameters().id())) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    new ScoreCaveat(
+                            "MODEL_UNCHANGED",
+                            refit().isPresent()
+                                    ? "no update improved the model, so the scores are the initial model's and do not describe the refitted one; test it on new data with predict"
+                                    : "no update improved the model, so it is unchanged; either the data has nothing more to teach it, or --learning-rate is too high"));
+        }
+
         LocalInputs startingFrom(SavedModel model) {
             return new LocalInputs(model, data, test, validation, encoder, cipher, source, read);
         }
@@ -170,13 +184,12 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
                 initial.frozen(),
                 initial.preprocessing(),
                 parameters(session, initial.manifest(), run.result().model().orElseThrow(), inputs.cipher()));
-        if (model.id().equals(initial.id())) {
-            listener.warning(
-                    "no update improved the model, so it is unchanged; either the data has nothing more to teach it, or --learning-rate is too high");
-        }
         Path export = runFolder.resolve("export-" + run.project().hash().brief());
 
         var scores = FinalScores.measure(trainer, model, inputs, run.result().report(), RecordVersion.V2, listener);
+        if (scores.evaluation().isEmpty()) {
+            inputs.unchanged(model.parameters()).ifPresent(caveat -> listener.warning("%s", caveat.message()));
+        }
         SavedModel saved = refitted(model, run, inputs);
         save(run, inputs, saved, scores, StatisticsFiles.of(trainer, model, saved, inputs));
         String verifyFlags =

@@ -70,10 +70,6 @@ record Refit(
         listener.line(
                 "refit      %s on all %,d examples, on this machine; the scores are those from before",
                 Report.count(count, "round"), all.trainingCount());
-        if (rounds.stream().allMatch(round -> round.averaged().isEmpty())) {
-            listener.warning(
-                    "validation rejected every update, so the scores are the initial model's and do not describe the refitted one; test it on new data with predict");
-        }
         listener.status("refitting the model");
         Trainer local = trainer.withBlobs(start.frozenSource());
         Parameters model = start.parameters();

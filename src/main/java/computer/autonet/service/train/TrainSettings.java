@@ -72,7 +72,7 @@ public final class TrainSettings {
         return find(option).orElseGet(() -> Objects.requireNonNull(option.fallback(), option.flag()));
     }
 
-    boolean has(TrainOption<?> option) {
+    public boolean has(TrainOption<?> option) {
         return values.containsKey(option);
     }
 

@@ -94,6 +94,26 @@ class RefitTest {
                 .startsWith("warning:");
     }
 
+    @Test
+    void aModelThatNoUpdateImprovedSaysSoInJsonCardAndReport() throws IOException {
+        List<String> lines = new ArrayList<>(List.of("day,x,y"));
+        for (int day = 0; day < 200; day++) {
+            // The effect reverses in the validation period.
+            lines.add(day + "," + day % 2 + "," + ((day % 2 == 0) == (day < 160)));
+        }
+        Path data = Files.write(temp.resolve("t.csv"), lines);
+        var runs = new TrainRuns(temp);
+        JsonNode result = runs.train(
+                "m", data, "--label=y", "--model=trees", "--split-time=day", "--rounds=1", "--solvers=1", "--refit");
+
+        String warning = "do not describe the refitted one";
+        assertThat(result.at("/evaluation/warnings").findValuesAsText("code")).contains("MODEL_UNCHANGED");
+        assertThat(result.required("warnings").toString()).contains("no update was used", warning);
+        assertThat(temp.resolve("m/README.md")).content().contains(warning);
+        assertThat(temp.resolve("m/report.html")).content().contains(warning);
+        assertThat(runs.assertReproduced("m", data)).doesNotContain("wording");
+    }
+
     @Tag("models")
     @ParameterizedTest
     @ValueSource(
