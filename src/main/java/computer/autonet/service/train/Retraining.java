@@ -8,6 +8,7 @@ import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.data.folder.ModelMismatch;
 import computer.autonet.ml.data.folder.RecordVersion;
 import computer.autonet.ml.data.folder.RecordedFolder;
+import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.model.vision.VisionFamily;
 import computer.autonet.ml.training.DispatchingTrainer;
@@ -127,8 +128,6 @@ final class Retraining {
         };
         RoundReport report = Objects.requireNonNull(outcome.curve().get(record.resultRound()));
         List<String> notRecomputed = new ArrayList<>(compareFiles(workflow.trainer(), outcome, report, inputs));
-        notRecomputed.forEach(name -> notShown.accept("what " + name
-                + " says where its wording differs from this verification's; rely on the lines 'measured'"));
         if (supplied.lacks(InputRole.BASE)) {
             notRecomputed.addAll(folder.baseFiles());
         }
@@ -214,13 +213,13 @@ final class Retraining {
             var wording = RecordedWording.of(folder.statement());
             wording.requireDescription(inputs.data(), hasPartialDescription(), notShown);
             wording.requireScores(scores, saved.manifest().schema().metric());
-            return folder.requireFilesOf(saved, card.build(wording.data(), scores, refitted, Map.of()));
+            return reportReworded(folder.requireFilesOf(saved, card.build(wording.data(), scores, refitted, Map.of())));
         }
         String score = "/metrics/" + saved.manifest().schema().metric().label();
         if (figures.containsKey(score) && !record.figures().containsKey(score)) {
             throw new ModelMismatch("the record lacks the figure " + score);
         }
-        List<String> reworded = folder.requireFilesOf(
+        List<RecordedFolder.Reworded> reworded = folder.requireFilesOf(
                 saved,
                 card.build(
                         inputs.data(), scores, refitted, StatisticsFiles.of(trainer, outcome.model(), saved, inputs)));
@@ -228,7 +227,21 @@ final class Retraining {
             measured.add(scores.headline(saved.manifest().schema().metric()));
             scores.evaluation().ifPresent(known -> known.warnings().forEach(each -> measured.add(each.warning())));
         }
-        return reworded;
+        return reportReworded(reworded);
+    }
+
+    /** Warns, because a forger's text cannot be told from another release's. Returns the files' names. */
+    private List<String> reportReworded(List<RecordedFolder.Reworded> files) {
+        for (RecordedFolder.Reworded file : files) {
+            String numbers =
+                    file.numbers().isEmpty() ? "" : ", with the unconfirmed numbers " + Cells.list(file.numbers());
+            notShown.accept("what " + file.name() + " says where its wording differs from this verification's" + numbers
+                    + "; rely on the lines 'measured'");
+            listener.warning(
+                    "%s differs from the recomputed text%s; %srely on the measured result: %s",
+                    file.name(), numbers, hasPartialDescription() ? "give --base, or " : "", measured.get(0));
+        }
+        return files.stream().map(RecordedFolder.Reworded::name).toList();
     }
 
     /** Without {@code --base} the folder's preprocessing reads the data, which gives only the counts. */

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.api.Autonet;
 import computer.autonet.api.AutonetException;
+import computer.autonet.api.Progress;
+import computer.autonet.api.VerifyOptions;
+import computer.autonet.api.VerifyResult;
 import computer.autonet.app.Main;
 import computer.autonet.base.Hash;
 import computer.autonet.ml.data.DataDigest;
@@ -24,6 +27,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -186,6 +190,23 @@ class VerifyModelTest {
         model.set("/card" + field, value);
 
         assertThat(refused()).contains("RECORD_MALFORMED");
+    }
+
+    @Test
+    void prov04AFalseFigureInOtherWordsIsNamedInAWarning() throws IOException {
+        model.replace("README.md", "accuracy", "accuracy of 99.9%, formerly");
+        model.replace("report.html", "</header>", "<p>Right in 98.76% of cases</p></header>");
+        List<Progress> events = new ArrayList<>();
+        VerifyResult result =
+                Autonet.verify(model.path(), VerifyOptions.defaults().data(DATA), events::add);
+
+        assertThat(events)
+                .filteredOn(Progress.Warning.class::isInstance)
+                .map(Progress::text)
+                .satisfiesExactlyInAnyOrder(
+                        line -> assertThat(line).contains("README.md", "numbers '99.9'", "measured result: accuracy"),
+                        line -> assertThat(line).contains("report.html", "numbers '98.76'"));
+        assertThat(result.notShown().toString()).contains("'99.9'", "'98.76'");
     }
 
     @Test

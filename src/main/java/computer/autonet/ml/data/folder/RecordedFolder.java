@@ -34,6 +34,9 @@ public record RecordedFolder(Path path, ModelStatement statement, SavedModel mod
     private static final int MAX_TEXT_BYTES = 64 << 20;
     private static final int MAX_QUOTED_CHARS = 160;
 
+    /** A card or report in other words than this release's, and the numbers in its differing lines. */
+    public record Reworded(String name, List<String> numbers) {}
+
     /** Whether a path looks like a saved model, even a damaged one. */
     public static boolean isModel(Path path) {
         return FileFormat.of(path).equals(Optional.of(FileFormat.ZIP))
@@ -196,7 +199,7 @@ public record RecordedFolder(Path path, ModelStatement statement, SavedModel mod
      *
      * @return the card or the report, if it is worded otherwise than this release would
      */
-    public List<String> requireFilesOf(SavedModel trained, ModelCard card) {
+    public List<Reworded> requireFilesOf(SavedModel trained, ModelCard card) {
         SavedModel saved = GrpoFamily.withoutEnvironment(trained);
         ModelMismatch.requireEqual(
                 saved.id(), model.id(), ModelHub.WEIGHTS + " has other weights than the training gives");
@@ -206,12 +209,11 @@ public record RecordedFolder(Path path, ModelStatement statement, SavedModel mod
         if (statement.subjects().containsKey(ModelFolder.REPORT)) {
             files.put(ModelFolder.REPORT, ModelFolder.marked(card.html().orElseThrow()));
         }
-        List<String> reworded = new ArrayList<>();
+        List<Reworded> reworded = new ArrayList<>();
         files.forEach((name, content) -> {
             if (hasFreeWording(name)) {
-                if (isReworded(name, new String(content, StandardCharsets.UTF_8))) {
-                    reworded.add(name);
-                }
+                compareWording(name, new String(content, StandardCharsets.UTF_8))
+                        .ifPresent(reworded::add);
             } else if (!statement.lists(name, Hash.digest(content))) {
                 throw new ModelMismatch(name + difference(name, content));
             }
@@ -232,19 +234,20 @@ public record RecordedFolder(Path path, ModelStatement statement, SavedModel mod
     }
 
     /** Throws {@link ModelMismatch} if the file has the expected words with other numbers. */
-    private boolean isReworded(String name, String expected) {
+    private Optional<Reworded> compareWording(String name, String expected) {
         String found = text(name);
         boolean isCard = name.equals(ModelFolder.CARD);
         if (found.equals(expected)
                 || (isCard && hasEditedMetadata() && CardMetadata.body(found).equals(CardMetadata.body(expected)))) {
-            return false;
+            return Optional.empty();
         }
         UnaryOperator<String> visible = isCard ? CardMetadata::body : StatedFigures::textOf;
         StatedFigures.contradicted(visible.apply(expected), visible.apply(found))
                 .ifPresent(line -> {
                     throw new ModelMismatch(name + " differs in a figure, and should say " + quoted(line));
                 });
-        return true;
+        return Optional.of(
+                new Reworded(name, StatedFigures.unconfirmed(visible.apply(expected), visible.apply(found))));
     }
 
     /** Quotes only the recomputed text: a stranger's file may be a link to a private one. */
