@@ -3,6 +3,7 @@ package computer.autonet.ml.federation;
 import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.data.dataset.DataKind;
+import computer.autonet.ml.data.dataset.LabelAdvice;
 import computer.autonet.ml.data.dataset.MemberReading;
 import computer.autonet.ml.data.dataset.MemberTable;
 import computer.autonet.ml.data.dataset.ParsedColumn;
@@ -107,6 +108,10 @@ record StudyRowsOpener(StudySettings study, Path data, DataImporter importer, in
         int limit = adapters ? EncodedExamples.maxCount(start.manifest().schema()) : EncodedExamples.MAX_COUNT;
         PublicSchema.of(study).check(List.of(), start.preprocessing().target(), List.of());
         MemberExamples examples = examples(start.files(), limit);
+        if (study.label().isPresent()) {
+            new LabelAdvice(data.toString(), lines)
+                    .aboutStudy(start.preprocessing().target(), examples.labels());
+        }
         return adapters
                 ? new AdaptedRows(study, start, examples, threads)
                 : new EmbeddedRows(study, start, examples, (CpuModel) start.open(threads));

@@ -27,7 +27,17 @@ class FederationFlagsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--seed=1", "--budget=5", "--publish-data", "--search=4", "--estimate", "--validation=0.2"})
+    @ValueSource(
+            strings = {
+                "--seed=1",
+                "--budget=5",
+                "--publish-data",
+                "--search=4",
+                "--estimate",
+                "--validation=0.2",
+                "--task=tags",
+                "--refit"
+            })
     void anOptionWithoutMeaningIsRefusedByName(String flag) {
         assertThat(refusal("rows.csv --as=clinic " + flag))
                 .startsWith("FLAG_INVALID: " + flag.replaceFirst("=.*", "") + " cannot be used with --federation");

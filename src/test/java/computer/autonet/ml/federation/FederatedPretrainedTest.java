@@ -164,6 +164,16 @@ class FederatedPretrainedTest {
     }
 
     @Test
+    void data41AStudyOfTextsWarnsOfASkewedLabel() throws IOException {
+        StudySettings study = Studies.of("model=" + encoder("bert", 1), "text=note", "label=amount");
+        Path data = Files.writeString(folder.resolve("costs.csv"), "note,amount\na,1\nb,2\nc,4\nd,900\n");
+        List<String> lines = new ArrayList<>();
+        FederatedLearner.open(study, data, ReadOptions.DEFAULTS, folder, 1, lines::add)
+                .close();
+        assertThat(lines).anyMatch(line -> line.startsWith("warning: ") && line.contains("is skewed"));
+    }
+
+    @Test
     void fedl01AStudyOfTextsReadsDurationsAndTotals() throws IOException {
         StudySettings study = Studies.of("model=" + encoder("bert", 1), "text=note", "label=amount");
         Path plain = Files.writeString(folder.resolve("plain"), "note,amount\na,90\nb,3600\n");

@@ -153,6 +153,7 @@ class StudyFileTest {
                 Map.entry(CLEAN + "ranges=[x: 0 to 1, x: 0 to 2]", "lists 'x' twice"),
                 Map.entry(CLEAN + "categories=[sex: f, m]", "sex: f | m"),
                 Map.entry(CLEAN + "evaluate=model", "64 digits"),
+                Map.entry(CLEAN + "task=count", "no counts, amounts or tags"),
                 Map.entry(CLEAN + "max-epsilon=9", "there is no setting"),
                 Map.entry("", "does not set name"));
         mistakes.forEach((text, message) -> assertThatThrownBy(() -> read(text))

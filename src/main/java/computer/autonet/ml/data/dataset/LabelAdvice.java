@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Warns of a label that is probably a count, a skewed amount or a list of tags, and is not learned as one (DATA-41). */
-record LabelAdvice(String place, Consumer<String> progress) {
+public record LabelAdvice(String place, Consumer<String> progress) {
     /** Deviation over mean. An exponential distribution has 1, and longer tails have more. */
     private static final double SKEWED = 1.25;
 
@@ -32,8 +32,7 @@ record LabelAdvice(String place, Consumer<String> progress) {
 
     void aboutClasses(String column, List<Occurrence> values) {
         if (looksCounted(column, values)) {
-            warn(
-                    "looks like a count, but each number becomes a class; add --task count for a regression on counts, or --task classification if they are classes");
+            warnOfCount("add --task count for a regression on counts, or --task classification if they are classes");
         }
     }
 
@@ -48,12 +47,15 @@ record LabelAdvice(String place, Consumer<String> progress) {
     }
 
     /** For a member of a study, which learns only classes and plain numbers. */
-    void aboutStudy(Preprocessing.TargetEncoding target, ParsedColumn labels) {
+    public void aboutStudy(Preprocessing.TargetEncoding target, ParsedColumn labels) {
         if (target instanceof Preprocessing.ClassTarget classes) {
             exampleList(classes.labels().stream()
                             .map(name -> new Occurrence(name, CellType.STRING, 0, 1))
                             .toList())
                     .ifPresent(list -> warnOfLists(list, "a study cannot learn tags, so consider one study for each"));
+            if (looksCounted(classes.column(), occurrences(classes.labels(), labels))) {
+                warnOfCount("a study has no loss for counts, so consider leaving out classes for a plain regression");
+            }
             return;
         }
         double[] values = IntStream.range(0, labels.size())
@@ -69,6 +71,21 @@ record LabelAdvice(String place, Consumer<String> progress) {
                 mean,
                 Math.sqrt(variance),
                 "a study has only the squared error, so consider agreeing on log(1 + label)");
+    }
+
+    private static List<Occurrence> occurrences(List<String> classes, ParsedColumn labels) {
+        int[] rows = new int[classes.size()];
+        for (int row = 0; row < labels.size(); row++) {
+            rows[(int) labels.value(row, ParsedColumn.CellKind.NUMBER)]++;
+        }
+        return IntStream.range(0, rows.length)
+                .filter(index -> rows[index] > 0)
+                .mapToObj(index -> new Occurrence(classes.get(index), CellType.STRING, 0, rows[index]))
+                .toList();
+    }
+
+    private void warnOfCount(String remedy) {
+        warn("looks like a count, but each number becomes a class; " + remedy);
     }
 
     private void aboutSkew(double min, double mean, double deviation, String remedy) {

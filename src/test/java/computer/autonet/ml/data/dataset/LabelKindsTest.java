@@ -166,6 +166,23 @@ class LabelKindsTest {
         assertThat(labels(cells).notes()).doesNotContain("--task");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "0#0#0#0#0#0#0#0#0#0#0#0#1#1#1#1#1#2#2#3, looks like a count",
+        "a;b#b;a#a, cannot learn tags",
+        "0#1#2#3, ''"
+    })
+    void aMemberOfAStudyIsWarnedOfClassesThatAreCountsOrLists(String cells, String warning) throws IOException {
+        List<String> each = List.of(cells.split("#", -1));
+        List<String> notes = new ArrayList<>();
+        Path data = Files.writeString(
+                folder.resolve("m.csv"), table("x,y", 60, i -> i % 7 + "," + each.get(i % each.size())));
+        var classes =
+                new Preprocessing.ClassTarget("y", each.stream().distinct().toList());
+        MemberTable.read(data, ReadOptions.DEFAULTS, List.of(), classes, notes::add);
+        assertThat(notes).hasSize(warning.isEmpty() ? 0 : 1).allMatch(note -> note.contains(warning));
+    }
+
     @Test
     void aMemberOfAStudyIsWarnedOfASkewedLabel() throws IOException {
         List<String> notes = new ArrayList<>();
