@@ -355,6 +355,11 @@ public final class TrainOptions {
         return with(TrainOption.MAX_PRICE, atn);
     }
 
+    /** How long a provider should work on one request for features. Default: 10 seconds. */
+    public TrainOptions pieceTime(Duration time) {
+        return with(TrainOption.PIECE_TIME, time);
+    }
+
     /** Encrypts the data to these addresses, keystore names or files of addresses, and admits only them. */
     public TrainOptions members(String... names) {
         return with(TrainOption.MEMBER, List.of(names));

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import computer.autonet.terminal.Parse;
 import org.jspecify.annotations.Nullable;
 
 /** Copies the flags of a parsed {@code train} to the library's options. A flag that was not typed stays unset. */
@@ -116,6 +117,7 @@ final class FlagBinding {
         set("--buy-features", network.buysFeatures, TrainOptions::buyFeatures);
         set("--check", network.check, TrainOptions::check);
         set("--max-price", network.maxPrice, TrainOptions::maxPrice);
+        set("--piece-time", Parse.time("--piece-time", network.pieceTime), TrainOptions::pieceTime);
         set("--resume", network.resume, TrainOptions::resume);
         set("--federation", command.federation.study, TrainOptions::federation);
         set("--max-epsilon", command.federation.maxEpsilon, TrainOptions::maxEpsilon);

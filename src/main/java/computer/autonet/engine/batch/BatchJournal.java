@@ -208,6 +208,13 @@ public final class BatchJournal implements AutoCloseable {
         return checked.contains(piece.request);
     }
 
+    /** The number of distinct rows in the kept answers that were recomputed. */
+    public long checkedRows() {
+        var rows = new RowRanges();
+        kept().stream().filter(this::isChecked).forEach(piece -> rows.add(piece.sent.rows));
+        return rows.size();
+    }
+
     public synchronized Set<Hash> banned() {
         return Set.copyOf(banned);
     }

@@ -212,6 +212,10 @@ final class BatchJob implements AutoCloseable {
         return folder == null ? Collections.emptyIterator() : folder.journal().results();
     }
 
+    long checkedRows() {
+        return folder == null ? 0 : folder.journal().checkedRows();
+    }
+
     void delivered() {
         delivered = true;
     }

@@ -12,7 +12,8 @@ public record BatchPurchase(Session session, BatchOrder order, Consumer<String> 
     public Report buy(SoldWork work, RowSpool rows, Consumer<BatchResults> delivery) {
         try (var job = new BatchJob(this)) {
             var report = new Report();
-            delivery.accept(new BatchResults(rows, job.run(work, rows, report, false)));
+            var results = job.run(work, rows, report, false);
+            delivery.accept(new BatchResults(rows, results, job.checkedRows()));
             job.delivered();
             return report;
         }

@@ -29,7 +29,7 @@ record PurchaseReport(BatchJournal journal, long share) {
                 .with("pieces", kept.size())
                 .with("repeated", rows(bought) - Math.min(rows(kept), journal.rows()))
                 .with("checked", checked.size())
-                .with("checked rows", rows(checked))
+                .with("checked rows", journal.checkedRows())
                 .with("assurance", assurance(kept, checked.size()))
                 .with(
                         "providers",

@@ -17,7 +17,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +25,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.List;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -86,12 +88,12 @@ final class FeatureFile implements FeatureSource, AutoCloseable {
         return path.toFile().length() == Long.BYTES + rows * recordBytes(width);
     }
 
-    /** Writes the file atomically. No row counts as recomputed before {@link #setChecked}. */
+    /** Writes the file atomically. */
     static void write(Path path, BatchResults bought) {
         try {
             OutputFile.write(path, draft -> {
                 try (var out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(draft)))) {
-                    out.writeLong(0);
+                    out.writeLong(bought.checkedRows());
                     for (BatchRow row : bought.rows()) {
                         out.write(key(row.input()).toArray());
                         out.write(bought.results().next().output().toArray());
@@ -106,10 +108,27 @@ final class FeatureFile implements FeatureSource, AutoCloseable {
         }
     }
 
-    static void setChecked(Path path, long rows) throws IOException {
-        try (var header = new RandomAccessFile(path.toFile(), "rwd")) {
-            header.write(ByteBuffer.allocate(Long.BYTES).putLong(rows).array());
+    /** Marks a file as used, and deletes the least recently used others beyond {@code maxBytes}. Returns the deleted ones. */
+    static List<Path> retain(Path used, long maxBytes) throws IOException {
+        var unused = used.toFile().setLastModified(System.currentTimeMillis());
+        List<Path> others = new ArrayList<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(
+                used.toAbsolutePath().resolveSibling(""),
+                file -> String.valueOf(file.getFileName()).matches("features-[0-9a-f]+-[0-9]{7}"))) {
+            files.forEach(others::add);
         }
+        others.remove(used.toAbsolutePath());
+        others.sort(Comparator.comparingLong(file -> -file.toFile().lastModified()));
+        List<Path> deleted = new ArrayList<>();
+        long bytes = 0;
+        for (Path file : others) {
+            bytes += file.toFile().length();
+            // On Windows, a file that another training has open stays.
+            if (bytes > maxBytes && file.toFile().delete()) {
+                deleted.add(file);
+            }
+        }
+        return deleted;
     }
 
     @Override
@@ -131,7 +150,7 @@ final class FeatureFile implements FeatureSource, AutoCloseable {
     }
 
     BoughtFeatures summary() {
-        return new BoughtFeatures(offsets.size(), Math.min(checked, offsets.size()));
+        return new BoughtFeatures(offsets.size(), checked);
     }
 
     /** The hash of the rows and their features. */

@@ -9,6 +9,7 @@ import computer.autonet.terminal.Parse;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import java.time.Duration;
 import java.util.stream.Stream;
 
 /** Splits the options of {@code train --buy-features} into those of a purchase and those of a local training. */
@@ -19,6 +20,7 @@ record FeatureOptions(TrainSettings settings) {
                 TrainOption.BUY_FEATURES,
                 TrainOption.CHECK,
                 TrainOption.MAX_PRICE,
+                TrainOption.PIECE_TIME,
                 TrainOption.GATEWAY,
                 TrainOption.AS,
                 TrainOption.BUDGET,
@@ -29,7 +31,7 @@ record FeatureOptions(TrainSettings settings) {
     /** Checks all options of any training, before its data is read. */
     void check() {
         if (!settings.has(TrainOption.BUY_FEATURES)) {
-            refuse(settings, Stream.of(TrainOption.CHECK, TrainOption.MAX_PRICE), "applies only to --buy-features");
+            refuse(settings, Stream.of(TrainOption.CHECK, TrainOption.MAX_PRICE, TrainOption.PIECE_TIME), "applies only to --buy-features");
             new OptionRules(settings).check();
             return;
         }
@@ -93,7 +95,7 @@ record FeatureOptions(TrainSettings settings) {
                 Optional.empty(),
                 settings.find(TrainOption.COURT),
                 false,
-                BatchOrder.DEFAULT_PIECE_MILLIS,
+                settings.find(TrainOption.PIECE_TIME).map(Duration::toMillis).orElse(BatchOrder.DEFAULT_PIECE_MILLIS),
                 Optional.of(folder()));
     }
 }

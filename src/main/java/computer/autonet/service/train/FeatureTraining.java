@@ -51,6 +51,9 @@ record FeatureTraining(TrainWorkflow workflow, DispatchingTrainer trainer, Featu
     /** A row's entry in a set or an index by hash. */
     private static final int INDEX_BYTES = 128;
 
+    /** For the features of other data sets: about seven million rows of 384 values. */
+    private static final long MAX_SAVED_BYTES = 10L << 30;
+
     Report run(Path source) throws IOException, InterruptedException {
         var planner = new JobPlanner(options.local());
         TrainWorkflow.Prepared prepared = workflow.prepare(source, planner, JobPlanner.Scaling.ON);
@@ -62,8 +65,10 @@ record FeatureTraining(TrainWorkflow workflow, DispatchingTrainer trainer, Featu
                                 + initial.manifest().family() + " model lacks",
                         "use a pretrained --model without --lora, or leave out --buy-features"));
         var report = new Report();
-        try (var features =
-                new FeatureFile(obtain(encoder, prepared.order().first().data(), report), encoder.width())) {
+        Path file = obtain(encoder, prepared.order().first().data(), report);
+        FeatureFile.retain(file, MAX_SAVED_BYTES)
+                .forEach(old -> workflow.listener().line("deleted    %s, the least recently used features", old));
+        try (var features = new FeatureFile(file, encoder.width())) {
             // The trials of a search and the refit differ only in their heads.
             trainer.setUpEach((manifest, model) -> {
                 if (manifest.frozen().equals(initial.manifest().frozen())) {
@@ -111,7 +116,6 @@ record FeatureTraining(TrainWorkflow workflow, DispatchingTrainer trainer, Featu
                 return file;
             }
             JsonNode purchase = JSON.readTree(buy(encoder, rows, file).json());
-            FeatureFile.setChecked(file, purchase.required("checkedRows").asLong());
             workflow.listener()
                     .line(
                             "purchase   %s ATN; %s",

@@ -94,6 +94,7 @@ public record TrainOption<T>(
     public static final TrainOption<Boolean> BUY_FEATURES = other("--buy-features", false);
     public static final TrainOption<Double> CHECK = other("--check", null);
     public static final TrainOption<String> MAX_PRICE = other("--max-price", null);
+    public static final TrainOption<Duration> PIECE_TIME = other("--piece-time", null);
     public static final TrainOption<String> RESUME = other("--resume", null);
     public static final TrainOption<Path> FEDERATION = other("--federation", null);
     public static final TrainOption<Boolean> DRY_RUN = other("--dry-run", false);

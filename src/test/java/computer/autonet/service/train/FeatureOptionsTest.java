@@ -10,6 +10,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import java.time.Duration;
+import java.util.Optional;
+import java.nio.file.attribute.FileTime;
+import computer.autonet.app.demo.LocalMarket;
+import computer.autonet.base.Bytes;
+import computer.autonet.port.market.PieceRows;
+import computer.autonet.engine.batch.RowResult;
+import computer.autonet.engine.batch.RowSpool;
+import computer.autonet.engine.batch.BatchRow;
+import computer.autonet.engine.batch.BatchResults;
 import org.junit.jupiter.api.io.TempDir;
 
 class FeatureOptionsTest {
@@ -22,6 +32,7 @@ class FeatureOptionsTest {
                 .with(TrainOption.AS, "alice")
                 .with(TrainOption.BUDGET, "1")
                 .with(TrainOption.COURT, "court")
+                .with(TrainOption.PIECE_TIME, Duration.ofSeconds(200))
                 .with(TrainOption.PUBLISH_DATA, true)
                 .with(TrainOption.GATEWAY, () -> {
                     throw new AssertionError("no connection is needed");
@@ -29,6 +40,7 @@ class FeatureOptionsTest {
         new FeatureOptions(buying).check();
 
         assertThat(new FeatureOptions(buying).local().given()).isEqualTo(local.given());
+        assertThat(new FeatureOptions(buying).order(LocalMarket.key("alice")).pieceMillis()).isEqualTo(200_000);
         Map.of(
                         buying.without(TrainOption.PUBLISH_DATA), "CONSENT_MISSING",
                         buying.without(TrainOption.BUDGET), "FLAG_MISSING",
@@ -48,5 +60,33 @@ class FeatureOptionsTest {
         assertThat(FeatureFile.choose(folder, rows, 50_000)).isEqualTo(half);
         assertThat(FeatureFile.choose(folder, rows, 1_000_000)).doesNotExist();
         assertThat(FeatureFile.choose(folder, Hash.digest("others"), 0)).doesNotExist();
+    }
+
+    @Test
+    void func06TheCheckedRowsAreSavedWithTheFeatures(@TempDir Path folder) throws IOException {
+        Path path = folder.resolve("features");
+        var result = new RowResult(Bytes.of(new byte[Float.BYTES]), Optional.empty());
+        try (var rows = new RowSpool()) {
+            List.of("a", "b").forEach(text -> rows.add(new BatchRow(PieceRows.text(text), 1, 0, Bytes.EMPTY)));
+            FeatureFile.write(path, new BatchResults(rows, List.of(result, result).iterator(), 1));
+        }
+
+        try (var saved = new FeatureFile(path, 1)) {
+            assertThat(saved.summary()).isEqualTo(new BoughtFeatures(2, 1));
+        }
+    }
+
+    @Test
+    void onlyTheLeastRecentlyUsedFeaturesAreDeleted(@TempDir Path folder) throws IOException {
+        Path foreign = Files.write(folder.resolve("features-notes-0000001"), new byte[100]);
+        Path[] files = new Path[4];
+        for (int i = 0; i < files.length; i++) {
+            files[i] = Files.write(FeatureFile.choose(folder, Hash.digest("rows " + i), 0), new byte[10]);
+            Files.setLastModifiedTime(files[i], FileTime.fromMillis(10_000L * i));
+        }
+
+        assertThat(FeatureFile.retain(files[0], 20)).containsExactly(files[1]);
+        assertThat(FeatureFile.retain(files[2], 10)).containsExactly(files[3]);
+        assertThat(folder.toFile().listFiles()).containsOnly(foreign.toFile(), files[0].toFile(), files[2].toFile());
     }
 }
