@@ -21,7 +21,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Turns the lines of an OpenAI batch file into rows. A setting that a line omits comes from {@code defaults}. */
-record OpenAiRequests(boolean generates, PromptSettings defaults) {
+record OpenAiRequests(boolean generates, PromptSettings defaults, CustomIds ids) {
     static final String CHAT = "/v1/chat/completions";
     static final String COMPLETIONS = "/v1/completions";
     static final String EMBEDDINGS = "/v1/embeddings";
@@ -78,11 +78,12 @@ record OpenAiRequests(boolean generates, PromptSettings defaults) {
     }
 
     /** {@code index} is the line's position among the inputs. */
-    List<BatchRow> rows(JsonNode line, long index) {
+    List<BatchRow> rows(JsonNode line, long number, long index) {
         require(
                 line.path("custom_id").isTextual() && line.path("body").isObject(),
                 "it is not a JSON object with a custom_id and a body",
                 "give one request on each line");
+        ids.add(line.get("custom_id").asText(), number);
         require(line.path("method").asText("POST").equals("POST"), "the method is not POST", "give POST");
         List<String> urls = generates ? List.of(CHAT, COMPLETIONS) : List.of(EMBEDDINGS);
         String url = line.path("url").asText();

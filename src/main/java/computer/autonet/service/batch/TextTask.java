@@ -32,6 +32,8 @@ import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.io.UncheckedIOException;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /** Generates a text for each prompt of a file, or embeds each text. */
@@ -81,11 +83,7 @@ final class TextTask implements FileTask {
                 file.note("a line without its own settings gets --max-tokens " + usual.maxTokens() + ", --temperature "
                         + usual.temperature() + " and --top-p " + usual.topP());
             }
-            var requests = new OpenAiRequests(model.generates(), request.prompts());
-            TextLines.forEach(file, (text, number) -> {
-                JsonNode line = MarketJson.read(Bytes.of(text.getBytes(UTF_8)));
-                add(number, OpenAiRequests.echoed(line), () -> requests.rows(line, lines.count()), rows, lines);
-            });
+            readRequests(file, rows, lines);
         } else {
             TextInputs.read(
                     file,
@@ -100,6 +98,21 @@ final class TextTask implements FileTask {
                                             : embeddingRow(row.text())),
                             rows,
                             lines));
+        }
+    }
+
+    private void readRequests(DataFile file, RowSpool rows, InputLines lines) {
+        Path temporary = Path.of(System.getProperty("java.io.tmpdir"));
+        try (var ids = new CustomIds(CustomIds.BUCKETS)) {
+            var requests = new OpenAiRequests(model.generates(), request.prompts(), ids);
+            TextLines.forEach(file, (text, number) -> {
+                JsonNode line = MarketJson.read(Bytes.of(text.getBytes(UTF_8)));
+                add(number, OpenAiRequests.echoed(line), () -> requests.rows(line, number, lines.count()), rows, lines);
+            });
+        } catch (UncheckedIOException e) {
+            throw CliException.io("FILE_NOT_WRITTEN", temporary, Objects.requireNonNull(e.getCause()));
+        } catch (IOException e) {
+            throw CliException.io("FILE_NOT_WRITTEN", temporary, e);
         }
     }
 

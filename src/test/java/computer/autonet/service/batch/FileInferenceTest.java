@@ -28,6 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The readers and writers that {@code predict} and {@code infer} share. */
@@ -73,12 +74,14 @@ class FileInferenceTest {
         List<String> lines = predict(
                 model,
                 "batch.jsonl",
-                "\ufeff" + requests.replace("\n", "\r\n\r\n") + requests.replace("false", "true"),
+                "\ufeff" + requests.replace("\n", "\r\n\r\n") + requests.replace("false", "true").replace("\"b\"", "\"c\""),
                 "--keep-going");
         assertThat(lines)
                 .map(line -> json(line).get("custom_id").asText()
                         + json(line).at("/error/code").asText())
-                .containsExactly("aCONTEXT_EXCEEDED", "b", "aCONTEXT_EXCEEDED", "bINPUT_INVALID");
+                .containsExactly("aCONTEXT_EXCEEDED", "b", "aINPUT_INVALID", "cINPUT_INVALID");
+        assertThatThrownBy(() -> predict(model, "batch.jsonl", requests + requests))
+.hasMessageContainingAll("INPUT_INVALID", "line 3: the custom_id", "also in line 1");
         assertThat(json(lines.get(1)).at("/response/body/choices/1/message/content"))
                 .isEqualTo(expected);
     }
@@ -161,5 +164,14 @@ class FileInferenceTest {
                 new JobTiming(2, seconds, 0.1, 100, bytes, 0), machines, Amount.ofTokens(2), 0.05, 10, 0, 0);
 
         assertThat(estimate.addTo(new Report()).json()).contains("\"sooner\":\"" + sooner, "\"cost\":\"200\"");
+    }
+
+    @Test
+    void idsThatShareABucketAreToldApart() throws IOException {
+        try (var ids = new CustomIds(3)) {
+            IntStream.range(0, 30).forEach(i -> ids.add("id " + i, i));
+
+            IntStream.range(0, 30).forEach(i -> assertThatThrownBy(() -> ids.add("id " + i, 99)).hasMessageContaining("line " + i + ";"));
+        }
     }
 }
