@@ -37,7 +37,8 @@ public final class BatchJournal implements AutoCloseable {
         CHECKED,
         BANNED,
         CHALLENGED,
-        TAB
+        TAB,
+        LOCKS
     }
 
     /**
@@ -53,7 +54,10 @@ public final class BatchJournal implements AutoCloseable {
             Sent sent, long request, int units, Amount cost, Hash answer, boolean hasErrors, long position) {}
 
     /** The tab of the latest run, and whether that run ended for lack of money. */
-    public record Tab(ProcessId market, long number, boolean spent) {}
+    public record Tab(long number, boolean spent) {}
+
+    /** Where the job locks its budgets, and the purpose that tells its locks from the buyer's others. */
+    public record Locks(ProcessId market, String purpose) {}
 
     private final Path path;
     private final Map<Hash, Sent> unresolved = new LinkedHashMap<>();
@@ -64,6 +68,7 @@ public final class BatchJournal implements AutoCloseable {
     private final Set<Long> unchallenged = new TreeSet<>();
     private final JournalFile file;
     private Optional<Tab> tab = Optional.empty();
+    private Optional<Locks> locks = Optional.empty();
     private Amount cost = Amount.ZERO;
 
     /** Opens or creates the file, which no other process may use. */
@@ -106,8 +111,9 @@ public final class BatchJournal implements AutoCloseable {
                 unchallenged.add(in.getLong());
             }
             case CHALLENGED -> unchallenged.remove(in.getLong());
+            case LOCKS -> locks = Optional.of(new Locks(ProcessId.parse(RecordBytes.text(in)), RecordBytes.text(in)));
             case TAB ->
-                tab = Optional.of(new Tab(ProcessId.parse(RecordBytes.text(in)), in.getLong(), in.getLong() != 0));
+                tab = Optional.of(new Tab(in.getLong(), in.getLong() != 0));
         }
     }
 
@@ -179,8 +185,16 @@ public final class BatchJournal implements AutoCloseable {
         return List.copyOf(unchallenged);
     }
 
+    public void setLocks(Locks planned) {
+        append(entry(Entry.LOCKS).put(planned.market.toString()).put(planned.purpose));
+    }
+
+    public synchronized Optional<Locks> locks() {
+        return locks;
+    }
+
     public void setTab(Tab latest) {
-        append(entry(Entry.TAB).put(latest.market.toString()).put(latest.number).put(latest.spent ? 1 : 0));
+        append(entry(Entry.TAB).put(latest.number).put(latest.spent ? 1 : 0));
     }
 
     public synchronized Optional<Tab> tab() {

@@ -36,9 +36,10 @@ final class BatchJob implements AutoCloseable {
     private @Nullable JournalFolder folder;
     private Optional<RefusedException> fault = Optional.empty();
     private boolean delivered;
+    private boolean tabsClosed;
 
     /** At a project's market, a command that kept no answer starts afresh. */
-    private boolean keepsBans;
+    private boolean functionMarket;
 
     BatchJob(BatchPurchase purchase) {
         session = purchase.session();
@@ -63,15 +64,19 @@ final class BatchJob implements AutoCloseable {
                 work.sold().map(sold -> sold.description().toString()).orElse("round " + work.round()),
                 rows.digest().toHex()));
         folder = JournalFolder.open(order.journals(), id, progress);
-        keepsBans = work.function().isPresent();
+        functionMarket = work.function().isPresent();
         Path path = folder.path();
         BatchJournal journal = folder.journal();
-        MarketClient market = named.or(() -> journal.tab().map(tab -> new MarketClient(session.client(), tab.market())))
-                .orElseGet(() -> {
-                    BuyerTabs.budget(order);
-                    markets.publish();
-                    return markets.existing().orElseGet(markets::create);
-                });
+        MarketClient market = named.orElseGet(() -> {
+            if (!journal.hasPurchases()) {
+                BuyerTabs.budget(order);
+                markets.publish();
+            }
+            return journal.locks()
+                    .map(locks -> new MarketClient(session.client(), locks.market()))
+                    .or(markets::existing)
+                    .orElseGet(markets::create);
+        });
         var tabs = new BuyerTabs(session, market, order, progress);
         boolean ownTab = work.function().isPresent() && order.budget().isPresent();
         List<MarketProvider> providers = markets.providers(market);
@@ -84,17 +89,17 @@ final class BatchJob implements AutoCloseable {
         progress.accept("note: the providers read the rows that they compute");
         noteSmallStakes(markets.withinLimit(providers), rows);
         warnOfFewJurors(work, market);
-        BuyerTabs.Funds funds = journal.tab()
-                .filter(tab -> ownTab || (tab.spent() && order.budget().isPresent()))
-                .map(tab -> tabs.replace(tab.number()))
-                .orElseGet(() -> ownTab ? tabs.lock() : tabs.reuseOrLock());
+        boolean continued = journal.locks().isPresent();
+        boolean refill = order.budget().isPresent() && journal.tab().filter(BatchJournal.Tab::spent).isPresent();
+        BuyerTabs.Funds funds = ownTab || refill ? tabs.lockFor(journal) : tabs.reuseOrLock();
         try {
-            journal.setTab(new BatchJournal.Tab(market.id(), funds.tab(), false));
+            journal.setTab(new BatchJournal.Tab(funds.tab(), false));
             progress.accept("until the result is complete, paid answers are kept in " + path);
             buy(work, rows, journal, market, funds);
         } finally {
             if (ownTab) {
-                closeQuietly(tabs, funds.tab());
+                // An earlier run's lock may have arrived only after this run began.
+                closeQuietly(market, continued ? () -> tabs.closeAll(journal) : () -> tabs.close(funds.tab()));
             }
         }
         new PurchaseReport(journal, order.share()).addTo(report.with("market", market.id()), everyRequest);
@@ -125,7 +130,7 @@ final class BatchJob implements AutoCloseable {
             }
         } catch (RefusedException e) {
             if (e.is(Code.INSUFFICIENT_FUNDS)) {
-                journal.setTab(new BatchJournal.Tab(market.id(), funds.tab(), true));
+                journal.setTab(new BatchJournal.Tab(funds.tab(), true));
             }
             throw withStatus(fault.filter(found -> work.function().isEmpty()).orElse(e));
         }
@@ -144,12 +149,13 @@ final class BatchJob implements AutoCloseable {
     }
 
     /** A failure here must hide neither the results nor the job's own error. */
-    private void closeQuietly(BuyerTabs tabs, long tab) {
+    private void closeQuietly(MarketClient market, Runnable closeTabs) {
         try {
-            tabs.close(tab);
+            closeTabs.run();
+            tabsClosed = true;
         } catch (RuntimeException e) {
             progress.accept("warning: the tab is still open (" + e.getMessage() + "); run market close "
-                    + tabs.market().id().brief());
+                    + market.id().brief());
         }
     }
 
@@ -225,7 +231,9 @@ final class BatchJob implements AutoCloseable {
         if (folder != null) {
             BatchJournal journal = folder.journal();
             boolean needed = !delivered && journal.hasPurchases();
-            folder.close(!needed && (delivered || !keepsBans || journal.banned().isEmpty()));
+            boolean mayHaveTab = journal.locks().isPresent() && !tabsClosed;
+            boolean remembered = functionMarket && (mayHaveTab || !journal.banned().isEmpty());
+            folder.close(delivered || !(needed || remembered));
             if (needed) {
                 progress.accept("the journal has " + Report.count(journal.rows(), "row")
                         + "; the same command continues, and does not pay for them again");

@@ -11,6 +11,12 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Session;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.security.SecureRandom;
+import computer.autonet.engine.batch.BatchJournal;
+import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.account.AccountCommand;
 import java.util.function.Consumer;
 
 /** Opens, finds and closes the tabs of one buyer at one market. */
@@ -22,13 +28,7 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
         MarketState state = market.state();
         long neededUntil = session.nowMillis() + state.terms().orElseThrow().lockMillis();
         return state.tabs().entrySet().stream()
-                .filter(row -> {
-                    MarketTab tab = row.getValue();
-                    return !tab.closing()
-                            && tab.buyer().equals(order.payer().owner())
-                            && tab.agent().equals(agent())
-                            && tab.untilMillis() > neededUntil;
-                })
+                .filter(row -> isOpenForPayer(row.getValue()) && row.getValue().untilMillis() > neededUntil)
                 .map(row -> new Funds(row.getKey(), row.getValue().available()))
                 .findFirst();
     }
@@ -38,32 +38,56 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
         Optional<Funds> open = open();
         open.ifPresent(funds -> progress.accept("using tab " + funds.tab + ", which has " + funds.available.brief()
                 + " ATN left; for a new budget, run market close first"));
-        return open.orElseGet(this::lock);
+        return open.orElseGet(() -> lock(budget(order), Optional.empty()));
     }
 
     /**
-     * Closes an earlier run's tab, which also stops its requests that are still on their way. After that run's payments, the
-     * balance may cover only a part of the budget.
+     * BATCH-08: opens a tab that a later run finds even if this one never learns its number. Earlier runs' tabs are closed first,
+     * which stops their requests that are still on their way. After their payments, the balance may cover only a part of the budget.
      */
-    Funds replace(long tab) {
-        Amount balance = session.await(session.client().account(order.payer().owner()))
-                .state()
-                .balance();
-        Amount available = balance.plus(close(tab));
-        return available.isZero() ? lock() : lock(budget(order).min(available));
+    Funds lockFor(BatchJournal journal) {
+        Amount amount = budget(order);
+        if (journal.tab().isPresent() || journal.locks().isPresent()) {
+            Amount balance = account().balance();
+            Amount available = balance.plus(closeAll(journal));
+            amount = available.isZero() || journal.tab().isEmpty() ? amount : amount.min(available);
+        }
+        if (journal.locks().isEmpty()) {
+            journal.setLocks(new BatchJournal.Locks(market.id(), "tab-" + Long.toHexString(new SecureRandom().nextLong())));
+        }
+        return lock(amount, journal.locks().map(BatchJournal.Locks::purpose));
     }
 
-    Funds lock() {
-        return lock(budget(order));
+    /** Closes the tabs of a job, and returns what they had left. */
+    Amount closeAll(BatchJournal journal) {
+        Set<Long> tabs = new TreeSet<>();
+        journal.tab().ifPresent(tab -> tabs.add(tab.number()));
+        journal.locks().ifPresent(own -> {
+            var locks = account().locks();
+            market.state().tabs().forEach((number, tab) -> {
+                var lock = locks.get(tab.lock());
+                if (isOpenForPayer(tab) && lock != null && lock.purpose().equals(own.purpose())) {
+                    tabs.add(number);
+                }
+            });
+        });
+        return tabs.stream().map(this::close).reduce(Amount.ZERO, Amount::plus);
     }
 
-    private Funds lock(Amount amount) {
+    private boolean isOpenForPayer(MarketTab tab) {
+        return !tab.closing() && tab.buyer().equals(order.payer().owner()) && tab.agent().equals(agent());
+    }
+
+    private AccountState account() {
+        return session.await(session.client().account(order.payer().owner())).state();
+    }
+
+    private Funds lock(Amount amount, Optional<String> purpose) {
         BatchOrder.Payer payer = order.payer();
-        long tab = market.lock(
-                payer.key(),
-                payer.owner(),
-                payer.locking()
-                        .apply(session, MarketCommand.OpenTab.lock(market.id(), amount, agent(), session.nowMillis())));
+        AccountCommand.Lock usual = MarketCommand.OpenTab.lock(market.id(), amount, agent(), session.nowMillis());
+        var lock = new AccountCommand.Lock(
+                usual.holder(), purpose.orElse(usual.purpose()), usual.asset(), amount, usual.untilMillis(), usual.act());
+        long tab = market.lock(payer.key(), payer.owner(), payer.locking().apply(session, lock));
         progress.accept(
                 "locked " + amount.brief() + " ATN; market close " + market.id().brief() + " returns what is left");
         return new Funds(tab, amount);

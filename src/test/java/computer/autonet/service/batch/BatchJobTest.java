@@ -1,0 +1,81 @@
+package computer.autonet.service.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import computer.autonet.app.demo.LocalMarket;
+import computer.autonet.base.Amount;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
+import computer.autonet.base.HostPort;
+import computer.autonet.base.Tables;
+import computer.autonet.client.market.MarketBuyer;
+import computer.autonet.client.market.MarketClient;
+import computer.autonet.codec.KnownVersions;
+import computer.autonet.engine.batch.BatchRow;
+import computer.autonet.engine.batch.RowSpool;
+import computer.autonet.port.market.LocalFunction;
+import computer.autonet.port.market.MarketFunction;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.port.training.BlobSource;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.terminal.Session;
+import computer.autonet.testkit.VirtualNetwork;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BatchJobTest {
+    private static final SigningKey BUYER = LocalMarket.key("buyer");
+    private static final Amount BUDGET = Amount.ofTokens(400);
+    private static final SoldWork WORK = SoldWork.function(
+            new LocalFunction(new MarketFunction.LogResolution(), BlobSource.of(List.of())),
+            ModelFormats.embeddings(),
+            () -> (request, units, cancelled) -> new MarketModel.Output(request, units));
+
+    @TempDir
+    Path folder;
+
+    private BatchOrder order(Optional<String> market) {
+        return new BatchOrder(BatchOrder.Payer.of(BUYER), Optional.of(BUDGET), Optional.empty(), Set.of(), OptionalLong.empty(), market, Optional.empty(), false, 10_000, Optional.of(folder));
+    }
+
+    private void runUntil(String message, Session session, MarketClient market) {
+        var purchase = new BatchPurchase(session, order(Optional.of(market.id().toString())), line -> {
+            if (line.startsWith(message)) {
+                throw new IllegalStateException("stopped");
+            }
+        });
+        try (var rows = new RowSpool()) {
+            rows.add(new BatchRow(Bytes.EMPTY, 1, 0, Bytes.EMPTY));
+            assertThatThrownBy(() -> purchase.buy(WORK, rows, results -> {})).hasMessage("stopped");
+        }
+    }
+
+    @Test
+    void batch08AJobClosesATabWhoseNumberItNeverRecordedAndNoOther() {
+        var network = new VirtualNetwork(new Genesis("tabs", KnownVersions.latest(), 10_080, new TreeMap<>(Map.of(BUYER.identity(), Amount.ofTokens(1_000))), Tables.empty(), LocalMarket.key("treasury").identity(), List.of()));
+        try (var session = new Session(network.gateway(), new HostPort("127.0.0.1", 1), Duration.ofMinutes(1), network.clock, () -> {})) {
+            MarketClient market = new JobMarkets(session, order(Optional.empty()), WORK).create();
+            try (MarketBuyer other = MarketBuyer.open(market, BUYER, BUDGET)) {
+                runUntil("locked", session, market);
+                runUntil("note: the providers", session, market);
+                runUntil("locked", session, market);
+                assertThat(market.state().tabs()).hasSize(2);
+
+                runUntil("until the result", session, market);
+
+                assertThat(market.state().tabs()).containsOnlyKeys(other.tab());
+                assertThat(folder).isEmptyDirectory();
+            }
+        }
+    }
+}
