@@ -63,8 +63,8 @@ final class BatchJob implements AutoCloseable {
                 order.payer().key().identity().address().toHex(),
                 work.sold().map(sold -> sold.description().toString()).orElse("round " + work.round()),
                 rows.digest().toHex()));
-        folder = JournalFolder.open(order.journals(), id, progress);
         functionMarket = work.function().isPresent();
+        folder = JournalFolder.open(order.journals(), id, functionMarket, progress);
         Path path = folder.path();
         BatchJournal journal = folder.journal();
         MarketClient market = named.orElseGet(() -> {

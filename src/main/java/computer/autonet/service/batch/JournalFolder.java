@@ -22,12 +22,16 @@ record JournalFolder(Path path, OwnedFile lock, BatchJournal journal) {
     private static final String LOCK = "lock";
     private static final String JOURNAL = "journal";
 
-    /** A user without a writable cache can still buy, and is told how to resume. */
-    static JournalFolder open(Optional<Path> chosen, Hash job, Consumer<String> progress) {
+    /**
+     * A user without a writable cache can still buy, and is told how to resume.
+     *
+     * @param exclusive whether to refuse a job that is running, which otherwise gets a second journal
+     */
+    static JournalFolder open(Optional<Path> chosen, Hash job, boolean exclusive, Consumer<String> progress) {
         Path parent = chosen.orElseGet(() -> UserCache.folder().resolve("jobs"));
         try {
             try {
-                return open(parent, job);
+                return open(parent, job, exclusive);
             } catch (FileSystemException e) {
                 if (chosen.isPresent()) {
                     throw e;
@@ -36,17 +40,21 @@ record JournalFolder(Path path, OwnedFile lock, BatchJournal journal) {
                 temporary.toFile().deleteOnExit();
                 progress.accept("warning: " + parent + " cannot be written; to continue after a failure, add --journal "
                         + temporary);
-                return open(temporary, job);
+                return open(temporary, job, exclusive);
             }
         } catch (IOException e) {
             throw CliException.io("FILE_NOT_WRITTEN", parent, e);
         }
     }
 
-    private static JournalFolder open(Path parent, Hash job) throws IOException {
+    private static JournalFolder open(Path parent, Hash job, boolean exclusive) throws IOException {
         Path path = Files.createDirectories(parent).resolve(PREFIX + job.toHex().substring(0, 32));
         Folders.createPrivate(path);
-        OwnedFile lock = OwnedFile.take(path, LOCK)
+        Optional<OwnedFile> taken = OwnedFile.take(path, LOCK);
+        if (taken.isEmpty() && !exclusive) {
+            return open(parent, Hash.digest(job.toArray()), false);
+        }
+        OwnedFile lock = taken
                 .orElseThrow(() -> CliException.users(
                         "JOB_RUNNING",
                         "another command is buying the same rows",

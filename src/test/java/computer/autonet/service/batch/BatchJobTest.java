@@ -78,4 +78,15 @@ class BatchJobTest {
             }
         }
     }
+
+    @Test
+    void batch07ARunningJobIsRefusedOrGetsASecondJournal() {
+        Hash job = Hash.digest("job");
+        JournalFolder first = JournalFolder.open(Optional.of(folder), job, false, line -> {});
+        JournalFolder.open(Optional.of(folder), job, false, line -> {}).close(true);
+
+        assertThat(first.path()).isNotEmptyDirectory();
+        assertThatThrownBy(() -> JournalFolder.open(Optional.of(folder), job, true, line -> {})).hasMessageStartingWith("JOB_RUNNING");
+        first.close(true);
+    }
 }
