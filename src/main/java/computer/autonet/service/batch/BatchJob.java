@@ -30,6 +30,11 @@ import org.jspecify.annotations.Nullable;
 
 /** One run of a job, from its market and tab to its results. Its journal remains unless they are {@link #delivered}. */
 final class BatchJob implements AutoCloseable {
+    private static final int MAX_PRINTED_REQUESTS = 20;
+
+    /** A report is built in memory. At a project's market, scripts rely on the whole list. */
+    private static final int MAX_LISTED_REQUESTS = 10_000;
+
     private final Session session;
     private final BatchOrder order;
     private final Consumer<String> progress;
@@ -47,8 +52,8 @@ final class BatchJob implements AutoCloseable {
         progress = purchase.progress();
     }
 
-    /** Buys what the journal lacks, and describes the purchase in {@code report}; with {@code everyRequest} however many there are. */
-    Iterator<RowResult> run(SoldWork work, RowSpool rows, Report report, boolean everyRequest) {
+    /** Buys what the journal lacks, and describes the purchase in {@code report}, which lists more requests if it is {@code detailed}. */
+    Iterator<RowResult> run(SoldWork work, RowSpool rows, Report report, boolean detailed) {
         if (rows.count() == 0) {
             report.with("cost", Amount.ZERO).with("checked", 0);
             return Collections.emptyIterator();
@@ -102,7 +107,8 @@ final class BatchJob implements AutoCloseable {
                 closeQuietly(market, continued ? () -> tabs.closeAll(journal) : () -> tabs.close(funds.tab()));
             }
         }
-        new PurchaseReport(journal, order.share()).addTo(report.with("market", market.id()), everyRequest);
+        int maxListed = functionMarket ? MAX_LISTED_REQUESTS : Integer.MAX_VALUE;
+        new PurchaseReport(journal, order.share()).addTo(report.with("market", market.id()), detailed ? maxListed : MAX_PRINTED_REQUESTS);
         return journal.results();
     }
 

@@ -15,9 +15,8 @@ import java.util.stream.Collectors;
 
 /** Describes what a finished job cost, and what its checks show. {@code share} is in millionths. */
 record PurchaseReport(BatchJournal journal, long share) {
-    private static final int LISTED_REQUESTS = 20;
-
-    void addTo(Report report, boolean everyRequest) {
+    /** Lists the requests unless there are more than {@code maxListed}. */
+    void addTo(Report report, int maxListed) {
         List<BatchJournal.Bought> bought = journal.bought();
         List<BatchJournal.Bought> kept = journal.kept();
         List<BatchJournal.Bought> checked =
@@ -36,7 +35,7 @@ record PurchaseReport(BatchJournal journal, long share) {
                         byProvider.entrySet().stream()
                                 .map(row -> provider(row.getKey(), row.getValue()))
                                 .toList());
-        if (everyRequest || bought.size() <= LISTED_REQUESTS) {
+        if (bought.size() <= maxListed) {
             report.with(
                     "requests",
                     bought.stream()
