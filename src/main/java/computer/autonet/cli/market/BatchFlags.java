@@ -59,7 +59,7 @@ public final class BatchFlags {
             names = "--max-price",
             paramLabel = "ATN",
             description =
-                    "The most to pay per unit, such as an input or a token. Default for a file: less than twice the lowest price.")
+                    "The most to pay per unit, such as an input or a token. Default for a file: less than twice the lowest price, or the lowest at a project's market.")
     @Nullable
     String maxPrice;
 

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import computer.autonet.engine.batch.BatchPolicy.Spending;
 import java.util.function.BiFunction;
 
 /**
@@ -55,10 +56,11 @@ public record BatchOrder(
         Optional<Amount> usual = market.isEmpty() && providers.isEmpty()
                 ? Optional.of(Amount.parseTokens(SellerPolicy.DEFAULT_PRICE))
                 : Optional.empty();
+        Spending spending = maxPrice.isPresent() ? Spending.UP_TO_LIMIT : Spending.COMPETITIVE;
         return new BatchPolicy(
                 budget.map(available::min).orElse(available),
                 maxPrice,
-                maxPrice.isPresent() && work.function().isPresent(),
+                work.function().isPresent() ? spending : Spending.LEAST,
                 usual,
                 check,
                 keepGoing,

@@ -175,7 +175,7 @@ class PieceBuyerTest {
                 var local = new LocalPieces(rows, FORMAT, () -> ECHO)) {
             inputs.forEach(text -> rows.add(new BatchRow(PieceRows.text(text), 1, 0, Bytes.EMPTY)));
             var policy = new BatchPolicy(
-                    budget, Optional.empty(), false, Optional.empty(), OptionalLong.of(share), keepGoing, 10_000);
+                    budget, Optional.empty(), BatchPolicy.Spending.COMPETITIVE, Optional.empty(), OptionalLong.of(share), keepGoing, 10_000);
             new PieceBuyer(
                             new PieceBuyer.Job(rows, FORMAT, local, journal, policy, () -> 0, line -> {}),
                             market,

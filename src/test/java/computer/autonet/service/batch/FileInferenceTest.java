@@ -151,7 +151,7 @@ class FileInferenceTest {
                 () -> (request, units, cancelled) -> new MarketModel.Output(request, units));
         BatchPolicy policy = order.policy(round, Amount.ZERO);
 
-        assertThat(policy.accepts(Amount.ofTokens(50), Amount.ofTokens(1))).isFalse();
+        assertThat(policy.accepts(Amount.ofTokens(50), Amount.ofTokens(49))).isFalse();
         assertThat(policy.accepts(Amount.ofTokens(50), Amount.ofTokens(50))).isTrue();
         assertThat(policy.accepts(Amount.ofTokens(101), Amount.ofTokens(101))).isFalse();
     }
