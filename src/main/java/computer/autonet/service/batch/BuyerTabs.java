@@ -17,10 +17,14 @@ import java.security.SecureRandom;
 import computer.autonet.engine.batch.BatchJournal;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.AccountCommand;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** Opens, finds and closes the tabs of one buyer at one market. */
 public record BuyerTabs(Session session, MarketClient market, BatchOrder order, Consumer<String> progress) {
+    private static final int REFUND_POLLS = 100;
+    private static final long POLL_MILLIS = 100;
+
     /** A tab, and what it can still pay. */
     public record Funds(long tab, Amount available) {}
 
@@ -51,11 +55,19 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
             Amount balance = account().balance();
             Amount available = balance.plus(closeAll(journal));
             amount = available.isZero() || journal.tab().isEmpty() ? amount : amount.min(available);
+            awaitBalance(amount.min(available));
         }
         if (journal.locks().isEmpty()) {
             journal.setLocks(new BatchJournal.Locks(market.id(), "tab-" + Long.toHexString(new SecureRandom().nextLong())));
         }
         return lock(amount, journal.locks().map(BatchJournal.Locks::purpose));
+    }
+
+    /** A refund reaches the account a moment after its tab is closed. If it does not, the lock reports that. */
+    private void awaitBalance(Amount needed) {
+        for (int i = 0; i < REFUND_POLLS && !account().balance().covers(needed); i++) {
+            market.await(CompletableFuture.runAsync(() -> {}, session.client().timer().after(POLL_MILLIS)));
+        }
     }
 
     /** Closes the tabs of a job, and returns what they had left. */
