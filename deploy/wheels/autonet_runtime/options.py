@@ -63,17 +63,18 @@ class Options:
                 self.flags.append(f"-XX:TieredStopAtLevel={tier}")
                 self.facts.add(f"@tier{tier}")
             case "heap":
-                self._choose_heap(self.environment.get("AUTONET_HEAP") or values[0])
+                self._choose_heap(self.environment.get("AUTONET_HEAP") or " ".join(values))
             case _:
                 raise ValueError(f"jvm-options has the unknown action {action}")
 
     def _choose_heap(self, heap: str) -> None:
-        if re.fullmatch(r"[1-9]\d?%", heap):
+        if share := re.fullmatch(r"([1-9]\d?)%( \d+)?", heap):
             memory = memory_limit()
             if memory is None:
                 self.facts.add("@unknown-memory")
                 return
-            heap = f"{min(memory * int(heap[:-1]) // 100, MAX_HEAP_MEBIBYTES)}m"
+            margin = int(share[2] or 0)
+            heap = f"{max(margin, min(memory * int(share[1]) // 100, memory - margin, MAX_HEAP_MEBIBYTES))}m"
         self.flags.append(f"-Xmx{heap}")
         if re.fullmatch(LARGE_HEAP, heap):
             self.facts.add("@large-heap")

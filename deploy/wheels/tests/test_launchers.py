@@ -134,6 +134,9 @@ class Launchers(unittest.TestCase):
         files |= {"/sys/fs/cgroup/a/b/memory.max": "max", "/sys/fs/cgroup/a/memory.max": "8589934592\n"}
         with mock.patch.object(options, "_read", lambda path: files.get(path, "")):
             self.assertIn("-Xmx6144m", options.Options(TABLE.read_text(), ["train"], 17, {}).flags)
+            for limit, heap in [(2, 2), (3, 2), (6, 4), (16, 12)]:
+                files["/sys/fs/cgroup/a/memory.max"] = str(limit << 30)
+                self.assertIn(f"-Xmx{heap << 10}m", options.Options(TABLE.read_text(), ["node"], 17, {}).flags)
             files.clear()
             self.assertIn("-XX:MaxRAMPercentage=75", options.Options(TABLE.read_text(), ["train"], 17, {}).flags)
 

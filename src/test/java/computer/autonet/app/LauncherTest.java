@@ -145,7 +145,15 @@ class LauncherTest {
         assertThat(heapFlags("train", "512m", "0::/", Map.of())).containsExactly("-Xmx512m");
         assertThat(heapFlags("train", "20g", "0::/", Map.of())).startsWith("-Xmx20g");
         assertThat(heapFlags("status", "", "0::/", Map.of())).containsExactly("-Xmx2g");
-        assertThat(heapFlags("node", "", "0::/", Map.of())).startsWith("-Xmx12288m");
+    }
+
+    @Test
+    void aNodesHeapExceedsTwoGibibytesOnlyIfAsMuchStaysFree() throws Exception {
+        for (var heap : Map.of(2L, 2048, 3L, 2048, 6L, 4096, 16L, 12288).entrySet()) {
+            assertThat(heapFlags("node", "", "0::/", Map.of("memory.max", Long.toString(heap.getKey() << 30))))
+                    .startsWith("-Xmx" + heap.getValue() + "m");
+        }
+        assertThat(heapFlags("node", "10%", "0::/", Map.of())).containsExactly("-Xmx1638m");
     }
 
     @Test

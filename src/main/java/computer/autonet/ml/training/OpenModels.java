@@ -39,6 +39,9 @@ final class OpenModels {
     /** The histograms, scores and vectors of the largest trees fit in this. */
     private static final long HEAP_PER_TRAINING = 3L << 29;
 
+    /** What one such training leaves of a 2 GiB heap, for the rest of a node or worker. */
+    private static final long RESERVED_HEAP = 1L << 29;
+
     private final int threads;
     private final ComputeEngine engine;
     private final Optional<GuardedDevice> device;
@@ -62,9 +65,13 @@ final class OpenModels {
         this.loaders = context.apply(work -> DaemonThreads.start("autonet-model-loader", work));
         this.engine = engine;
         this.threads = threads;
-        int atOnce = (int) Math.min(threads, Runtime.getRuntime().maxMemory() / HEAP_PER_TRAINING);
+        int atOnce = trainingsAtOnce(threads, Runtime.getRuntime().maxMemory());
         concurrentTrainings = atOnce < 2 ? executor : pool(atOnce);
         concurrentJobs = context.apply(concurrentTrainings);
+    }
+
+    static int trainingsAtOnce(int threads, long heapBytes) {
+        return (int) Math.max(1, Math.min(threads, (heapBytes - RESERVED_HEAP) / HEAP_PER_TRAINING));
     }
 
     private static ThreadPoolExecutor pool(int size) {
