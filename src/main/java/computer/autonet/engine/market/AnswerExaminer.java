@@ -55,10 +55,10 @@ public record AnswerExaminer(NetworkClient client, PublishedModels models, Durat
         MarketEvent.Answered answer = market.entry(challenge.answerSlot())
                 .flatMap(entry -> MarketClient.event(entry, MarketEvent.Answered.class))
                 .orElseThrow();
-        // MARKET-20: the challenger has the input, so its absence never counts against the provider.
+        // MARKET-20: a missing input never counts against the provider, and the next juror may find it.
         Optional<Bytes> input = market.await(request.payload().fetch(client));
         if (input.isEmpty()) {
-            return Examination.missing(ChallengeOutcome.STANDS, "the buyer's input is missing");
+            return Examination.missing(ChallengeOutcome.UNDECIDED, "the buyer's input is missing");
         }
         Optional<Bytes> output = market.await(MarketPayload.of(answer).fetch(client));
         if (output.isEmpty()) {

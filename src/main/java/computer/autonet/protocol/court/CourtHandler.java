@@ -15,6 +15,7 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.protocol.trial.JurySeat;
 import computer.autonet.protocol.trial.TrialCommand;
@@ -287,7 +288,11 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
             return foreign.get();
         }
         Docket docket = Tables.at(state.trials(), command.number());
-        Dues dues = Dues.of(command.ruling(), command.liable());
+        CourtCommand.Settle votes =
+                docket.challenge().isPresent() && RulesFeature.EXCUSED_JURORS.isEnacted(context.law())
+                        ? ReferredChallenge.withExcusedJurors(command)
+                        : command;
+        Dues dues = Dues.of(votes.ruling(), votes.liable());
         var sitting = new CourtTransition(state, context);
         for (int round = 0; round < docket.funds().size(); round++) {
             Fund fund = docket.funds().get(round);
@@ -308,7 +313,7 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
         Amount lost = forfeit.stream().map(Payment::amount).reduce(Amount.ZERO, Amount::plus);
         TextReview.tell(docket, command.ruling(), sitting, context);
         sitting.record(
-                new CourtEvent.Settled(command.number(), dues.losers(), dues.winners(), lost, command.abstainers()));
+                new CourtEvent.Settled(command.number(), dues.losers(), dues.winners(), lost, votes.abstainers()));
         Referral.tell(docket, command.ruling(), sitting);
         docket.challenge()
                 .ifPresent(referred ->

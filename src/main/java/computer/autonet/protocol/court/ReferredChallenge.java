@@ -2,6 +2,7 @@ package computer.autonet.protocol.court;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.challenge.Challenge;
@@ -12,6 +13,7 @@ import computer.autonet.protocol.challenge.ChallengeVerdict;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.trial.CourtTerms;
+import computer.autonet.protocol.trial.JurySeat;
 import computer.autonet.protocol.trial.Matter;
 import computer.autonet.protocol.trial.Ruling;
 import java.util.List;
@@ -69,5 +71,28 @@ public record ReferredChallenge(ProcessId subject, Command challenge, Command re
 
     Command verdict(ProcessId trial, int ruling) {
         return ((ChallengeRuling) reply).with(new ChallengeVerdict(trial, ChallengeOutcome.ofRuling(ruling)));
+    }
+
+    /**
+     * COURT-12: adds the outvoted jurors that may be honest to the abstainers. The court decides this, because a new field in the
+     * matter would make the trial unreadable to jurors of earlier releases.
+     */
+    static CourtCommand.Settle withExcusedJurors(CourtCommand.Settle votes) {
+        Stream<Identity> excused = votes.liable().stream()
+                .flatMap(panel -> panel.seats().stream())
+                .filter(seat -> isExcused(seat.choice(), votes.ruling()))
+                .map(JurySeat::juror);
+        return new CourtCommand.Settle(
+                votes.number(),
+                votes.ruling(),
+                votes.panels(),
+                Stream.concat(votes.abstainers().stream(), excused).toList());
+    }
+
+    private static boolean isExcused(int vote, int ruling) {
+        int unavailable = ChallengeOutcome.UNAVAILABLE.ruling();
+        return ruling != 0
+                && vote != JurySeat.SILENT
+                && (vote == 0 || (vote == unavailable) != (ruling == unavailable));
     }
 }

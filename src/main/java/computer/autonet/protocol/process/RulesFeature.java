@@ -22,6 +22,7 @@ public enum RulesFeature {
     DEPLOYMENTS(2, "a deployment"),
     DISTINCT_ENTRIES(3, "a check for repeated entries"),
     DRAWABLE_MEMBERS(3, "a check that a member can be drawn"),
+    EXCUSED_JURORS(5, "the protection of outvoted jurors in a challenge"),
     FEDERATIONS(3, "a federation"),
     FUNCTION_MARKETS(5, "a market for a function or with payloads in blobs"),
     HEAD_START(4, "a head start for solvers"),
