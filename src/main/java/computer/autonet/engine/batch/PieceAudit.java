@@ -178,6 +178,8 @@ final class PieceAudit {
     /** Discards all of a provider's answers, and challenges this one. */
     void reject(Hash provider, long request, String code, String problem) {
         job.journal().addBanned(provider, request);
+        // Otherwise the provider's other keys would know that the rest of this block is not checked.
+        sampler.restart();
         scheduler.restart(job.journal().banned(), job.journal().ranges());
         String cause = "request " + request + " to " + provider.brief() + ": " + problem;
         job.progress().accept("warning: " + code + ": " + cause + "; this provider's rows are bought again");

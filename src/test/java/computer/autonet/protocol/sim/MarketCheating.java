@@ -7,43 +7,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
 import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.client.market.RequestOutcome;
 import computer.autonet.codec.KnownVersions;
+import computer.autonet.engine.batch.BatchPolicy;
+import computer.autonet.engine.batch.BuyerSample;
 import computer.autonet.port.market.MarketModel;
-import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.market.MarketStakes;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /** What a cheat gains over honest work in a simulated batch job, in ATN. Computing a piece costs its whole price, which favours cheats most. */
 record MarketCheating(long seed, Amount pieceCost) {
-    static final int PIECES = 14;
-
-    private static final double CHECKED = 0.05;
-
-    /** The batch client's limit. The buyer here is a model of that client. */
-    private static final int LAG = 10;
+    /** More than one block of the sample. */
+    static final int PIECES = 24;
 
     private static final int UNITS = 1_000;
 
     /** The dearest piece that MARKET-22 allows at the simulated stake. */
     static final Amount MAX_COST = MarketStakes.maxPieceCost(
-            Amount.ofTokens(200), KnownVersions.latest(), Math.round(CHECKED * Law.WHOLE), LAG);
+            Amount.ofTokens(200), KnownVersions.latest(), BatchPolicy.DEFAULT_CHECK, BuyerSample.LAG);
 
-    /** The exact mean over the buyer's secret samples: one job for each false piece that can be the first one sampled, and one for none. */
+    /** The mean over the batch client's secret samples: one job for each false piece that can be the first one sampled, and one for none. */
     double falsifying(Set<Integer> pieces) {
-        double mean = 0;
-        double unnoticed = 1;
-        for (int sampled : new TreeSet<>(pieces)) {
-            mean += unnoticed * CHECKED * falsifying(pieces, sampled);
-            unnoticed *= 1 - CHECKED;
-        }
-        return mean + unnoticed * falsifying(pieces, PIECES);
+        return BuyerSample.firstChecked(pieces, PIECES, seed).entrySet().stream()
+                .mapToDouble(first -> first.getValue() * falsifying(pieces, first.getKey()))
+                .sum();
     }
 
     private double falsifying(Set<Integer> pieces, int sampled) {
@@ -53,7 +47,7 @@ record MarketCheating(long seed, Amount pieceCost) {
                 sim,
                 (request, units, cancelled) -> new MarketModel.Output(
                         pieces.contains(bought.size()) ? Bytes.of(new byte[UNITS - 1]) : request, units));
-        while (bought.size() < Math.min(PIECES, sampled + 1 + LAG)) {
+        while (bought.size() < Math.min(PIECES, sampled + 1 + BuyerSample.LAG)) {
             bought.add((RequestOutcome.Answered) sim.market.await(sim.send(buyer, CHEAP, UNITS)));
         }
         if (sampled < PIECES) {
@@ -74,14 +68,18 @@ record MarketCheating(long seed, Amount pieceCost) {
         return end(sim, CHEAP).doubleValue();
     }
 
-    /** A buyer reads good answers, and challenges them as unreadable. If it hides its inputs, jurors cannot recompute them. */
+    /** A buyer reads good answers, and challenges them as unreadable. If it hides an input, jurors cannot tell, and it tries again with it. */
     double callingUnreadable(int answers, boolean hidesInputs) {
         var sim = SimulatedMarket.ofFunction(seed);
         MarketBuyer buyer = open(sim, ECHO);
         for (int i = 0; i < answers; i++) {
             var good = (RequestOutcome.Answered) sim.market.await(sim.send(buyer, CHEAP, UNITS));
             if (hidesInputs) {
-                sim.workshop.blobs.remove(sim.inputBlob(good.answer().request()).hash());
+                Hash input = sim.inputBlob(good.answer().request()).hash();
+                byte[] content = Objects.requireNonNull(sim.workshop.blobs.remove(input));
+                sim.file(BUYER, good.challenge());
+                sim.judge(ECHO);
+                sim.workshop.blobs.put(input, content);
             }
             sim.file(BUYER, good.challenge());
         }
