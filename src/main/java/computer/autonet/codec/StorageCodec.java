@@ -50,6 +50,7 @@ public final class StorageCodec {
      * @param agreement the hash of the one that pays those who keep it
      * @param cuts offsets that start a new segment (STOR-19)
      * @param zones where its fragments may be stored; a confined blob needs a policy
+     * @param temporary whether the upload of a whole blob expires (RETAIN-13)
      */
     public record Wish(
             Optional<Hash> account,
@@ -59,9 +60,22 @@ public final class StorageCodec {
             long untilMillis,
             Optional<Hash> agreement,
             List<Long> cuts,
-            Zones zones) {
+            Zones zones,
+            boolean temporary) {
         public Wish {
             cuts = List.copyOf(cuts);
+        }
+
+        public Wish(
+                Optional<Hash> account,
+                BlobId blob,
+                long size,
+                Optional<Policy> policy,
+                long untilMillis,
+                Optional<Hash> agreement,
+                List<Long> cuts,
+                Zones zones) {
+            this(account, blob, size, policy, untilMillis, agreement, cuts, zones, false);
         }
 
         public Wish(
@@ -98,20 +112,24 @@ public final class StorageCodec {
 
         /** On behalf of another, who has given the signer a mandate. */
         public Wish forAccount(Hash owner) {
-            return new Wish(Optional.of(owner), blob, size, policy, untilMillis, agreement, cuts, zones);
+            return new Wish(Optional.of(owner), blob, size, policy, untilMillis, agreement, cuts, zones, temporary);
+        }
+
+        public Wish asTemporary() {
+            return new Wish(account, blob, size, policy, untilMillis, agreement, cuts, zones, true);
         }
 
         public Wish cutAt(List<Long> offsets) {
-            return new Wish(account, blob, size, policy, untilMillis, agreement, offsets, zones);
+            return new Wish(account, blob, size, policy, untilMillis, agreement, offsets, zones, temporary);
         }
 
         public Wish confinedTo(Zones allowed) {
-            return new Wish(account, blob, size, policy, untilMillis, agreement, cuts, allowed);
+            return new Wish(account, blob, size, policy, untilMillis, agreement, cuts, allowed, temporary);
         }
 
         /** Those who keep it are paid by an agreement. */
         public Wish paidBy(Hash process) {
-            return new Wish(account, blob, size, policy, untilMillis, Optional.of(process), cuts, zones);
+            return new Wish(account, blob, size, policy, untilMillis, Optional.of(process), cuts, zones, temporary);
         }
     }
 
@@ -124,6 +142,7 @@ public final class StorageCodec {
                 .setParity(wish.policy().map(Policy::parity).orElse(0))
                 .addAllCuts(wish.cuts())
                 .addAllZones(wish.zones().names())
+                .setTemporary(wish.temporary())
                 .setUntilMillis(wish.untilMillis());
         wish.account()
                 .filter(owner -> !owner.equals(key.identity().address()))
@@ -178,7 +197,8 @@ public final class StorageCodec {
                 statement.expiresMillis(),
                 statement.raw(),
                 cuts(body),
-                zones(body));
+                zones(body),
+                body.getTemporary());
     }
 
     private static Zones zones(KeepBlob body) {

@@ -82,7 +82,9 @@ final class BlobIntake {
                                 response.setSpread(SpreadBlobs.toProto(stored)).build())
                 : access.quotas()
                         .take(claim, claim.size())
-                        .thenCompose(taken -> access.blobs().put(claim.owner(), claim.blob(), chunks))
+                        .thenCompose(taken -> claim.temporary()
+                                ? access.blobs().putTemporary(claim.owner(), claim.blob(), chunks)
+                                : access.blobs().put(claim.owner(), claim.blob(), chunks))
                         .thenApply(id -> {
                             if (!id.equals(claim.blob())) {
                                 throw notAsSigned("they are those of " + id);

@@ -25,6 +25,11 @@ public interface Blobs {
         return put(chunks);
     }
 
+    /** The same for an upload that expires even if no log names it (RETAIN-13). */
+    default CompletionStage<BlobId> putTemporary(Identity uploader, BlobId expected, Flow.Publisher<byte[]> chunks) {
+        return put(uploader, expected, chunks);
+    }
+
     /**
      * Counts a whole blob as uploaded again, without its bytes (BLOB-18). Fails as absent if no node has it. The caller then reads
      * the blob, to check it.

@@ -37,16 +37,7 @@ public record MarketPayload(Bytes inline, Optional<BlobId> blob) {
             return CompletableFuture.completedFuture(new MarketPayload(sealed, Optional.empty()));
         }
         byte[] content = sealed.toArray();
-        StorageCodec.Wish own = StorageCodec.Wish.of(content);
-        var wish = new StorageCodec.Wish(
-                Optional.of(account)
-                        .filter(owner -> !owner.equals(key.identity().address())),
-                own.blob(),
-                own.size(),
-                own.policy(),
-                own.untilMillis(),
-                own.agreement(),
-                own.cuts());
+        var wish = StorageCodec.Wish.of(content).forAccount(account).asTemporary();
         return client.putBlob(key, wish, content).thenApply(id -> new MarketPayload(Bytes.EMPTY, Optional.of(id)));
     }
 

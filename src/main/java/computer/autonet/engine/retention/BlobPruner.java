@@ -3,7 +3,9 @@ package computer.autonet.engine.retention;
 import computer.autonet.audit.LogSource;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.market.MarketClient;
@@ -11,6 +13,7 @@ import computer.autonet.codec.EntryCodec;
 import computer.autonet.port.storage.IndexStore;
 import computer.autonet.port.storage.PrunableBlobs;
 import computer.autonet.port.storage.RetentionTimes;
+import computer.autonet.port.storage.TemporaryUploads;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.RoundPolicies;
@@ -35,12 +38,17 @@ public final class BlobPruner {
     /** Of each table of a market's state. */
     private static final int PAGE_ROWS = 1_000;
 
+    /** Releases temporary uploads in place of a project. No process has this id. */
+    private static final ProcessId NO_HOLDER = new ProcessId(Kind.PROJECT, Hash.digest("temporary uploads"));
+
     private final NetworkClient client;
     private final PrunableBlobs blobs;
     private final BlobReferences references;
     private final ExpiryQueue queue;
     private final MarketPayloads payloads;
     private final ReferenceIndexer indexer;
+    private final TemporaryUploads temporary;
+    private long previousSweepMillis;
 
     /** Retention applies to the projects created after the first construction on these rows. */
     public BlobPruner(NetworkClient client, IndexStore rows, PrunableBlobs blobs, Duration retention) {
@@ -50,6 +58,7 @@ public final class BlobPruner {
         this.queue = new ExpiryQueue(rows, retention, client.timer().millis());
         this.payloads = new MarketPayloads(rows, references, new RetentionTimes(rows, retention));
         this.indexer = new ReferenceIndexer(client, rows, references, queue, payloads);
+        this.temporary = new TemporaryUploads(rows);
     }
 
     /** Prunes all that is due, and returns the number of blobs. After a failure, the next sweep continues the work. */
@@ -68,7 +77,27 @@ public final class BlobPruner {
                 pruned += prune(due.get());
             }
         }
-        return pruned + prunePayloads(nowMillis);
+        return pruned + prunePayloads(nowMillis) + pruneTemporary(nowMillis);
+    }
+
+    /** RETAIN-13. It lags by one sweep, so that a command can follow its upload however short the retention time is. */
+    private long pruneTemporary(long nowMillis) {
+        long latest = previousSweepMillis - payloads.times().current().toMillis();
+        previousSweepMillis = nowMillis;
+        long count = 0;
+        List<TemporaryUploads.Upload> batch = temporary.madeBy(latest, "", BATCH);
+        while (!batch.isEmpty()) {
+            indexer.catchUp();
+            for (TemporaryUploads.Upload upload : batch) {
+                if (await(blobs.hasExpired(upload.millis(), upload.millis()))) {
+                    references.contributed(NO_HOLDER, upload.blob(), upload.uploader());
+                    count += release(NO_HOLDER, upload.blob(), upload.millis()) ? 1 : 0;
+                    temporary.remove(upload);
+                }
+            }
+            batch = temporary.madeBy(latest, batch.get(batch.size() - 1).position(), BATCH);
+        }
+        return count;
     }
 
     /** MARKET-23: a payload that is still needed stays in the queue for the next sweep. */

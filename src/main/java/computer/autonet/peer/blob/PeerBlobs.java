@@ -247,8 +247,19 @@ public final class PeerBlobs implements Blobs, PrunableBlobs {
 
     @Override
     public CompletionStage<BlobId> put(Identity uploader, BlobId expected, Flow.Publisher<byte[]> chunks) {
+        return upload(uploader, expected, chunks, false);
+    }
+
+    @Override
+    public CompletionStage<BlobId> putTemporary(Identity uploader, BlobId expected, Flow.Publisher<byte[]> chunks) {
+        return upload(uploader, expected, chunks, true);
+    }
+
+    private CompletionStage<BlobId> upload(
+            Identity uploader, BlobId expected, Flow.Publisher<byte[]> chunks, boolean temporary) {
         return uploads.ledger()
-                .map(ledger -> ledger.uploading(expected, uploader).thenCompose(recorded -> local.put(chunks)))
+                .map(ledger ->
+                        ledger.uploading(expected, uploader, temporary).thenCompose(recorded -> local.put(chunks)))
                 .orElseGet(() -> local.put(chunks))
                 .thenCompose(this::secured);
     }
@@ -257,7 +268,7 @@ public final class PeerBlobs implements Blobs, PrunableBlobs {
     @Override
     public CompletionStage<BlobId> keep(Identity uploader, BlobId id) {
         return uploads.ledger()
-                .map(ledger -> ledger.uploading(id, uploader))
+                .map(ledger -> ledger.uploading(id, uploader, false))
                 .orElseGet(() -> CompletableFuture.completedFuture(null))
                 .thenCompose(recorded -> hereOrFetched(id, () -> local.keep(uploader, id)))
                 .thenCompose(this::secured);

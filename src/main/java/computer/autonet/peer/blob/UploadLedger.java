@@ -7,9 +7,11 @@ import computer.autonet.port.Blobs;
 import computer.autonet.port.storage.IndexStore;
 import computer.autonet.port.storage.PrunableBlobs;
 import computer.autonet.port.storage.RetentionTimes;
+import computer.autonet.port.storage.TemporaryUploads;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -40,8 +42,9 @@ public final class UploadLedger implements PrunableBlobs {
     }
 
     /** Records an upload. Its bytes must be stored afterwards, so that no deletion can come between the two. */
-    public CompletionStage<Void> uploading(BlobId id, Identity uploader) {
-        return update(id, known -> known.uploaded(uploader, clock.millis())).thenAccept(recorded -> {});
+    public CompletionStage<Void> uploading(BlobId id, Identity uploader, boolean temporary) {
+        return update(id, known -> known.uploaded(uploader, clock.millis(), temporary))
+                .thenAccept(recorded -> {});
     }
 
     /** Of this node alone. */
@@ -91,7 +94,13 @@ public final class UploadLedger implements PrunableBlobs {
                         () -> local.has(id).toCompletableFuture().join() ? UploadRecord.PERMANENT : UploadRecord.NONE);
         UploadRecord after = change.apply(before);
         if (!after.equals(before)) {
+            var queue = new TemporaryUploads(rows);
+            List<TemporaryUploads.Upload> expiring = after.temporary(id);
+            expiring.forEach(queue::add);
             rows.put(UPLOADS + id, after.encode());
+            before.temporary(id).stream()
+                    .filter(upload -> !expiring.contains(upload))
+                    .forEach(queue::remove);
             rows.sync();
         }
         if (after.isPruned()) {

@@ -1,7 +1,10 @@
 package computer.autonet.peer.blob;
 
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
+import computer.autonet.port.storage.TemporaryUploads;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
@@ -17,14 +20,18 @@ record UploadRecord(boolean permanent, Map<Identity, Stamp> uploads) {
     static final UploadRecord NONE = new UploadRecord(false, Map.of());
     static final UploadRecord PERMANENT = new UploadRecord(true, Map.of());
 
-    /** Bounds a record to about 22 kB. A blob with more uploaders is permanent. */
+    /** Bounds a record to about 24 kB. A blob with more uploaders is permanent. */
     static final int MAX_UPLOADERS = 256;
 
     private static final String PERMANENT_TEXT = "permanent";
 
-    record Stamp(long millis, boolean pruned) {
+    /** Release 0.4 passes a stamp on without {@code temporary}. */
+    record Stamp(long millis, boolean pruned, boolean temporary) {
         Stamp later(Stamp other) {
-            return millis > other.millis || (millis == other.millis && pruned) ? this : other;
+            if (millis == other.millis) {
+                return new Stamp(millis, pruned || other.pruned, temporary || other.temporary);
+            }
+            return millis > other.millis ? this : other;
         }
     }
 
@@ -42,18 +49,28 @@ record UploadRecord(boolean permanent, Map<Identity, Stamp> uploads) {
         return permanent || other.permanent || all.size() > MAX_UPLOADERS ? PERMANENT : new UploadRecord(false, all);
     }
 
-    /** The new upload is the identity's latest, even if the clock has gone back. */
-    UploadRecord uploaded(Identity uploader, long nowMillis) {
+    /** The new upload is the identity's latest, even if the clock has gone back. It cannot make an earlier one temporary. */
+    UploadRecord uploaded(Identity uploader, long nowMillis, boolean temporary) {
         Stamp previous = uploads.get(uploader);
         long millis = previous == null ? nowMillis : Math.max(nowMillis, previous.millis() + 1);
-        return merge(new UploadRecord(false, Map.of(uploader, new Stamp(millis, false))));
+        boolean expires = temporary && (previous == null || previous.temporary() || previous.pruned());
+        return merge(new UploadRecord(false, Map.of(uploader, new Stamp(millis, false, expires))));
+    }
+
+    /** The temporary uploads that are not pruned yet. */
+    List<TemporaryUploads.Upload> temporary(BlobId blob) {
+        return uploads.entrySet().stream()
+                .filter(upload ->
+                        upload.getValue().temporary() && !upload.getValue().pruned())
+                .map(upload -> new TemporaryUploads.Upload(upload.getValue().millis(), blob, upload.getKey()))
+                .toList();
     }
 
     /** The pruned record if these times cover every upload, and otherwise this one. */
     UploadRecord release(Map<Identity, Long> released) {
         Map<Identity, Stamp> all = new HashMap<>(uploads);
         all.replaceAll((uploader, stamp) -> stamp.millis() <= released.getOrDefault(uploader, Long.MIN_VALUE)
-                ? new Stamp(stamp.millis(), true)
+                ? new Stamp(stamp.millis(), true, stamp.temporary())
                 : stamp);
         var result = new UploadRecord(permanent, all);
         return result.isPruned() ? result : this;
@@ -62,7 +79,8 @@ record UploadRecord(boolean permanent, Map<Identity, Stamp> uploads) {
     /** Takes back the deletion of each upload whose time does not pass the test. */
     UploadRecord prunedOnlyIf(LongPredicate expired) {
         Map<Identity, Stamp> all = new HashMap<>(uploads);
-        all.replaceAll((uploader, stamp) -> new Stamp(stamp.millis(), stamp.pruned() && expired.test(stamp.millis())));
+        all.replaceAll((uploader, stamp) ->
+                new Stamp(stamp.millis(), stamp.pruned() && expired.test(stamp.millis()), stamp.temporary()));
         return new UploadRecord(permanent, all);
     }
 
@@ -72,7 +90,8 @@ record UploadRecord(boolean permanent, Map<Identity, Stamp> uploads) {
                 ? PERMANENT_TEXT
                 : uploads.entrySet().stream()
                         .map(upload -> upload.getKey() + " " + upload.getValue().millis() + " "
-                                + upload.getValue().pruned())
+                                + upload.getValue().pruned()
+                                + (upload.getValue().temporary() ? " temporary" : ""))
                         .collect(Collectors.joining("\n"));
     }
 
@@ -85,6 +104,9 @@ record UploadRecord(boolean permanent, Map<Identity, Stamp> uploads) {
                                 .map(line -> line.split(" ", -1))
                                 .collect(Collectors.toMap(
                                         words -> Identity.ofHex(words[0]),
-                                        words -> new Stamp(Long.parseLong(words[1]), Boolean.parseBoolean(words[2])))));
+                                        words -> new Stamp(
+                                                Long.parseLong(words[1]),
+                                                Boolean.parseBoolean(words[2]),
+                                                words.length > 3))));
     }
 }

@@ -79,6 +79,11 @@ public final class AllBlobs implements Blobs {
     }
 
     @Override
+    public CompletionStage<BlobId> putTemporary(Identity uploader, BlobId expected, Flow.Publisher<byte[]> chunks) {
+        return whole.putTemporary(uploader, expected, chunks);
+    }
+
+    @Override
     public CompletionStage<BlobId> keep(Identity uploader, BlobId id) {
         return whole.keep(uploader, id);
     }

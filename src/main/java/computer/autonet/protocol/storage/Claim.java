@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param signed the message that says so
  * @param cuts the {@link Alignment} of an upload; ignored when a stored blob is prolonged
  * @param zones where its fragments may be stored
+ * @param temporary whether the upload of a whole blob expires (RETAIN-13)
  */
 public record Claim(
         Identity owner,
@@ -30,9 +31,26 @@ public record Claim(
         long saidMillis,
         Bytes signed,
         List<Long> cuts,
-        Zones zones) {
+        Zones zones,
+        boolean temporary) {
     public Claim {
         cuts = List.copyOf(cuts);
+    }
+
+    /** A claim that is not temporary. */
+    public Claim(
+            Identity owner,
+            Optional<Hash> account,
+            BlobId blob,
+            long size,
+            Optional<Policy> policy,
+            long untilMillis,
+            Optional<Hash> agreement,
+            long saidMillis,
+            Bytes signed,
+            List<Long> cuts,
+            Zones zones) {
+        this(owner, account, blob, size, policy, untilMillis, agreement, saidMillis, signed, cuts, zones, false);
     }
 
     /** A claim for any zone. */

@@ -468,7 +468,7 @@ class PeerBlobsTest {
                 var two = new Node(directory.resolve("two"), search, true, one.system)) {
             awaitPeers(1, one, two);
             BlobId shared = upload(one, alice, 1);
-            await(two.ledger.uploading(shared, new Identity(Hash.digest("bob"))));
+            await(two.ledger.uploading(shared, new Identity(Hash.digest("bob")), false));
             assertThat(await(one.blobs.prune(shared, released)))
                     .as("only the peer knows Bob's upload")
                     .isFalse();

@@ -7,6 +7,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.engine.work.Town;
 import computer.autonet.port.storage.RetentionTimes;
+import computer.autonet.port.storage.TemporaryUploads;
 import computer.autonet.testkit.HeldBlobs;
 import computer.autonet.testkit.MemoryIndex;
 import java.io.ByteArrayInputStream;
@@ -27,7 +28,7 @@ class UploadLedgerTest {
             new UploadLedger(rows, disk, Duration.ofMillis(30), () -> Instant.ofEpochMilli(now), Runnable::run);
 
     private void upload(Identity uploader) {
-        Town.get(ledger.uploading(ID, uploader));
+        Town.get(ledger.uploading(ID, uploader, false));
         store();
     }
 
@@ -81,7 +82,7 @@ class UploadLedgerTest {
     void aRecordWithTooManyUploadersBecomesPermanent() {
         UploadRecord known = UploadRecord.NONE;
         for (int i = 0; i <= UploadRecord.MAX_UPLOADERS; i++) {
-            known = known.uploaded(new Identity(Hash.digest("uploader " + i)), 1);
+            known = known.uploaded(new Identity(Hash.digest("uploader " + i)), 1, false);
         }
         assertThat(known).isEqualTo(UploadRecord.PERMANENT);
     }
@@ -106,5 +107,26 @@ class UploadLedgerTest {
         assertThat(Town.get(ledger.hasExpired(9, 40))).isTrue();
         assertThat(Town.get(ledger.hasExpired(10, 71))).isFalse();
         assertThat(Town.get(ledger.hasExpired(10, 70))).isTrue();
+    }
+
+    @Test
+    void retain13AHostQueuesAGatewaysTemporaryUploadUntilItIsPruned() {
+        var queue = new TemporaryUploads(rows);
+        Town.get(ledger.merge(ID, UploadRecord.decode(ALICE + " 90 false")));
+        Town.get(ledger.merge(
+                ID,
+                UploadRecord.decode(UploadRecord.NONE.uploaded(ALICE, 90, true).encode())));
+        assertThat(queue.madeBy(89, "", 9)).isEmpty();
+        assertThat(queue.madeBy(90, "", 9)).containsExactly(new TemporaryUploads.Upload(90, ID, ALICE));
+        Town.get(ledger.prune(ID, Map.of(ALICE, 90L)));
+        assertThat(queue.madeBy(90, "", 9)).isEmpty();
+    }
+
+    @Test
+    void retain13AnOrdinaryUploadOutlastsTemporaryOnesBeforeAndAfterIt() {
+        Town.get(ledger.uploading(ID, ALICE, true));
+        upload(ALICE);
+        Town.get(ledger.uploading(ID, ALICE, true));
+        assertThat(new TemporaryUploads(rows).madeBy(Long.MAX_VALUE, "", 9)).isEmpty();
     }
 }

@@ -20,13 +20,16 @@ import computer.autonet.client.market.MarketClient;
 import computer.autonet.client.market.MarketDirectory;
 import computer.autonet.client.market.PaidAnswer;
 import computer.autonet.client.market.RequestOutcome;
+import computer.autonet.codec.CodecException;
 import computer.autonet.codec.KnownVersions;
 import computer.autonet.engine.market.InferenceProvider;
 import computer.autonet.engine.retention.BlobPruner;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.Pieces;
 import computer.autonet.port.storage.PrunableBlobs;
+import computer.autonet.port.storage.TemporaryUploads;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.challenge.ChallengeOutcome;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.MarketEvent;
@@ -51,6 +54,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Markets for functions, and payloads in blobs, on virtual time. */
@@ -186,6 +190,49 @@ class FunctionMarketTest {
         assertThat(sim.profit(CHEAP)).isEqualByComparingTo("-3");
     }
 
+    @ParameterizedTest
+    @CsvSource({"answer, 1, FALSE", "answer, 2, UNAVAILABLE", "input, 1, FALSE", "input, 2, UNDECIDED"})
+    @Tag("faults")
+    void court12AnUploadBetweenTwoVotesCostsNoJurorItsBond(String late, int votesBefore, ChallengeOutcome ruling) {
+        var sim = SimulatedMarket.ofFunction(1);
+        sim.serve(CHEAP, PRICE, ECHO);
+        var challenge = buy(sim, sim.buyer("1"), UNITS).challenge();
+        BlobId blob = late.equals("input")
+                ? sim.inputBlob(challenge.request())
+                : sim.logged(MarketEvent.Answered.class).get(0).outputBlob().orElseThrow();
+        byte[] content = Objects.requireNonNull(sim.workshop.blobs.remove(blob.hash()));
+        sim.file(BUYER, challenge);
+        sim.sealVotes(votesBefore, SimulatedMarket.HONEST);
+        sim.workshop.blobs.put(blob.hash(), content);
+        sim.judge();
+        sim.workshop.pass(5_000);
+
+        assertThat(sim.logged(MarketEvent.Adjudged.class))
+                .map(adjudged -> adjudged.verdict().outcome())
+                .containsExactly(ruling);
+        assertThat(sim.court.enlisted)
+                .map(juror -> sim.profit(juror).doubleValue())
+                .containsExactlyInAnyOrder(1.0, 1.0, ruling == ChallengeOutcome.UNDECIDED ? 1.0 : 0.0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, true, 0", "4, true, -5", "5, false, -5"})
+    @Tag("faults")
+    void court12FromVersion5AJurorLosesItsBondForAWrongVoteButNotForAnUnreadableMarket(
+            int version, boolean abstains, String profit) {
+        var sim = new SimulatedMarket(new ChallengeCourt(1, World.Faults.NONE, version), World.Faults.NONE);
+        sim.serve(CHEAP, PRICE, ECHO);
+        sim.file(BUYER, buy(sim, sim.buyer("1"), UNITS).challenge());
+        MarketModel outdated = (request, units, cancelled) -> {
+            throw new CodecException("unknown fields");
+        };
+        sim.sealVotes(1, abstains ? outdated : SimulatedMarket.HONEST);
+        sim.judge(ECHO);
+        sim.workshop.pass(5_000);
+
+        assertThat(sim.profit(sim.court.enlisted.get(0))).isEqualByComparingTo(profit);
+    }
+
     @Test
     @Tag("faults")
     void market20AnAnswerAboveTheLimitIsFalse() {
@@ -209,7 +256,7 @@ class FunctionMarketTest {
     @Tag("faults")
     void market20ABuyerThatCallsAGoodAnswerUnreadableLosesTheFees(boolean hidesInput) {
         assertThat(new MarketCheating(1, MarketCheating.MAX_COST).callingUnreadable(1, hidesInput))
-                .isEqualTo(-3);
+                .isEqualTo(hidesInput ? -6 : -3);
     }
 
     @Test
@@ -283,7 +330,8 @@ class FunctionMarketTest {
                 return CompletableFuture.completedFuture(true);
             }
         };
-        var pruner = new BlobPruner(sim.market.client(), new MemoryIndex(), store, Duration.ofDays(1));
+        var rows = new MemoryIndex();
+        var pruner = new BlobPruner(sim.market.client(), rows, store, Duration.ofDays(1));
         // Machines' clocks are up to a minute off.
         sim.workshop.pass(120_000);
         long later = sim.workshop.world.nowMillis() + Duration.ofDays(2).toMillis();
@@ -295,6 +343,9 @@ class FunctionMarketTest {
                 sim.inputBlob(contested.request()),
                 sim.market.terms().function().orElseThrow().files().get(0))) {
             sim.market.submit(key(BUYER), withBlob(sim.ask(buyer.tab(), CHEAP), needed));
+            new TemporaryUploads(rows)
+                    .add(new TemporaryUploads.Upload(
+                            sim.workshop.world.nowMillis(), needed, key(BUYER).identity()));
         }
         sim.file(BUYER, contested);
         sim.judge((request, units, cancelled) -> {

@@ -48,6 +48,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /** A market on virtual time with the real buyer, providers and jurors. Its model hashes the request, and a unit is one byte. */
@@ -220,7 +221,26 @@ final class SimulatedMarket {
 
     /** Lets jurors who run this model end all trials. */
     void judge(MarketModel model) {
+        runJurors(
+                court.enlisted.size(),
+                model,
+                () -> state().trials().values().stream().allMatch(MarketTrial::isReopened));
+    }
+
+    /** Lets the first jurors commit their votes in the first trial. */
+    void sealVotes(int count, MarketModel model) {
+        runJurors(
+                count,
+                model,
+                () -> court.log.stream()
+                                .filter(line -> line.endsWith("vote sealed"))
+                                .count()
+                        == count);
+    }
+
+    private void runJurors(int count, MarketModel model, BooleanSupplier done) {
         List<ComputingJuror> jurors = court.enlisted.stream()
+                .limit(count)
                 .map(juror -> new ComputingJuror(
                         workshop.client(),
                         key(juror),
@@ -228,7 +248,7 @@ final class SimulatedMarket {
                         List.of(new AnswerExaminer(workshop.client(), models(model), Duration.ofHours(1))),
                         court.log::add))
                 .toList();
-        for (int turn = 0; !state().trials().values().stream().allMatch(MarketTrial::isReopened); turn++) {
+        for (int turn = 0; !done.getAsBoolean(); turn++) {
             assertThat(turn).as("%s", court.log).isLessThan(1_000);
             jurors.forEach(ComputingJuror::turn);
             workshop.pass(500);
