@@ -118,7 +118,9 @@ final class BatchScheduler {
     }
 
     private void keep(Running stopped) {
-        stopped.task.cacheOwner().ifPresent(owner -> cache.add(owner, stopped.task.tokens(), stopped.sequence));
+        int limit = stopped.task.cachedTokens();
+        Sequence kept = limit < stopped.sequence.length() ? stopped.sequence.fork(limit) : stopped.sequence;
+        stopped.task.cacheOwner().ifPresent(owner -> cache.add(owner, stopped.task.tokens(), kept));
     }
 
     private void evict(int freePages) {

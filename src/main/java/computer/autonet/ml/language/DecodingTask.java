@@ -15,6 +15,7 @@ abstract sealed class DecodingTask permits CompletionTask, ScoringTask {
     private final Optional<String> cacheOwner;
     private final Queue<GeneratedToken> results = new ConcurrentLinkedQueue<>();
     private int[] tokens;
+    private int cachedTokens = Integer.MAX_VALUE;
     private volatile int readTokens;
     private volatile boolean ended;
     private volatile @Nullable Throwable failure;
@@ -37,6 +38,16 @@ abstract sealed class DecodingTask permits CompletionTask, ScoringTask {
 
     final Optional<String> cacheOwner() {
         return cacheOwner;
+    }
+
+    /** Keeps the reply out of the prefix cache. Call it before the task is scheduled. */
+    final void cacheOnlyPrompt() {
+        cachedTokens = tokens.length;
+    }
+
+    /** The most tokens that the prefix cache keeps. A preempted task needs all of its own again. */
+    final int cachedTokens() {
+        return ended ? cachedTokens : Integer.MAX_VALUE;
     }
 
     final void append(int token) {

@@ -161,6 +161,10 @@ record LlamaGenerator(
         List<CompletionTask> tasks = prompts.stream()
                 .map(prompt -> completion(prompt.tokens(), prompt.settings()))
                 .toList();
+        if (tasks.size() > 1) {
+            // The rows of a file may share the start of their prompts, but none continues another's reply.
+            tasks.forEach(DecodingTask::cacheOnlyPrompt);
+        }
         boolean complete = batch.runAll(tasks, cancelled);
         List<GeneratedText> results = new ArrayList<>();
         for (CompletionTask task : tasks) {

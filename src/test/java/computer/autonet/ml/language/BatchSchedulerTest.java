@@ -164,6 +164,21 @@ class BatchSchedulerTest {
     }
 
     @Test
+    void aRowOfAFileLeavesOnlyItsPromptInTheCache() {
+        BatchScheduler scheduler = scheduler(100);
+        LlamaGenerator cached = generator.withPrefixCache("");
+        CompletionTask row = cached.completion(prompt(20, 1), exactly(60));
+        row.cacheOnlyPrompt();
+        complete(scheduler, row);
+        assertThat(scheduler.pagesHeld()).isEqualTo(1);
+
+        CompletionTask again = cached.completion(prompt(20, 1), exactly(60));
+        complete(scheduler, again);
+        assertThat(scheduler.statistics().reusedTokens()).isEqualTo(19);
+        assertThat(results(again)).isEqualTo(results(row));
+    }
+
+    @Test
     void theNextTurnComputesOnlyItsNewTokens() {
         BatchScheduler scheduler = scheduler(100);
         LlamaGenerator cached = generator.withPrefixCache("");
