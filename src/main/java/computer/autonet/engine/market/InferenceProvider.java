@@ -181,6 +181,18 @@ public final class InferenceProvider implements AutoCloseable {
         }
     }
 
+    /** Whether it has requests for a function, and its log shows nothing that {@link #refresh} must act on. */
+    public boolean isWorkingNormally() {
+        MarketProvider known = position;
+        return sellsFunction
+                && !replies.isEmpty()
+                && !stale.get()
+                && known != null
+                && known.status() == ProviderStatus.ACTIVE
+                && watch != null
+                && !watch.ended().toCompletableFuture().isDone();
+    }
+
     private @Nullable MarketProvider position() {
         MarketProvider known = position;
         if (stale.getAndSet(false) || known == null || known.status() != ProviderStatus.ACTIVE) {

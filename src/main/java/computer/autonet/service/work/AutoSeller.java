@@ -25,6 +25,7 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.storage.Allowance;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -42,6 +43,9 @@ final class AutoSeller implements AutoCloseable {
 
     /** A busy market changes all the time, so a known one is read only this often. */
     private static final long REVIEW_MILLIS = 10_000;
+
+    /** To spare a busy gateway, the pause after a search for markets is this multiple of its time, or ends at the next review. */
+    private static final int PAUSE_PER_SEARCH = 10;
 
     private static final long PAUSE_MILLIS = 60_000;
     private static final long LONGEST_PAUSE_MILLIS = 6 * 3_600_000;
@@ -81,6 +85,7 @@ final class AutoSeller implements AutoCloseable {
 
     private boolean contended;
     private long nextReviewMillis;
+    private long nextSearchMillis;
     private long pausedUntilMillis;
     private Allowance uploads = Allowance.NONE;
     private long uploadsPerDay;
@@ -130,7 +135,7 @@ final class AutoSeller implements AutoCloseable {
             limitUploads(now);
             served.forEach(this::review);
             contended = false;
-        } else if (!stopped && isBusy()) {
+        } else if (!stopped && (isBusy() || now < nextSearchMillis)) {
             // A machine with work need not hurry to find more.
             return;
         }
@@ -141,7 +146,10 @@ final class AutoSeller implements AutoCloseable {
                     skipped.add(id);
                 }
             });
-            directory.funded(skipped).stream()
+            long began = client.timer().millis();
+            List<Listed> funded = directory.funded(skipped);
+            nextSearchMillis = now + PAUSE_PER_SEARCH * (client.timer().millis() - began);
+            funded.stream()
                     .sorted(Comparator.comparing(
                             listed -> policy.budget(listed.state(), now).orElse(Amount.ZERO),
                             Comparator.reverseOrder()))

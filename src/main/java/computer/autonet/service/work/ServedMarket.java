@@ -24,6 +24,9 @@ final class ServedMarket implements AutoCloseable {
 
     private static final long TURN_MILLIS = 5 * 60_000;
 
+    /** A market's state has every provider's key, so the node's work for these reads grows with the square of their number. */
+    private static final long BUSY_READ_MILLIS = 120_000;
+
     /** Each miss is charged, so a buyer that can cause them must not do so for ever. */
     private static final int MAX_MISSES = 3;
 
@@ -49,6 +52,7 @@ final class ServedMarket implements AutoCloseable {
 
     private long activeMillis;
     private long fundedMillis;
+    private long readMillis;
     private long newestTab;
     private boolean declining;
     private volatile boolean busy;
@@ -99,7 +103,12 @@ final class ServedMarket implements AutoCloseable {
      * @param contended whether another market waits for a place
      */
     Optional<Ending> review(boolean contended, long nowMillis) {
+        if (busy && !contended && nowMillis - readMillis < BUSY_READ_MILLIS && provider.isWorkingNormally()) {
+            fundedMillis = nowMillis;
+            return Optional.empty();
+        }
         MarketState state = read();
+        readMillis = nowMillis;
         MarketProvider own = state.providers().get(address);
         if (own == null || own.status() == ProviderStatus.LEAVING) {
             return Optional.of(Ending.IDLE);
