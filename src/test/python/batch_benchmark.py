@@ -1,57 +1,78 @@
-"""Times infer --input on emulated machines, from command to file, beside predict on one such machine.
+"""Times purchases on emulated machines, from command to file, beside a local run on one such machine.
 
 Usage: batch_benchmark.py SCRATCH SECONDS PART...
 
-A part is JOB-WORKERS, such as embed-8. Its workers have served the model before, except with the suffix -cold. With
--faults, one is three times slower, and another is killed after about a third of the job. A job takes one core about
-150 times SECONDS. The baseline runs without a quota, and its CPU time is converted; a short run with a quota checks
-that conversion. Prints the figures as JSON.
+A part is JOB-WORKERS, such as embed-8. Its workers have served the model before and must load it again; with the suffix
+-cold they must also download it. With -faults, one is three times slower, and another is killed after about a third of
+the job. A job for 16 workers takes one core about 150 times SECONDS, one for 8 half of that, and one with -small 4 times
+SECONDS. The baseline runs without a quota, and its CPU time is converted; a small run with a quota checks that conversion.
+
+Prints the figures as JSON, and those of each part also to stderr. After a failed part the others still run.
 """
 
-import csv
-import filecmp
 import json
-import os
-import random
 import sys
 import threading
+import traceback
+from concurrent.futures import ThreadPoolExecutor
+from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 
-from batch_network import CORES, LAUNCHER, SLOWDOWN, Network, Run, run
+from batch_jobs import CORPUS, JOBS, Job, Training
+from batch_network import CORES, PATIENCE_SECONDS, SLOWDOWN, Network, Run, run
 
-CORPUS = Path(LAUNCHER).parent / os.environ.get("AUTONET_TEST_DATA", "../shared") / "data/shakespeare/input.txt"
 MIN_QUOTA_SHARE = 0.95
-# Model, column, words per row, rows per CPU second on a 2 GHz core, and flags.
-JOBS: dict[str, tuple[str, str, int, float, list[str]]] = {
-    "embed": ("sentence-transformers/all-MiniLM-L6-v2", "text", 90, 12, []),
-    "generate": ("HuggingFaceTB/SmolLM2-135M", "prompt", 12, 1, ["--max-tokens", "64"]),
-}
-# The defaults of the buyer's timers, slowed like everything else.
-TIMERS = ["--piece-time", f"{10 * SLOWDOWN}s", "--timeout", f"{60 * SLOWDOWN}s"]
+# In CPU seconds for each of SECONDS.
+WORK_PER_WORKER = 150 / 16
+SMALL_WORK = 4
+WARM_UP_SECONDS = 15
+# The head's training has timeouts that cannot be slowed. From this line on, it is timed as the baseline is.
+END_OF_PURCHASE = "closed the tab"
+
+FAILURES = (OSError, RuntimeError, LookupError, ValueError, TypeError)
+
+Figures = dict[str, float]
 
 
-class Job:
-    def __init__(self, name: str, folder: Path, cpu_seconds: int) -> None:
-        self.model, self._column, self._words, self._speed, self._flags = JOBS[name]
-        self.folder = folder
-        self._random = random.Random(1)
-        folder.mkdir()
-        self.rows = self.write("rows.csv", cpu_seconds)
+@dataclass
+class Part:
+    name: str
+    workers: int
+    variant: str
+    rows: int
 
-    def write(self, file: str, cpu_seconds: float) -> int:
-        """Writes distinct passages, and returns their number."""
-        words = CORPUS.read_text().split()
-        starts = self._random.sample(range(len(words) - self._words), round(cpu_seconds * self._speed))
-        with (self.folder / file).open("w", newline="") as table:
-            csv.writer(table).writerows([[self._column], *([" ".join(words[i : i + self._words])] for i in starts)])
-        return len(starts)
+    @staticmethod
+    def parse(name: str, seconds: int) -> "Part":
+        job, workers, variant = (name + "-").split("-")[:3]
+        work = SMALL_WORK if variant == "small" else WORK_PER_WORKER * int(workers)
+        return Part(name, int(workers), variant, JOBS[job].rows(work * seconds))
 
-    def predict(self, file: str, cores: float | None = None) -> Run:
-        return run(self.folder / "local", ["predict", self.model, file, "--out", f"local-{file}", *self._flags], cores)
 
-    def infer(self, file: str, out: str) -> list[str]:
-        return ["infer", "--model", self.model, "--input", file, "--out", out, "--budget", "100", *self._flags, *TIMERS]
+class Baseline:
+    """Local runs of a job's smallest and largest file. The CPU time of a size between them is interpolated."""
+
+    def __init__(self, job: Job, folder: Path, small: int, large: int) -> None:
+        def local(name: str, file: Path, cores: float | None = None) -> Run:
+            return run(folder / name, job.local(file, folder / name / "result"), cores)
+
+        # Downloads the model, outside the timed runs.
+        run(folder / "download", ["predict", job.model, str(job.write(folder, 1)), "--out", "one.csv"])
+        self._sizes = small, large
+        self.figures: Figures = {}
+        file = job.write(folder, small)
+        self._small = self.large = local("small", file)
+        if large > small:
+            with ThreadPoolExecutor() as pool:
+                limited = pool.submit(local, "limited", file, CORES)
+                self.large = local("large", job.write(folder, large))
+            self.figures["ConversionRatio"] = limited.result().seconds * CORES / self._small.cpu_seconds
+        self.figures |= {"Rows": large, "LocalCpuSeconds": self.large.cpu_seconds}
+
+    def cpu_seconds(self, rows: int) -> float:
+        small, large = self._sizes
+        share = (rows - small) / max(1, large - small)
+        return (1 - share) * self._small.cpu_seconds + share * self.large.cpu_seconds
 
 
 def disturb(network: Network, seconds: float) -> None:
@@ -61,56 +82,103 @@ def disturb(network: Network, seconds: float) -> None:
     killer.start()
 
 
-def measure_part(job: Job, local: Run, workers: int, variant: str) -> dict[str, float]:
-    folder = job.folder / f"{workers}{variant}"
-    folder.mkdir()
-    local_seconds = local.cpu_seconds / CORES
-    with Network(folder) as network:
-        network.start(job.model)
-        network.grow(workers)
-        if variant != "cold":
-            job.write("warm-up.csv", 10 * workers)
-            network.buy(job.infer("../warm-up.csv", "warm-up.csv"))
-        started = sum(worker.cpu_seconds() for worker in network.workers) / workers
-        command = job.infer("../rows.csv", "bought.csv")
-        estimate = network.buy([*command[: -len(TIMERS)], "--estimate", "--machines", str(workers)]).result
-        faults = [partial(disturb, network, local_seconds / workers / 3)] if variant == "faults" else []
-        bought, used = network.measure(command, *faults)
-    if not filecmp.cmp(folder / "bought.csv", job.folder / "local-rows.csv", shallow=False):
-        sys.exit("infer and predict wrote different files")
-    if used["QuotaShare"] < MIN_QUOTA_SHARE:
-        sys.exit(f"the host gave only {used['QuotaShare']:.0%} of a quota; measure on an idle machine")
-    return {
+def prepare(job: Job, part: Part, network: Network) -> None:
+    """Adds the missing workers, and lets them download the model and compile its code on other rows."""
+    added = network.grow(part.workers)
+    if added and part.variant != "cold":
+        file = job.write(network.folder, job.rows(WARM_UP_SECONDS * len(added)), seed=1 + part.workers)
+        only = [] if isinstance(job, Training) else ["--provider", ",".join(added)]
+        network.buy([*job.purchase(network.published, file, network.folder / f"warm-up-{part.workers}"), *only])
+        network.wait_until_joined()
+
+
+def measure_part(job: Job, part: Part, network: Network, baseline: Baseline) -> Figures:
+    prepare(job, part, network)
+    file = job.write(network.folder, part.rows)
+    local = baseline.cpu_seconds(part.rows)
+    ideal_seconds = local / CORES / part.workers
+    trains = isinstance(job, Training)
+    asking = [*job.infer(network.published, file), "--estimate", "--machines", str(part.workers)]
+    estimate = None if trains else network.buy(asking).result["networkSeconds"]
+    network.wait_until_left()
+    bought, used = network.measure(
+        job.purchase(network.published, file, network.folder / f"bought-{part.name}"),
+        PATIENCE_SECONDS + 2 * ideal_seconds,
+        END_OF_PURCHASE if trains else None,
+        partial(disturb, network, ideal_seconds / 3) if part.variant == "faults" else None,
+    )
+    figures = {
         **used,
-        "Speedup": local_seconds / bought.seconds,
-        "CpuRatio": sum(value for key, value in used.items() if key.endswith("CpuSeconds")) / local.cpu_seconds,
+        "Rows": part.rows,
+        "Speedup": local / CORES / bought.seconds,
+        "CpuRatio": sum(used[f"{who}CpuSeconds"] for who in ("Buyer", "Node", "Workers")) / local,
         "MachineSeconds": bought.seconds / SLOWDOWN,
-        # The estimate is for machines with one whole core.
-        "EstimateRatio": estimate["networkSeconds"] / (bought.seconds * CORES),
-        "WorkerStartCpuSeconds": started,
+        "LocalMachineSeconds": local / CORES / SLOWDOWN,
+        "PassesPerRow": 1 + job.further_rows(bought) / part.rows,
     }
+    if estimate:
+        # The estimate is for machines with one whole core.
+        figures["EstimateRatio"] = estimate / (bought.seconds * CORES)
+    if not job.agrees(baseline.large, bought, part.rows):
+        raise RuntimeError(f"the bought and the local result differ; discarded {figures}")
+    if used["QuotaShare"] < MIN_QUOTA_SHARE:
+        raise RuntimeError(f"the host gave too little of a quota, so measure on an idle one; discarded {figures}")
+    return figures
 
 
-def main(scratch: str, seconds: str, *parts: str) -> None:
+def break_even(small: Figures, large: Figures) -> Figures:
+    """The size from which the network wins, if both times are linear between two measured sizes."""
+    loss, later_loss = (each["MachineSeconds"] - each["LocalMachineSeconds"] for each in (small, large))
+    if later_loss >= min(0, loss):
+        return {}
+    share = loss / (loss - later_loss)
+    return {f"BreakEven{key}": small[key] + share * (large[key] - small[key]) for key in ("Rows", "MachineSeconds")}
+
+
+def measure_job(name: str, parts: list[Part], folder: Path, seconds: int, results: dict[str, Figures]) -> None:
+    """Successive parts share a growing network where they can."""
+    job = JOBS[name]
+    folder.mkdir()
+    large = max(part.rows for part in parts)
+    print(f"measuring {name} locally", file=sys.stderr)
+    baseline = Baseline(job, folder, large if isinstance(job, Training) else job.rows(SMALL_WORK * seconds), large)
+    results[name] = baseline.figures
+    print(flatten({name: baseline.figures}), file=sys.stderr)
+    with Network() as network:
+        reusable = False
+        for part in parts:
+            print(f"measuring {part.name}", file=sys.stderr)
+            try:
+                if not reusable or part.variant == "cold" or len(network.workers) > part.workers:
+                    network.restart(folder / part.name, job.model)
+                results[part.name] = measure_part(job, part, network, baseline)
+                if f"{part.name}-small" in results:
+                    results[part.name] |= break_even(results[f"{part.name}-small"], results[part.name])
+                print(flatten({part.name: results[part.name]}), file=sys.stderr)
+            except FAILURES:
+                print(traceback.format_exc(), network.last_lines(), file=sys.stderr)
+            reusable = part.name in results and part.variant != "faults"
+
+
+def flatten(results: dict[str, Figures]) -> str:
+    """JSON with keys such as embed16SmallSpeedup."""
+    prefixes = {name: name[0] + name.title().replace("-", "")[1:] for name in results}
+    return json.dumps({prefixes[name] + key: value for name in results for key, value in results[name].items()})
+
+
+def main(scratch: str, seconds: str, *names: str) -> None:
     if not CORPUS.exists():
         sys.exit(f"{CORPUS} is missing; see Test data in CONTRIBUTING.md")
-    figures: dict[str, float] = {}
-    for name in dict.fromkeys(part.split("-")[0] for part in parts):
-        job = Job(name, Path(scratch) / name, 150 * int(seconds))
-        job.write("short.csv", 3 * int(seconds))
-        # The first run may download the model.
-        job.predict("short.csv")
-        converted = job.predict("short.csv").cpu_seconds / CORES
-        figures[f"{name}ConversionRatio"] = job.predict("short.csv", CORES).seconds / converted
-        local = job.predict("rows.csv")
-        figures |= {f"{name}Rows": job.rows, f"{name}LocalCpuSeconds": local.cpu_seconds}
-        for part in parts:
-            kind, workers, variant = (part + "-").split("-")[:3]
-            if kind == name:
-                print(f"{json.dumps(figures)}\nmeasuring {part}", file=sys.stderr)
-                measured = measure_part(job, local, int(workers), variant)
-                figures |= {f"{name}{workers}{variant.title()}{key}": value for key, value in measured.items()}
-    print(json.dumps(figures))
+    results: dict[str, Figures] = {}
+    for job in dict.fromkeys(name.split("-")[0] for name in names):
+        parts = [Part.parse(name, int(seconds)) for name in names if name.startswith(f"{job}-")]
+        try:
+            measure_job(job, parts, Path(scratch).resolve() / job, int(seconds), results)
+        except FAILURES:
+            traceback.print_exc()
+    if failed := [name for name in names if name not in results]:
+        sys.exit(f"{', '.join(failed)} failed; the other figures are\n{flatten(results)}")
+    print(flatten(results))
 
 
 if __name__ == "__main__":

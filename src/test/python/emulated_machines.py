@@ -3,6 +3,7 @@
 import asyncio
 import contextlib
 import os
+import re
 import signal
 import subprocess
 import threading
@@ -24,7 +25,7 @@ class Machine:
         self.folder = folder
         self._unified = (CGROUPS / "cgroup.controllers").exists()
         self._group = (CGROUPS if self._unified else CGROUPS / "cpu") / f"autonet-{os.getpid()}-{folder.name}"
-        self._group.mkdir()
+        self._group.mkdir(exist_ok=True)
         self.limit(cores)
         enter = ["sh", "-c", 'echo $$ >"$0" && exec "$@"', str(self._group / "cgroup.procs")]
         with (folder / "out").open("w") as out, (folder / "err").open("w") as err:
@@ -46,6 +47,11 @@ class Machine:
         fields = Path(f"/proc/{self._process.pid}/stat").read_text().rpartition(")")[2].split()
         return sum(map(int, fields[11:15])) / os.sysconf("SC_CLK_TCK")
 
+    def peak_megabytes(self) -> float:
+        """Of resident memory; 0 after the process has ended."""
+        found = re.search(r"VmHWM:\s*(\d+)", Path(f"/proc/{self._process.pid}/status").read_text())
+        return int(found[1]) * 1024 / 1e6 if found else 0
+
     def printed(self) -> str:
         return (self.folder / "out").read_text() + (self.folder / "err").read_text()
 
@@ -56,10 +62,10 @@ class Machine:
             raise RuntimeError(f"{self.folder.name} ended with status {ended.si_status}:\n{self.printed()[-4000:]}")
         return ended is not None
 
-    def wait(self, seconds: float, text: str | None = None) -> None:
-        """Waits until it has printed the text, or else for its end."""
+    def wait(self, seconds: float, text: str | None = None, offset: int = 0) -> None:
+        """Waits until it has printed the text after this offset, or else for its end."""
         deadline = time.monotonic() + seconds
-        while not (self.has_ended() or (text and text in self.printed())):
+        while not (self.has_ended() or (text and text in self.printed()[offset:])):
             if time.monotonic() > deadline:
                 raise TimeoutError(f"{self.folder.name} took over {seconds:.0f} s:\n{self.printed()[-4000:]}")
             time.sleep(0.1)

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 
-/** Batch jobs on emulated machines beside a local {@code predict}: the named parts, or all. */
+/** Batch jobs on emulated machines beside a local run: the named parts, or those that fit in about four hours. */
 record BatchBenchmark(List<String> named) implements Benchmark {
     @Override
     public String name() {
@@ -17,8 +17,17 @@ record BatchBenchmark(List<String> named) implements Benchmark {
 
     @Override
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException, InterruptedException {
-        Set<String> parts = new LinkedHashSet<>(
-                List.of("embed-8", "embed-16", "embed-16-cold", "embed-8-faults", "generate-8", "generate-16"));
+        Set<String> parts = new LinkedHashSet<>(List.of(
+                "embed-8",
+                "embed-16-small",
+                "embed-16",
+                "generate-8",
+                "generate-16-small",
+                "generate-16",
+                "features-8"));
+        if (!named.isEmpty()) {
+            parts.addAll(List.of("embed-8-faults", "embed-16-cold"));
+        }
         Benchmark.retainParts(name(), parts, named);
         List<String> arguments = new ArrayList<>(List.of(scratch.toString(), Integer.toString(seconds)));
         arguments.addAll(parts);
