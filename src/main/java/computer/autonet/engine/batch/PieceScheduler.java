@@ -54,6 +54,7 @@ final class PieceScheduler {
     private final Map<Hash, ProviderPace> paces = new HashMap<>();
     private final Map<Hash, Amount> rooms = new HashMap<>();
     private final Set<Hash> banned = new HashSet<>();
+    private final FullProviders full = new FullProviders();
     private RowRanges done = new RowRanges();
     private List<ProviderQuote> quotes = List.of();
     private Amount available;
@@ -79,6 +80,9 @@ final class PieceScheduler {
     /** Replaces the offers, which come cheapest first. */
     void quote(List<ProviderQuote> current) {
         quotes = current;
+        long nextUnits =
+                unassigned.size() == 0 ? 0 : rows.units(unassigned.first().first(1));
+        full.update(current, nextUnits, provider -> openAt(provider).isEmpty());
         rooms.clear();
         current.forEach(quote -> rooms.put(quote.provider(), quote.room()));
     }
@@ -98,7 +102,7 @@ final class PieceScheduler {
 
     /** The next piece to send, to a provider that is not {@code held}. */
     Optional<Piece> next(long now, Set<Hash> held) {
-        if (unassigned.size() == 0) {
+        if (unassigned.size() == 0 && policy.paysForSpeed()) {
             for (Piece piece : openPieces()) {
                 if (now > piece.lateMillis && repeated.add(piece)) {
                     release(piece.rows);
@@ -324,7 +328,8 @@ final class PieceScheduler {
 
     private List<ProviderQuote> withinLimit(List<ProviderQuote> some) {
         return some.stream()
-                .filter(quote -> policy.accepts(quote.price(), some.get(0).price()))
+                .filter(quote -> policy.accepts(
+                        quote.price(), policy.paysForSpeed() ? some.get(0).price() : full.availablePrice(some)))
                 .toList();
     }
 
