@@ -38,14 +38,17 @@ final class PieceAudit {
         this.loop = loop;
         this.scheduler = scheduler;
         sampler = new PieceSampler(job.policy().share(), random);
-        checks = new PieceChecks(market.terms().windowMillis());
+        checks = new PieceChecks(market.terms().windowMillis(), job.policy().share());
         enabled = job.policy().share() > 0;
         failedRow = job.journal().firstInvalid();
     }
 
     /** Decides on a piece that is about to be sent. */
     Optional<Started> sample(PieceScheduler.Piece piece) {
-
+        if (checks.mayPause(scheduler.meanRate())) {
+            // A pause shows that an earlier piece was sampled, which would give away the rest of its block.
+            sampler.restart();
+        }
         return enabled && (!known.contains(piece.provider()) || sampler.choose())
                 ? Optional.of(start(piece.provider(), piece.rows()))
                 : Optional.empty();
@@ -207,15 +210,6 @@ final class PieceAudit {
             return "its challenge was refused (" + e.getMessage() + ")"
                     + (e.is(Code.INSUFFICIENT_FUNDS) ? "; " + manual : "");
         }
-    }
-
-    /** The providers that must wait. A wait tells them something about the current block of the sample, so a new one begins. */
-    Set<Hash> held() {
-        Set<Hash> held = checks.held();
-        if (!held.isEmpty()) {
-            sampler.restart();
-        }
-        return held;
     }
 
     PieceChecks checks() {

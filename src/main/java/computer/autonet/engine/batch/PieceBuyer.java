@@ -115,7 +115,7 @@ public final class PieceBuyer {
                 journal.addUnpaid(sent.saltHash());
             } else {
                 PieceScheduler.Piece piece = scheduler.adopt(sent.provider(), sent.rows(), now());
-                PieceChecks.Check open = audit.checks().open(sent.provider());
+                PieceChecks.Check open = audit.checks().open(sent.provider(), piece.units());
                 Optional<PieceAudit.Started> check = audit.resample(sent);
                 loop.start(() -> unlessExpired(outcome.get()), ended -> {
                     audit.checks().end(open);
@@ -156,7 +156,7 @@ public final class PieceBuyer {
         while (tabSpent.isEmpty()
                 && audit.failedRow().isEmpty()
                 && !audit.checks().areBehind(scheduler.meanRate())) {
-            Optional<PieceScheduler.Piece> next = scheduler.next(now(), audit.held());
+            Optional<PieceScheduler.Piece> next = scheduler.next(now(), audit.checks().held());
             if (next.isEmpty()) {
                 return;
             }
@@ -165,7 +165,7 @@ public final class PieceBuyer {
     }
 
     private void send(PieceScheduler.Piece piece) {
-        PieceChecks.Check open = audit.checks().open(piece.provider());
+        PieceChecks.Check open = audit.checks().open(piece.provider(), piece.units());
         Optional<PieceAudit.Started> check = audit.sample(piece);
         long slot = quotes.nextSlot();
         var recorded = new AtomicReference<Optional<Hash>>(Optional.empty());

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import java.util.OptionalDouble;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PieceSchedulerTest {
@@ -87,15 +88,16 @@ class PieceSchedulerTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void batch05AnOpenPieceHoldsItsProviderWhetherOrNotItIsSampled(boolean sampled) {
-        var checks = new PieceChecks(SimulatedJob.WINDOW_MILLIS);
+        var checks = new PieceChecks(SimulatedJob.WINDOW_MILLIS, BatchPolicy.DEFAULT_CHECK);
         Hash provider = Hash.digest("provider");
-        checks.open(provider);
+        checks.open(provider, 1);
         if (sampled) {
             checks.begin(provider, 1);
         }
         for (int i = 0; i < PieceChecks.MAX_LAG; i++) {
             assertThat(checks.held()).isEmpty();
-            checks.end(checks.open(provider));
+            assertThat(checks.mayPause(OptionalDouble.empty())).isEqualTo(i >= 5);
+            checks.end(checks.open(provider, 1));
         }
 
         assertThat(checks.held()).containsExactly(provider);
@@ -131,5 +133,20 @@ class PieceSchedulerTest {
 
         double expected = 20_000.0 * share / Law.WHOLE;
         assertThat(IntStream.of(chosen)).allMatch(count -> Math.abs(count - expected) < 4 * Math.sqrt(expected));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void batch05APauseRevealsASampledPieceOnlyAfterItsAnswer(boolean sampled) {
+        var checks = new PieceChecks(1_000, BatchPolicy.DEFAULT_CHECK);
+        Hash provider = Hash.digest("provider");
+        PieceChecks.Check open = checks.open(provider, 600);
+        if (sampled) {
+            checks.begin(provider, 600);
+        }
+
+        assertThat(checks.areBehind(OptionalDouble.of(1))).isFalse();
+        checks.end(open);
+        assertThat(checks.areBehind(OptionalDouble.of(1))).isEqualTo(sampled);
     }
 }

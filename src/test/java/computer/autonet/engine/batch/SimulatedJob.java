@@ -53,7 +53,7 @@ final class SimulatedJob implements RowSizes {
     private final Random random;
     private final PriorityQueue<Due> events = new PriorityQueue<>(Comparator.comparingLong(Due::millis));
     private final BitSet answered = new BitSet();
-    private final PieceChecks checks = new PieceChecks(WINDOW_MILLIS);
+    
     private long now;
     private long checkedMillis;
 
@@ -69,6 +69,7 @@ final class SimulatedJob implements RowSizes {
                 budget, maxPrice, maxPrice.isPresent() ? BatchPolicy.Spending.UP_TO_LIMIT : spending, Optional.of(PRICE), OptionalLong.of(share), false, 10_000);
         var scheduler =
                 new PieceScheduler(this, new PieceFormat.Sizes(8, batchRows, 4_096, 4_096, 4_096), policy, 180_000, 0);
+        var checks = new PieceChecks(WINDOW_MILLIS, share);
         var sampler = new PieceSampler(share, random);
         for (; scheduler.doneRows() < count; now += STEP_MILLIS) {
             if (now > 10 * WINDOW_MILLIS) {
@@ -89,20 +90,23 @@ final class SimulatedJob implements RowSizes {
                             ? Optional.<PieceScheduler.Piece>empty()
                             : scheduler.next(now, checks.held()))
                     .takeWhile(Optional::isPresent)
-                    .forEach(piece -> send(scheduler, piece.orElseThrow(), sampler));
+                    .forEach(piece -> send(scheduler, piece.orElseThrow(), sampler, checks));
         }
         assertThat((long) answered.cardinality()).isEqualTo(count);
         return Math.max(now, checkedMillis);
     }
 
-    private void send(PieceScheduler scheduler, PieceScheduler.Piece piece, PieceSampler sampler) {
+    private void send(PieceScheduler scheduler, PieceScheduler.Piece piece, PieceSampler sampler, PieceChecks checks) {
         Seller seller = sellers.stream()
                 .filter(each -> each.address.equals(piece.provider()))
                 .findFirst()
                 .orElseThrow();
-        PieceChecks.Check open = checks.open(seller.address);
+        PieceChecks.Check open = checks.open(seller.address, piece.units());
+        if (checks.mayPause(scheduler.meanRate())) {
+            sampler.restart();
+        }
         if (seller.rows == 0 || sampler.choose()) {
-            check(piece);
+            check(piece, checks);
         }
         // An amount cannot be negative, so this fails if the piece exceeds the room.
         seller.room = seller.room.minus(piece.reserved());
@@ -120,7 +124,7 @@ final class SimulatedJob implements RowSizes {
         }
     }
 
-    private void check(PieceScheduler.Piece piece) {
+    private void check(PieceScheduler.Piece piece, PieceChecks checks) {
         PieceChecks.Check check = checks.begin(piece.provider(), piece.units());
         checkedRows += piece.units();
         checkedMillis = Math.max(checkedMillis, now) + piece.units() * ROW_MILLIS;
