@@ -149,4 +149,35 @@ class PieceSchedulerTest {
         checks.end(open);
         assertThat(checks.areBehind(OptionalDouble.of(1))).isEqualTo(sampled);
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.03", "100"})
+    void batch02Batch03AProjectsMarketGetsTheLowestPriceOnceForEachRow(String budget) {
+        var job = new SimulatedJob(3_000, 4, 1);
+        job.spending = BatchPolicy.Spending.LEAST;
+        job.budget = Amount.parseTokens(budget);
+        job.sellers.get(2).slowness = 300;
+        job.sellers.get(3).price = SimulatedJob.PRICE.share(3, 2);
+
+        job.run();
+
+        assertThat(job.paidRows()).isEqualTo(3_000);
+        assertThat(job.sellers.subList(0, 2)).allMatch(seller -> seller.rows > 1_000);
+        assertThat(job.sellers.get(3).rows).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.015,0", "100,500"})
+    void batch02AtAProjectsMarketTheNextPriceGetsOnlyRowsWithoutRoom(String budget, long dearer) {
+        var job = new SimulatedJob(1_500, 3, 1);
+        job.spending = BatchPolicy.Spending.LEAST;
+        job.budget = Amount.parseTokens(budget);
+        job.sellers.get(0).room = SimulatedJob.PRICE.share(1_000, 1);
+        job.sellers.get(1).price = SimulatedJob.PRICE.share(3, 1);
+        job.sellers.get(2).price = SimulatedJob.PRICE.share(4, 1);
+
+        job.run();
+
+        assertThat(job.sellers).map(seller -> seller.rows).containsExactly(1_500 - dearer, dearer, 0L);
+    }
 }
