@@ -13,12 +13,12 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.GrpcConnector;
 import computer.autonet.terminal.KeystoreOptions;
+import computer.autonet.terminal.Parse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
-import computer.autonet.terminal.Parse;
 import org.jspecify.annotations.Nullable;
 
 /** Copies the flags of a parsed {@code train} to the library's options. A flag that was not typed stays unset. */

@@ -79,7 +79,10 @@ final class NetworkFlags {
     @Nullable
     String maxPrice;
 
-    @Option(names = "--piece-time", paramLabel = "TIME", description = "With --buy-features: the work in one request (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--piece-time",
+            paramLabel = "TIME",
+            description = "With --buy-features: the work in one request (default: ${DEFAULT-VALUE}).")
     String pieceTime = "10s";
 
     @Option(names = "--detach", description = "Exit once the project is funded; the network continues without you.")

@@ -112,8 +112,7 @@ public final class BatchJournal implements AutoCloseable {
             }
             case CHALLENGED -> unchallenged.remove(in.getLong());
             case LOCKS -> locks = Optional.of(new Locks(ProcessId.parse(RecordBytes.text(in)), RecordBytes.text(in)));
-            case TAB ->
-                tab = Optional.of(new Tab(in.getLong(), in.getLong() != 0));
+            case TAB -> tab = Optional.of(new Tab(in.getLong(), in.getLong() != 0));
         }
     }
 

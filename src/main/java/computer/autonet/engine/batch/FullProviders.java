@@ -17,10 +17,12 @@ final class FullProviders {
     /** {@code units} are those of the next row, and an {@code idle} provider has no piece of the job. */
     void update(List<ProviderQuote> quotes, long units, Predicate<Hash> idle) {
         List<ProviderQuote> lacking = quotes.stream()
-                .filter(quote -> idle.test(quote.provider()) && !quote.room().covers(quote.price().share(units, 1)))
+                .filter(quote -> idle.test(quote.provider())
+                        && !quote.room().covers(quote.price().share(units, 1)))
                 .toList();
         full = lacking.stream()
-                .filter(quote -> suspected.contains(quote.provider()) || !quote.maxRoom().covers(quote.price().share(units, 1)))
+                .filter(quote -> suspected.contains(quote.provider())
+                        || !quote.maxRoom().covers(quote.price().share(units, 1)))
                 .map(ProviderQuote::provider)
                 .collect(Collectors.toSet());
         suspected = lacking.stream().map(ProviderQuote::provider).collect(Collectors.toSet());

@@ -156,7 +156,8 @@ public final class PieceBuyer {
         while (tabSpent.isEmpty()
                 && audit.failedRow().isEmpty()
                 && !audit.checks().areBehind(scheduler.meanRate())) {
-            Optional<PieceScheduler.Piece> next = scheduler.next(now(), audit.checks().held());
+            Optional<PieceScheduler.Piece> next =
+                    scheduler.next(now(), audit.checks().held());
             if (next.isEmpty()) {
                 return;
             }

@@ -1,13 +1,13 @@
 package computer.autonet.engine.batch;
 
 import computer.autonet.base.Hash;
+import computer.autonet.protocol.law.Law;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.Set;
-import computer.autonet.protocol.law.Law;
 import java.util.stream.Collectors;
 
 /** The unfinished checks of a job, and the providers that must wait for them (BATCH-05). It reads no clock. */
@@ -82,7 +82,8 @@ final class PieceChecks {
 
     /** Whether the checks are halfway to holding a provider, or to being behind. */
     boolean mayPause(OptionalDouble providerRate) {
-        return backlogMillis(providerRate) > windowMillis / 4.0 || pending.stream().anyMatch(check -> lag(check) >= MAX_LAG / 2);
+        return backlogMillis(providerRate) > windowMillis / 4.0
+                || pending.stream().anyMatch(check -> lag(check) >= MAX_LAG / 2);
     }
 
     /** An unanswered piece counts with its probability. Otherwise a pause would follow exactly the sampled requests. */
@@ -91,7 +92,8 @@ final class PieceChecks {
                 .filter(check -> !unanswered.containsKey(new Check(check.provider, 0, check.sequence)))
                 .mapToLong(Check::units)
                 .sum();
-        double expected = unanswered.values().stream().mapToDouble(Long::doubleValue).sum() * share / Law.WHOLE;
+        double expected =
+                unanswered.values().stream().mapToDouble(Long::doubleValue).sum() * share / Law.WHOLE;
         double rate = busyMillis > 0 ? (double) computedUnits / busyMillis : providerRate.orElse(Double.MAX_VALUE);
         return (due + expected) / rate;
     }

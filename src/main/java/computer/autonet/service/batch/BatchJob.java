@@ -95,7 +95,8 @@ final class BatchJob implements AutoCloseable {
         noteSmallStakes(markets.withinLimit(providers), rows);
         warnOfFewJurors(work, market);
         boolean continued = journal.locks().isPresent();
-        boolean refill = order.budget().isPresent() && journal.tab().filter(BatchJournal.Tab::spent).isPresent();
+        boolean refill = order.budget().isPresent()
+                && journal.tab().filter(BatchJournal.Tab::spent).isPresent();
         BuyerTabs.Funds funds = ownTab || refill ? tabs.lockFor(journal) : tabs.reuseOrLock();
         try {
             journal.setTab(new BatchJournal.Tab(funds.tab(), false));
@@ -108,7 +109,8 @@ final class BatchJob implements AutoCloseable {
             }
         }
         int maxListed = functionMarket ? MAX_LISTED_REQUESTS : Integer.MAX_VALUE;
-        new PurchaseReport(journal, order.share()).addTo(report.with("market", market.id()), detailed ? maxListed : MAX_PRINTED_REQUESTS);
+        new PurchaseReport(journal, order.share())
+                .addTo(report.with("market", market.id()), detailed ? maxListed : MAX_PRINTED_REQUESTS);
         return journal.results();
     }
 
@@ -238,7 +240,8 @@ final class BatchJob implements AutoCloseable {
             BatchJournal journal = folder.journal();
             boolean needed = !delivered && journal.hasPurchases();
             boolean mayHaveTab = journal.locks().isPresent() && !tabsClosed;
-            boolean remembered = functionMarket && (mayHaveTab || !journal.banned().isEmpty());
+            boolean remembered =
+                    functionMarket && (mayHaveTab || !journal.banned().isEmpty());
             folder.close(delivered || !(needed || remembered));
             if (needed) {
                 progress.accept("the journal has " + Report.count(journal.rows(), "row")

@@ -3,6 +3,7 @@ package computer.autonet.service.batch;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.engine.batch.BatchPolicy;
+import computer.autonet.engine.batch.BatchPolicy.Spending;
 import computer.autonet.engine.market.SellerPolicy;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -13,7 +14,6 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import computer.autonet.engine.batch.BatchPolicy.Spending;
 import java.util.function.BiFunction;
 
 /**

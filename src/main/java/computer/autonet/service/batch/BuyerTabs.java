@@ -4,19 +4,19 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.market.MarketClient;
+import computer.autonet.engine.batch.BatchJournal;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTab;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Session;
+import java.security.SecureRandom;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.security.SecureRandom;
-import computer.autonet.engine.batch.BatchJournal;
-import computer.autonet.protocol.account.AccountState;
-import computer.autonet.protocol.account.AccountCommand;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -58,7 +58,8 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
             awaitBalance(amount.min(available));
         }
         if (journal.locks().isEmpty()) {
-            journal.setLocks(new BatchJournal.Locks(market.id(), "tab-" + Long.toHexString(new SecureRandom().nextLong())));
+            journal.setLocks(
+                    new BatchJournal.Locks(market.id(), "tab-" + Long.toHexString(new SecureRandom().nextLong())));
         }
         return lock(amount, journal.locks().map(BatchJournal.Locks::purpose));
     }
@@ -66,7 +67,8 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
     /** A refund reaches the account a moment after its tab is closed. If it does not, the lock reports that. */
     private void awaitBalance(Amount needed) {
         for (int i = 0; i < REFUND_POLLS && !account().balance().covers(needed); i++) {
-            market.await(CompletableFuture.runAsync(() -> {}, session.client().timer().after(POLL_MILLIS)));
+            market.await(CompletableFuture.runAsync(
+                    () -> {}, session.client().timer().after(POLL_MILLIS)));
         }
     }
 
@@ -87,7 +89,9 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
     }
 
     private boolean isOpenForPayer(MarketTab tab) {
-        return !tab.closing() && tab.buyer().equals(order.payer().owner()) && tab.agent().equals(agent());
+        return !tab.closing()
+                && tab.buyer().equals(order.payer().owner())
+                && tab.agent().equals(agent());
     }
 
     private AccountState account() {
@@ -98,7 +102,12 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
         BatchOrder.Payer payer = order.payer();
         AccountCommand.Lock usual = MarketCommand.OpenTab.lock(market.id(), amount, agent(), session.nowMillis());
         var lock = new AccountCommand.Lock(
-                usual.holder(), purpose.orElse(usual.purpose()), usual.asset(), amount, usual.untilMillis(), usual.act());
+                usual.holder(),
+                purpose.orElse(usual.purpose()),
+                usual.asset(),
+                amount,
+                usual.untilMillis(),
+                usual.act());
         long tab = market.lock(payer.key(), payer.owner(), payer.locking().apply(session, lock));
         progress.accept(
                 "locked " + amount.brief() + " ATN; market close " + market.id().brief() + " returns what is left");

@@ -54,11 +54,10 @@ record JournalFolder(Path path, OwnedFile lock, BatchJournal journal) {
         if (taken.isEmpty() && !exclusive) {
             return open(parent, Hash.digest(job.toArray()), false);
         }
-        OwnedFile lock = taken
-                .orElseThrow(() -> CliException.users(
-                        "JOB_RUNNING",
-                        "another command is buying the same rows",
-                        "wait for it, or give another --journal to buy them twice"));
+        OwnedFile lock = taken.orElseThrow(() -> CliException.users(
+                "JOB_RUNNING",
+                "another command is buying the same rows",
+                "wait for it, or give another --journal to buy them twice"));
         try {
             deleteExpired(parent);
             return new JournalFolder(path, lock, new BatchJournal(path.resolve(JOURNAL)));

@@ -22,18 +22,18 @@ import computer.autonet.terminal.OutputFile;
 import computer.autonet.terminal.Report;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.io.UncheckedIOException;
-import java.util.Objects;
 import java.util.function.Supplier;
 
 /** Generates a text for each prompt of a file, or embeds each text. */

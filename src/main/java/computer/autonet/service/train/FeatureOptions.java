@@ -7,9 +7,9 @@ import computer.autonet.service.batch.BatchOrder;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Parse;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import java.time.Duration;
 import java.util.stream.Stream;
 
 /** Splits the options of {@code train --buy-features} into those of a purchase and those of a local training. */
@@ -31,7 +31,10 @@ record FeatureOptions(TrainSettings settings) {
     /** Checks all options of any training, before its data is read. */
     void check() {
         if (!settings.has(TrainOption.BUY_FEATURES)) {
-            refuse(settings, Stream.of(TrainOption.CHECK, TrainOption.MAX_PRICE, TrainOption.PIECE_TIME), "applies only to --buy-features");
+            refuse(
+                    settings,
+                    Stream.of(TrainOption.CHECK, TrainOption.MAX_PRICE, TrainOption.PIECE_TIME),
+                    "applies only to --buy-features");
             new OptionRules(settings).check();
             return;
         }

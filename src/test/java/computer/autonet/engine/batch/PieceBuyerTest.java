@@ -175,7 +175,13 @@ class PieceBuyerTest {
                 var local = new LocalPieces(rows, FORMAT, () -> ECHO)) {
             inputs.forEach(text -> rows.add(new BatchRow(PieceRows.text(text), 1, 0, Bytes.EMPTY)));
             var policy = new BatchPolicy(
-                    budget, Optional.empty(), BatchPolicy.Spending.COMPETITIVE, Optional.empty(), OptionalLong.of(share), keepGoing, 10_000);
+                    budget,
+                    Optional.empty(),
+                    BatchPolicy.Spending.COMPETITIVE,
+                    Optional.empty(),
+                    OptionalLong.of(share),
+                    keepGoing,
+                    10_000);
             new PieceBuyer(
                             new PieceBuyer.Job(rows, FORMAT, local, journal, policy, () -> 0, line -> {}),
                             market,
@@ -208,13 +214,26 @@ class PieceBuyerTest {
 
     @Test
     void batch05ABanStartsANewBlockOfTheSample() throws IOException {
-        try (var rows = new RowSpool(); var journal = new BatchJournal(folder.resolve("journal"));
-                var local = new LocalPieces(rows, FORMAT, () -> ECHO); var loop = new BatchLoop()) {
+        try (var rows = new RowSpool();
+                var journal = new BatchJournal(folder.resolve("journal"));
+                var local = new LocalPieces(rows, FORMAT, () -> ECHO);
+                var loop = new BatchLoop()) {
             rows.add(new BatchRow(PieceRows.text("a"), 1, 0, Bytes.EMPTY));
-            var policy = new BatchPolicy(AMPLE, Optional.empty(), BatchPolicy.Spending.COMPETITIVE, Optional.empty(), OptionalLong.of(share), false, 10_000);
+            var policy = new BatchPolicy(
+                    AMPLE,
+                    Optional.empty(),
+                    BatchPolicy.Spending.COMPETITIVE,
+                    Optional.empty(),
+                    OptionalLong.of(share),
+                    false,
+                    10_000);
             // A generator of zeros samples the first piece of each block.
-            var audit = new PieceAudit(new PieceBuyer.Job(rows, FORMAT, local, journal, policy, () -> 0, line -> {}), market, loop,
-                    new PieceScheduler(rows, FORMAT.sizes(), policy, 180_000, 0), () -> 0L);
+            var audit = new PieceAudit(
+                    new PieceBuyer.Job(rows, FORMAT, local, journal, policy, () -> 0, line -> {}),
+                    market,
+                    loop,
+                    new PieceScheduler(rows, FORMAT.sizes(), policy, 180_000, 0),
+                    () -> 0L);
             var piece = new PieceScheduler.Piece(1, FIRST, new RowRange(0, 1), 1, AMPLE, 0, 0);
             var sent = new BatchJournal.Sent(FIRST, FIRST, piece.rows(), 0, share, true);
             audit.review(new BatchJournal.Bought(sent, 1, 1, AMPLE, FIRST, false, 0), audit.sample(piece));

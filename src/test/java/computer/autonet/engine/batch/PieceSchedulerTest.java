@@ -6,12 +6,12 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.protocol.law.Law;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import java.util.OptionalDouble;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PieceSchedulerTest {

@@ -53,7 +53,7 @@ final class SimulatedJob implements RowSizes {
     private final Random random;
     private final PriorityQueue<Due> events = new PriorityQueue<>(Comparator.comparingLong(Due::millis));
     private final BitSet answered = new BitSet();
-    
+
     private long now;
     private long checkedMillis;
 
@@ -66,7 +66,13 @@ final class SimulatedJob implements RowSizes {
     /** The time until every row is answered and the sample is checked. */
     long run() {
         var policy = new BatchPolicy(
-                budget, maxPrice, maxPrice.isPresent() ? BatchPolicy.Spending.UP_TO_LIMIT : spending, Optional.of(PRICE), OptionalLong.of(share), false, 10_000);
+                budget,
+                maxPrice,
+                maxPrice.isPresent() ? BatchPolicy.Spending.UP_TO_LIMIT : spending,
+                Optional.of(PRICE),
+                OptionalLong.of(share),
+                false,
+                10_000);
         var scheduler =
                 new PieceScheduler(this, new PieceFormat.Sizes(8, batchRows, 4_096, 4_096, 4_096), policy, 180_000, 0);
         var checks = new PieceChecks(WINDOW_MILLIS, share);

@@ -45,7 +45,17 @@ class BatchJobTest {
     Path folder;
 
     private BatchOrder order(Optional<String> market) {
-        return new BatchOrder(BatchOrder.Payer.of(BUYER), Optional.of(BUDGET), Optional.empty(), Set.of(), OptionalLong.empty(), market, Optional.empty(), false, 10_000, Optional.of(folder));
+        return new BatchOrder(
+                BatchOrder.Payer.of(BUYER),
+                Optional.of(BUDGET),
+                Optional.empty(),
+                Set.of(),
+                OptionalLong.empty(),
+                market,
+                Optional.empty(),
+                false,
+                10_000,
+                Optional.of(folder));
     }
 
     private void runUntil(String message, Session session, MarketClient market) {
@@ -62,8 +72,16 @@ class BatchJobTest {
 
     @Test
     void batch08AJobClosesATabWhoseNumberItNeverRecordedAndNoOther() {
-        var network = new VirtualNetwork(new Genesis("tabs", KnownVersions.latest(), 10_080, new TreeMap<>(Map.of(BUYER.identity(), Amount.ofTokens(1_000))), Tables.empty(), LocalMarket.key("treasury").identity(), List.of()));
-        try (var session = new Session(network.gateway(), new HostPort("127.0.0.1", 1), Duration.ofMinutes(1), network.clock, () -> {})) {
+        var network = new VirtualNetwork(new Genesis(
+                "tabs",
+                KnownVersions.latest(),
+                10_080,
+                new TreeMap<>(Map.of(BUYER.identity(), Amount.ofTokens(1_000))),
+                Tables.empty(),
+                LocalMarket.key("treasury").identity(),
+                List.of()));
+        try (var session = new Session(
+                network.gateway(), new HostPort("127.0.0.1", 1), Duration.ofMinutes(1), network.clock, () -> {})) {
             MarketClient market = new JobMarkets(session, order(Optional.empty()), WORK).create();
             try (MarketBuyer other = MarketBuyer.open(market, BUYER, BUDGET)) {
                 runUntil("locked", session, market);
@@ -86,7 +104,8 @@ class BatchJobTest {
         JournalFolder.open(Optional.of(folder), job, false, line -> {}).close(true);
 
         assertThat(first.path()).isNotEmptyDirectory();
-        assertThatThrownBy(() -> JournalFolder.open(Optional.of(folder), job, true, line -> {})).hasMessageStartingWith("JOB_RUNNING");
+        assertThatThrownBy(() -> JournalFolder.open(Optional.of(folder), job, true, line -> {}))
+                .hasMessageStartingWith("JOB_RUNNING");
         first.close(true);
     }
 }

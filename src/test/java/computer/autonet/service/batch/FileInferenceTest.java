@@ -24,11 +24,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.IntStream;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The readers and writers that {@code predict} and {@code infer} share. */
@@ -74,14 +74,15 @@ class FileInferenceTest {
         List<String> lines = predict(
                 model,
                 "batch.jsonl",
-                "\ufeff" + requests.replace("\n", "\r\n\r\n") + requests.replace("false", "true").replace("\"b\"", "\"c\""),
+                "\ufeff" + requests.replace("\n", "\r\n\r\n")
+                        + requests.replace("false", "true").replace("\"b\"", "\"c\""),
                 "--keep-going");
         assertThat(lines)
                 .map(line -> json(line).get("custom_id").asText()
                         + json(line).at("/error/code").asText())
                 .containsExactly("aCONTEXT_EXCEEDED", "b", "aINPUT_INVALID", "cINPUT_INVALID");
         assertThatThrownBy(() -> predict(model, "batch.jsonl", requests + requests))
-.hasMessageContainingAll("INPUT_INVALID", "line 3: the custom_id", "also in line 1");
+                .hasMessageContainingAll("INPUT_INVALID", "line 3: the custom_id", "also in line 1");
         assertThat(json(lines.get(1)).at("/response/body/choices/1/message/content"))
                 .isEqualTo(expected);
     }
@@ -171,7 +172,9 @@ class FileInferenceTest {
         try (var ids = new CustomIds(3)) {
             IntStream.range(0, 30).forEach(i -> ids.add("id " + i, i));
 
-            IntStream.range(0, 30).forEach(i -> assertThatThrownBy(() -> ids.add("id " + i, 99)).hasMessageContaining("line " + i + ";"));
+            IntStream.range(0, 30)
+                    .forEach(i ->
+                            assertThatThrownBy(() -> ids.add("id " + i, 99)).hasMessageContaining("line " + i + ";"));
         }
     }
 }

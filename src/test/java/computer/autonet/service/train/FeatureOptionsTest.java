@@ -3,23 +3,23 @@ package computer.autonet.service.train;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.app.demo.LocalMarket;
+import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
+import computer.autonet.engine.batch.BatchResults;
+import computer.autonet.engine.batch.BatchRow;
+import computer.autonet.engine.batch.RowResult;
+import computer.autonet.engine.batch.RowSpool;
+import computer.autonet.port.market.PieceRows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Test;
-import java.time.Duration;
 import java.util.Optional;
-import java.nio.file.attribute.FileTime;
-import computer.autonet.app.demo.LocalMarket;
-import computer.autonet.base.Bytes;
-import computer.autonet.port.market.PieceRows;
-import computer.autonet.engine.batch.RowResult;
-import computer.autonet.engine.batch.RowSpool;
-import computer.autonet.engine.batch.BatchRow;
-import computer.autonet.engine.batch.BatchResults;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class FeatureOptionsTest {
@@ -40,7 +40,8 @@ class FeatureOptionsTest {
         new FeatureOptions(buying).check();
 
         assertThat(new FeatureOptions(buying).local().given()).isEqualTo(local.given());
-        assertThat(new FeatureOptions(buying).order(LocalMarket.key("alice")).pieceMillis()).isEqualTo(200_000);
+        assertThat(new FeatureOptions(buying).order(LocalMarket.key("alice")).pieceMillis())
+                .isEqualTo(200_000);
         Map.of(
                         buying.without(TrainOption.PUBLISH_DATA), "CONSENT_MISSING",
                         buying.without(TrainOption.BUDGET), "FLAG_MISSING",
@@ -68,7 +69,8 @@ class FeatureOptionsTest {
         var result = new RowResult(Bytes.of(new byte[Float.BYTES]), Optional.empty());
         try (var rows = new RowSpool()) {
             List.of("a", "b").forEach(text -> rows.add(new BatchRow(PieceRows.text(text), 1, 0, Bytes.EMPTY)));
-            FeatureFile.write(path, new BatchResults(rows, List.of(result, result).iterator(), 1));
+            FeatureFile.write(
+                    path, new BatchResults(rows, List.of(result, result).iterator(), 1));
         }
 
         try (var saved = new FeatureFile(path, 1)) {
