@@ -299,7 +299,7 @@ public final class InferenceProvider implements AutoCloseable {
                 request.state().round(),
                 model -> model.forBuyer(buyer).answer(input, request.state().units(), cancelled));
         if (cancelled.getAsBoolean()) {
-            // No entry would name the blob, so it would never be pruned.
+            // No entry would name the blob, so its upload would waste quota.
             throw new CancellationException("the request is already declined");
         }
         Bytes encrypted = seal(secret, RequestSecret.Part.OUTPUT, output.bytes());
