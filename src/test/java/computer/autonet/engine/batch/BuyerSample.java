@@ -22,6 +22,10 @@ public final class BuyerSample {
             int piece = 0;
             while (piece < pieces && !((piece == 0 || sampler.choose()) && falsified.contains(piece))) {
                 piece++;
+                // With an even seed the checks are behind, so that each piece starts a new block.
+                if (seed % 2 == 0) {
+                    sampler.restart();
+                }
             }
             shares.merge(piece, 1.0 / JOBS, Double::sum);
         }
