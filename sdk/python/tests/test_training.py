@@ -517,7 +517,7 @@ frame, options = test_training.table(), dict(model="mlp", rounds=12, steps=300, 
         child = int(subprocess.check_output(["pgrep", "-P", str(python.pid)]))
         program = os.pidfd_open(child)
         self.addCleanup(os.close, program)
-        self.project = re.search(rb"project:\w+", shown)[0].decode()
+        self.project = re.search(rb"project:\w{64}", shown)[0].decode()
         return python, program
 
     def test_ctrl_c_stops_the_program_and_the_same_call_continues(self):
