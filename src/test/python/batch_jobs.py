@@ -81,6 +81,6 @@ class Training(Job):
 
 JOBS = {
     "embed": Job(ENCODER, 90, 12, []),
-    "generate": Job("HuggingFaceTB/SmolLM2-135M", 12, 1, ["--max-tokens", "64"]),
+    "generate": Job("HuggingFaceTB/SmolLM2-135M", 12, 1.6, ["--max-tokens", "64"]),
     "features": Training(ENCODER, 90, 12, ["--text", "text", "--label", "place"]),
 }
