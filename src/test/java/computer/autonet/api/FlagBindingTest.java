@@ -55,7 +55,7 @@ class FlagBindingTest {
         if (flag.type() == boolean.class) {
             return "true";
         }
-        return flag.longestName().equals("--challenge-window") ? "7m" : "7";
+        return List.of("--challenge-window", "--piece-time").contains(flag.longestName()) ? "7m" : "7";
     }
 
     @Test

@@ -117,7 +117,7 @@ final class FlagBinding {
         set("--buy-features", network.buysFeatures, TrainOptions::buyFeatures);
         set("--check", network.check, TrainOptions::check);
         set("--max-price", network.maxPrice, TrainOptions::maxPrice);
-        set("--piece-time", Parse.time("--piece-time", network.pieceTime), TrainOptions::pieceTime);
+        set("--piece-time", network.pieceTime, (given, time) -> given.pieceTime(Parse.time("--piece-time", time)));
         set("--resume", network.resume, TrainOptions::resume);
         set("--federation", command.federation.study, TrainOptions::federation);
         set("--max-epsilon", command.federation.maxEpsilon, TrainOptions::maxEpsilon);

@@ -82,8 +82,9 @@ final class NetworkFlags {
     @Option(
             names = "--piece-time",
             paramLabel = "TIME",
-            description = "With --buy-features: the work in one request (default: ${DEFAULT-VALUE}).")
-    String pieceTime = "10s";
+            description = "With --buy-features: the work in one request (default: 10s).")
+    @Nullable
+    String pieceTime;
 
     @Option(names = "--detach", description = "Exit once the project is funded; the network continues without you.")
     boolean detach;
