@@ -122,10 +122,12 @@ final class FeatureFile implements FeatureSource, AutoCloseable {
         List<Path> deleted = new ArrayList<>();
         long bytes = 0;
         for (Path file : others) {
-            bytes += file.toFile().length();
+            long size = file.toFile().length();
             // On Windows, a file that another training has open stays.
-            if (bytes > maxBytes && file.toFile().delete()) {
+            if (bytes + size > maxBytes && file.toFile().delete()) {
                 deleted.add(file);
+            } else {
+                bytes += size;
             }
         }
         return deleted;

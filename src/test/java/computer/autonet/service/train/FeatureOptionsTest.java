@@ -91,4 +91,14 @@ class FeatureOptionsTest {
         assertThat(FeatureFile.retain(files[2], 10)).containsExactly(files[3]);
         assertThat(folder.toFile().listFiles()).containsOnly(foreign.toFile(), files[0].toFile(), files[2].toFile());
     }
+
+    @Test
+    void aDeletedFileLeavesItsRoomToOlderFeatures(@TempDir Path folder) throws IOException {
+        Path old = Files.write(FeatureFile.choose(folder, Hash.digest("old"), 0), new byte[10]);
+        Files.setLastModifiedTime(old, FileTime.fromMillis(10_000));
+        Path large = Files.write(FeatureFile.choose(folder, Hash.digest("large"), 0), new byte[30]);
+        Path used = Files.write(FeatureFile.choose(folder, Hash.digest("used"), 0), new byte[10]);
+
+        assertThat(FeatureFile.retain(used, 20)).containsExactly(large);
+    }
 }
