@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code src/main/incremental/build} with the real compiler, in a project of two classes. */
-@Tag("integration")
+@Tag("kubernetes")
 @Timeout(300)
 class IncrementalBuildTest {
     private static final int NEEDS_MAVEN = 3;

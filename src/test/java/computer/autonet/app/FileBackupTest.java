@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A backup has the files that users stored. */
-@Tag("integration")
+@Tag("faults")
 @Timeout(600)
 class FileBackupTest {
     private static final SigningKey ALICE =

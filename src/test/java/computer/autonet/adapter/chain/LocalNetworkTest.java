@@ -19,7 +19,7 @@ import org.web3j.crypto.Credentials;
 
 /** What {@code autonet chain} runs: it deploys once, and a restart takes up the state and the key. */
 @Timeout(720)
-@Tag("integration")
+@Tag("contracts-long")
 class LocalNetworkTest {
     @TempDir
     Path folder;

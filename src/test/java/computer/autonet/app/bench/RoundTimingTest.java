@@ -117,7 +117,7 @@ class RoundTimingTest {
     }
 
     @Test
-    @Tag("integration")
+    @Tag("models")
     void eightLoraSolversStoreUnderSevenMegabytesPerRoundAndTrainNearlyAllTheTime() {
         var training = SimulatedTraining.start(SimulatedJob.timed(LORA, 8, 2), fixed(1), SEED);
         training.finish();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("integration")
+@Tag("faults")
 class ProgramsDemoTest {
     @Test
     void prog10Prog22TradersGoOnAfterTheirNodeWasKilledAndAModelIsAsked(@TempDir Path folder) throws Exception {

@@ -84,7 +84,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** {@code judge model} on a real node, with a tiny language model and judges that regenerate its answers. */
-@Tag("integration")
+@Tag("models")
 class ModelReviewTest {
     private static final List<String> JUDGES = List.of("buyer", "rival", "provider");
     private static final SigningKey ASKER = LocalMarket.key("aggregator");

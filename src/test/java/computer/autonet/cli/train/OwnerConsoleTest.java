@@ -57,7 +57,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An owner names trainings on a node in another JVM, and follows, tries and downloads them in the console. */
-@Tag("integration")
+@Tag("faults")
 @Timeout(600)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class OwnerConsoleTest {

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The short tests of training from Python, with this build's classes. {@link PythonReleaseTest} has the others. */
-@Tag("integration")
+@Tag("models")
 class PythonTrainingTest {
     @ParameterizedTest
     @ValueSource(strings = {"WithoutProgram", "RoundTrip", "OneProgram"})

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** {@code train --environment} and {@code train --reward}, as a user runs them. */
-@Tag("integration")
+@Tag("models")
 @Timeout(300)
 class TrainEnvironmentTest {
     private static final List<String> SHORT = List.of("--rounds=1", "--steps=2", "--batch=2", "--solvers=1");

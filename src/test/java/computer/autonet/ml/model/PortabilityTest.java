@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** KERNEL-04: the same hashes on each JDK, vector width and thread count. */
-@Tag("integration")
+@Tag("models")
 class PortabilityTest {
     private static final Path HOME = Path.of(System.getProperty("java.home"));
 

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Organisations decide and pay as their members want, whatever fails meanwhile. */
-@Tag("integration")
+@Tag("faults")
 @Tag("computing")
 class DebateTest {
     private static final int SEEDS = 10;

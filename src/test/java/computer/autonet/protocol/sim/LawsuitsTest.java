@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Courts come to rulings, and pay and charge for them once, whatever fails meanwhile. */
-@Tag("integration")
+@Tag("faults")
 @Tag("computing")
 class LawsuitsTest {
     private static final int SEEDS = 3;

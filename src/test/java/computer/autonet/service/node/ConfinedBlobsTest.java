@@ -44,7 +44,7 @@ import org.junit.jupiter.api.Timeout;
  * {@code blob put --zone} on six whole nodes in three zones. They form one overlay over gRPC; each has its own journal, so the
  * test needs no database.
  */
-@Tag("integration")
+@Tag("faults")
 @Timeout(600)
 class ConfinedBlobsTest extends AtAShell {
     private static final long SECONDS = 60;
