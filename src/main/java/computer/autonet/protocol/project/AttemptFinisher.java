@@ -94,7 +94,7 @@ final class AttemptFinisher {
         var dividends = new TreeMap<>(result.dividends());
         dividends.keySet().removeAll(MemberKey.in(Role.COORDINATOR, unpaid));
         Payout payout = RoundPolicies.pay(progress.state().terms())
-                .payout(proposal.law(), result, averaging.task().solvers().size(), dividends);
+                .payout(progress, proposal.law(), result, averaging.task().solvers(), dividends);
         List<Earning> earnings = new ArrayList<>();
         payout.solvers().forEach((who, amount) -> earn(earnings, Role.SOLVER, who, amount));
         payout.coordinators().forEach((who, amount) -> earn(earnings, Role.COORDINATOR, who, amount));
@@ -261,9 +261,7 @@ final class AttemptFinisher {
 
     /** What was not paid is free in the escrow again. */
     void releaseReward() {
-        progress.send(
-                progress.escrow(),
-                new AccountCommand.Release(progress.state().escrow().lock(), 0));
+        RoundPolicies.pay(progress.state().terms()).release(progress, progress.state().escrow().lock());
     }
 
     private void end(RoundSummary summary, List<Earning> earnings) {

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.project;
 
+import java.time.Duration;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -82,6 +83,15 @@ public abstract sealed class DataPolicy permits OwnerDataPolicy, SolverDataPolic
 
     /** The solvers that accepted, in the task's order. */
     abstract List<Identity> orderSolvers(ProjectState.Founded state, Invitation invitation);
+
+    /** PROJ-05: how many solvers the next attempt waits for. */
+    int awaitedSolvers(ProjectState.Founded state) {
+        return terms.solvers();
+    }
+
+    Duration joiningTime(long timeDivisor) {
+        return terms.scalingOrNone().joiningTime(timeDivisor);
+    }
 
     /** The fewest solvers with which a task can start. */
     abstract int leastSolvers();

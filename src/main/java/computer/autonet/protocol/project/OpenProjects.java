@@ -8,7 +8,7 @@ import java.util.Optional;
 public final class OpenProjects {
     private OpenProjects() {}
 
-    /** Whether the project is unfinished, supplies its own data and admits anybody. If not, its escrow need not be read. */
+    /** Whether the project is unfinished and has work for a stranger without data. If not, its escrow need not be read. */
     public static boolean isCandidate(ProjectState.Founded project) {
         return !(project.stage() instanceof Stage.Complete)
                 && RoundPolicies.data(project.terms()).suppliesDataToAnybody();
@@ -24,20 +24,22 @@ public final class OpenProjects {
      * Why a project is not worth joining.
      *
      * @param escrow its unreserved money
-     * @param minPay for one solver's update
+     * @param minPay for one solver's update, or a seat in a round of a bounty
      */
     public static Optional<String> objection(ProjectState.Founded project, Amount escrow, Law law, Amount minPay) {
         ProjectTerms terms = project.terms();
         if (project.stage() instanceof Stage.Paused) {
             return Optional.of("it is paused");
         }
-        if (terms.reward().isZero() || !terms.updatePay(law).covers(minPay)) {
+        PayPolicy pay = RoundPolicies.pay(terms);
+Amount price = pay.workerPay(terms, law);
+if (terms.reward().isZero() || !price.covers(minPay)) {
             return Optional.of(
-                    "it pays " + terms.updatePay(law).toTokens(4) + " ATN per update, and --min-pay is " + minPay);
+                    "it pays " + price.toTokens(4) + " ATN per update, and --min-pay is " + minPay);
         }
         // A search funds its trials a few rounds at a time.
         boolean continues = isRunning(project) && project.countedRounds() + 1 < terms.rounds();
-        return escrow.covers(terms.reward()) || continues
+        return pay.nextLock(project).stream().allMatch(escrow::covers) || continues
                 ? Optional.empty()
                 : Optional.of("its escrow does not cover another round");
     }

@@ -1,5 +1,10 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.task.BountyTerms;
+import java.util.Optional;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.role.Role;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
@@ -19,10 +24,10 @@ sealed interface PayPolicy {
     /**
      * The earnings of a published round.
      *
-     * @param drawn the number of solvers in the task
+     * @param drawn the solvers of the task
      * @param dividends the shares of the coordinators that are paid
      */
-    Payout payout(Law law, TaskResult result, int drawn, SortedMap<Identity, Long> dividends);
+    Payout payout(ProjectTransition progress, Law law, TaskResult result, List<Identity> drawn, SortedMap<Identity, Long> dividends);
 
     /** What the escrow pays each compensated solver of a void attempt. */
     default Amount compensation(VoidReason reason, Law law) {
@@ -34,10 +39,112 @@ sealed interface PayPolicy {
         return Amount.ZERO;
     }
 
+    /** The coordinators' part of a round's reward. */
+    default Amount committeePay(Amount reward, Law law) {
+        return law.share(Parameter.COORDINATOR_PAY, reward);
+    }
+
+    /** JOIN-03: what a worker without data earns in a round. */
+    default Amount workerPay(ProjectTerms terms, Law law) {
+        return terms.updatePay(law);
+    }
+
+    /** The most that all rounds can pay. */
+    default Amount budget(ProjectTerms terms) {
+        return terms.reward().share(terms.rounds(), 1);
+    }
+
+    /** What the escrow must lock for the next attempt; empty if its present lock serves. */
+    default Optional<Amount> nextLock(ProjectState.Founded state) {
+        return Optional.of(state.terms().reward());
+    }
+
+    /** Acts on the escrow's confirmation of that lock. */
+    default void onLocked(ProjectTransition progress) {}
+
+    /** Frees what a void attempt or a settled round has not paid. */
+    default void release(ProjectTransition progress, long lock) {
+        progress.send(progress.escrow(), new AccountCommand.Release(lock, 0));
+    }
+
+    /** Acts before a complete project returns its escrow's balance to the owner. */
+    default void beforeSweep(ProjectTransition progress) {}
+
+    /** The held pay of a round whose model is withdrawn. Work that was done is still paid (CHAL-06). */
+    default PendingRound afterWithdrawal(PendingRound round) {
+        return round;
+    }
+
+    /** BOUNTY-05: holders earn the share of the remaining bounty that equals the share of the loss that they remove. */
+    record Bounty(BountyTerms bounty) implements PayPolicy {
+        @Override
+        public Payout payout(ProjectTransition progress, Law law, TaskResult result, List<Identity> drawn, SortedMap<Identity, Long> dividends) {
+            BountyRound round = BountyRound.of(progress.state(), drawn, result);
+            progress.record(new ProjectEvent.BountyAwarded(round));
+            var holders = new TreeMap<Identity, Amount>();
+            round.holders().forEach(pay -> holders.put(pay.holder(), pay.amount()));
+            holders.values().removeIf(Amount::isZero);
+
+            ProjectTerms terms = progress.state().terms();
+            Amount committee = committeePay(terms.reward(), law);
+            Amount seat = workerPay(terms, law);
+            var seats = new TreeMap<Identity, Amount>();
+            dividends.keySet().forEach(coordinator -> seats.put(coordinator, seat));
+            Amount unpaid = round.offered().minus(round.awarded()).plus(committee.minus(seat.share(seats.size(), 1)));
+            return new Payout(holders, seats, Tables.empty(), terms.reward().minus(committee), unpaid);
+        }
+
+        /** BOUNTY-06: coordinators and the aggregator divide the whole fee, in the law's ratio. */
+        @Override
+        public Amount committeePay(Amount reward, Law law) {
+            long seats = law.get(Parameter.COORDINATOR_PAY);
+            return reward.share(seats, seats + law.get(Parameter.AGGREGATOR_PAY));
+        }
+
+        @Override
+        public Amount workerPay(ProjectTerms terms, Law law) {
+            return committeePay(terms.reward(), law).share(1, terms.coordinators());
+        }
+
+        @Override
+        public Amount budget(ProjectTerms terms) {
+            return bounty.amount().plus(PayPolicy.super.budget(terms));
+        }
+
+        /** BOUNTY-07: one lock serves all rounds, so the owner cannot spend the remainder between them. */
+        @Override
+        public Optional<Amount> nextLock(ProjectState.Founded state) {
+            return state.ledgerOrInitial().locked() ? Optional.empty() : Optional.of(budget(state.terms()));
+        }
+
+        @Override
+        public void onLocked(ProjectTransition progress) {
+            progress.record(new ProjectEvent.BountyLockChanged(true));
+        }
+
+        @Override
+        public void release(ProjectTransition progress, long lock) {}
+
+        @Override
+        public void beforeSweep(ProjectTransition progress) {
+            ProjectState.Founded state = progress.state();
+            if (state.ledgerOrInitial().locked() && state.nonFinal().pending().isEmpty()) {
+                progress.record(new ProjectEvent.BountyLockChanged(false));
+                PayPolicy.super.release(progress, state.escrow().lock());
+            }
+        }
+
+        /** BOUNTY-10: the loss is back, and the round that removes it again is paid for it. */
+        @Override
+        public PendingRound afterWithdrawal(PendingRound round) {
+            return round.withoutPayOf(MemberKey.all(Role.SOLVER, round.liability().solvers()));
+        }
+    }
+
     /** OWNED-08: solvers sell computation, so every update that replays earns the same. */
     record FixedPrice(ProjectTerms terms) implements PayPolicy {
         @Override
-        public Payout payout(Law law, TaskResult result, int drawn, SortedMap<Identity, Long> dividends) {
+        public Payout payout(ProjectTransition progress, Law law, TaskResult result, List<Identity> drawn, SortedMap<Identity, Long> dividends) {
             return Payout.atFixedPrice(
                     law, terms.reward(), terms.updatePay(law), accepted(result), dividends, proposals(result));
         }
@@ -67,9 +174,8 @@ sealed interface PayPolicy {
     /** SCALE-03: agreeing seats did the same work, so they also get a fixed price. */
     record EqualSeats(FixedPrice prices) implements PayPolicy {
         @Override
-        public Payout payout(Law law, TaskResult result, int drawn, SortedMap<Identity, Long> dividends) {
-            return prices.payout(
-                    law,
+        public Payout payout(ProjectTransition progress, Law law, TaskResult result, List<Identity> drawn, SortedMap<Identity, Long> dividends) {
+            return prices.payout(progress, law,
                     result,
                     drawn,
                     equally(List.copyOf(dividends.keySet()), prices.terms().coordinators()));
@@ -89,7 +195,7 @@ sealed interface PayPolicy {
     /** REWARD-07: each accepted update of a consortium earns a fixed share. */
     record EqualShares(ProjectTerms terms) implements PayPolicy {
         @Override
-        public Payout payout(Law law, TaskResult result, int drawn, SortedMap<Identity, Long> dividends) {
+        public Payout payout(ProjectTransition progress, Law law, TaskResult result, List<Identity> drawn, SortedMap<Identity, Long> dividends) {
             return Payout.of(
                     law,
                     terms.reward(),
@@ -104,15 +210,15 @@ sealed interface PayPolicy {
     /** REWARD-05: one part pays for replayed work, and the rest for measured usefulness. */
     record WorkAndUsefulness(ProjectTerms terms) implements PayPolicy {
         @Override
-        public Payout payout(Law law, TaskResult result, int drawn, SortedMap<Identity, Long> dividends) {
-            return scored(terms, law, result, equally(accepted(result), drawn), dividends);
+        public Payout payout(ProjectTransition progress, Law law, TaskResult result, List<Identity> drawn, SortedMap<Identity, Long> dividends) {
+            return scored(terms, law, result, equally(accepted(result), drawn.size()), dividends);
         }
     }
 
     /** REWARD-05: work that cannot be replayed earns only by its usefulness. */
     record UsefulnessOnly(ProjectTerms terms) implements PayPolicy {
         @Override
-        public Payout payout(Law law, TaskResult result, int drawn, SortedMap<Identity, Long> dividends) {
+        public Payout payout(ProjectTransition progress, Law law, TaskResult result, List<Identity> drawn, SortedMap<Identity, Long> dividends) {
             return scored(terms, law, result, Tables.empty(), dividends);
         }
     }

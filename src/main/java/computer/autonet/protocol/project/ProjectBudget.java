@@ -7,10 +7,9 @@ import computer.autonet.protocol.law.Law;
 public final class ProjectBudget {
     private ProjectBudget() {}
 
-    /** The rewards of all rounds, plus any part of one rollback that a forger's bond does not cover (CHECK-10). */
+    /** The rewards of all rounds and any bounty, plus any part of one rollback that a forger's bond does not cover (CHECK-10). */
     public static Amount needed(ProjectTerms terms, Law law) {
-        return terms.reward()
-                .share(terms.rounds(), 1)
+        return RoundPolicies.pay(terms).budget(terms)
                 .plus(RoundPolicies.settlement(terms).rollbackReserve(terms, law));
     }
 

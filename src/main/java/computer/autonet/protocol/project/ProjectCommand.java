@@ -56,7 +56,7 @@ public sealed interface ProjectCommand extends Command {
 
         @Override
         public Optional<Refusal> unfit(Backing value, Context context) {
-            return terms.unfit(context.law());
+            return terms.unfit(context.law()).or(() -> new ProjectTermsValidator(terms, context.law()).unfitCourt(context.genesis()));
         }
 
         @Override

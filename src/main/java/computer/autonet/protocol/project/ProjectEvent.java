@@ -512,7 +512,7 @@ public sealed interface ProjectEvent extends Event {
         @Override
         public ProjectState evolve(ProjectState state) {
             var f = founded(state, this);
-            return f.with(f.nonFinal().withdrawing(rounds, trial));
+            return f.with(f.nonFinal().withdrawing(rounds, trial).updateAll(held -> rounds.contains(held.round()) ? RoundPolicies.pay(f.terms()).afterWithdrawal(held) : held));
         }
     }
 
@@ -661,6 +661,22 @@ public sealed interface ProjectEvent extends Event {
         @Override
         public ProjectState evolve(ProjectState state) {
             return founded(state, this).withScaling(ScalingState::closed);
+        }
+    }
+
+    /** The escrow has locked a bounty and its fees, or is told to release what is left (BOUNTY-07). */
+    record BountyLockChanged(boolean locked) implements ProjectEvent {
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            return founded(state, this).withLedger(ledger -> new BountyLedger(locked, ledger.rounds()));
+        }
+    }
+
+    /** Explains the holders' pay in the round that this entry publishes (BOUNTY-08). */
+    record BountyAwarded(BountyRound round) implements ProjectEvent {
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            return founded(state, this).withLedger(ledger -> ledger.with(round));
         }
     }
 }

@@ -75,7 +75,6 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
                 .orElse(Amount.ZERO);
         acts.event(new ProjectEvent.Founded(command.owner(), command.terms(), funds));
         long joining = command.terms()
-                .scalingOrNone()
                 .joiningTime(context.genesis().timeDivisor())
                 .toMillis();
         if (joining > 0) {
@@ -152,9 +151,9 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
 
     /** PROJ-25: money for an attempt that has lapsed is free again. */
     private static void rewardLocked(ProjectTransition progress, long lock) {
-        if (progress.state().stage() instanceof Stage.Funding funding) {
-            progress.record(new ProjectEvent.RewardLocked(lock));
-            progress.askBeacon(funding.proposal().reference());
+        if (progress.state().stage() instanceof Stage.Funding) {
+RoundPolicies.pay(progress.state().terms()).onLocked(progress);
+progress.fundFrom(lock);
         } else {
             progress.send(progress.escrow(), new AccountCommand.Release(lock, 0));
         }
@@ -179,7 +178,7 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
             if (progress.state()
                     .escrow()
                     .awaited()
-                    .covers(progress.state().terms().reward())) {
+                    .covers(RoundPolicies.pay(progress.state().terms()).nextLock(progress.state()).orElseThrow())) {
                 progress.record(new ProjectEvent.FundsAwaited(context.timestampMillis() + ASK_AGAIN_MILLIS));
             } else {
                 progress.pause("the escrow cannot pay the round: " + refusal.detail());

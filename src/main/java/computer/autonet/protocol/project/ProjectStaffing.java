@@ -58,8 +58,8 @@ public record ProjectStaffing(ProjectState.Founded state) {
             long present = RulesFeature.DRAWABLE_MEMBERS.isEnacted(law)
                     ? eligibleOwners(role, law)
                     : state.eligible(role, law).owners();
-            if (present < places(role)) {
-                missing.add(role.label() + "s (" + present + " of " + places(role) + ")");
+            if (present < awaited(role)) {
+                missing.add(role.label() + "s (" + present + " of " + awaited(role) + ")");
             }
         }
         return missing;
@@ -74,7 +74,11 @@ public record ProjectStaffing(ProjectState.Founded state) {
     }
 
     private boolean lacks(Role role, Law law) {
-        return owners(drawable(role)) < places(role) || 2 * eligibleOwners(role, law) < places(role);
+        return owners(drawable(role)) < awaited(role) || 2 * eligibleOwners(role, law) < awaited(role);
+    }
+
+    private int awaited(Role role) {
+        return role == Role.SOLVER ? RoundPolicies.data(state.terms()).awaitedSolvers(state) : places(role);
     }
 
     private long eligibleOwners(Role role, Law law) {
@@ -128,7 +132,7 @@ public record ProjectStaffing(ProjectState.Founded state) {
         return RoundPolicies.data(state.terms()).drawnBefore(role);
     }
 
-    /** The number of members that a round needs in this role. */
+    /** The number of members that a full round has in this role. */
     public int places(Role role) {
         return switch (role) {
             case PROPOSER -> state.terms().truths();

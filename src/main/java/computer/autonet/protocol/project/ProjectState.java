@@ -39,6 +39,7 @@ public sealed interface ProjectState {
      * @param models published so far, in the order of rounds
      * @param truths revealed so far, in that order, at most {@link #MAX_TRUTHS}
      * @param finality present from the first round that can be challenged or is checked
+     * @param bountyLedger present once a bounty has been locked
      */
     record Founded(
             Identity owner,
@@ -55,8 +56,7 @@ public sealed interface ProjectState {
             List<BlobId> models,
             List<BlobId> truths,
             Optional<RoundFinality> finality,
-            Optional<ScalingState> scaling)
-            implements ProjectState {
+            Optional<ScalingState> scaling, Optional<BountyLedger> bountyLedger) implements ProjectState {
         /** PROJ-03: what is kept of the past here; the log has all of it. One has up to 4.5 KB, and a state is sent whole. */
         public static final int MAX_SUMMARIES = 100;
 
@@ -70,6 +70,13 @@ public sealed interface ProjectState {
             summaries = List.copyOf(summaries);
             models = List.copyOf(models);
             truths = List.copyOf(truths);
+        }
+
+        /** A project without a bounty. */
+        public Founded(Identity owner, ProjectTerms terms, Escrow escrow, SortedMap<MemberKey, Member> roster, SortedMap<MemberKey, Member> frozen,
+                List<Identity> turns, int round, int attempt, long lapsesMillis, Stage stage, List<RoundSummary> summaries, List<BlobId> models,
+                List<BlobId> truths, Optional<RoundFinality> finality, Optional<ScalingState> scaling) {
+            this(owner, terms, escrow, roster, frozen, turns, round, attempt, lapsesMillis, stage, summaries, models, truths, finality, scaling, Optional.empty());
         }
 
         /** A project without scaling terms. */
@@ -245,6 +252,14 @@ public sealed interface ProjectState {
             return nonFinal().pending().stream()
                     .filter(held -> held.checks().isPresent())
                     .toList();
+        }
+
+        BountyLedger ledgerOrInitial() {
+            return bountyLedger.orElse(BountyLedger.INITIAL);
+        }
+
+        Founded withLedger(UnaryOperator<BountyLedger> change) {
+            return copy(next -> next.bountyLedger = Optional.of(change.apply(ledgerOrInitial())));
         }
 
         ScalingState scalingOrInitial() {

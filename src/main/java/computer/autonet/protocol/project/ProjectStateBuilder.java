@@ -22,6 +22,7 @@ final class ProjectStateBuilder {
     List<BlobId> truths;
     Optional<RoundFinality> finality;
     Optional<ScalingState> scaling;
+Optional<BountyLedger> bountyLedger;
 
     ProjectStateBuilder(ProjectState.Founded from) {
         this.from = from;
@@ -38,6 +39,7 @@ final class ProjectStateBuilder {
         truths = from.truths();
         finality = from.finality();
         scaling = from.scaling();
+bountyLedger = from.bountyLedger();
     }
 
     ProjectState.Founded build() {
@@ -55,7 +57,6 @@ final class ProjectStateBuilder {
                 summaries,
                 models,
                 truths,
-                finality,
-                scaling);
+                finality, scaling, bountyLedger);
     }
 }

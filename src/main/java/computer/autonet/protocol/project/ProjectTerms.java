@@ -1,5 +1,8 @@
 package computer.autonet.protocol.project;
 
+import java.time.Duration;
+import computer.autonet.protocol.learning.Aggregation;
+import computer.autonet.protocol.task.BountyTerms;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
@@ -212,6 +215,17 @@ public record ProjectTerms(
                 Optional.of(data));
     }
 
+    /**
+     * BOUNTY-01: the terms of a bounty that is open to all holders and pays the highest fee.
+     *
+     * @param solvers the most holders in one round
+     */
+    public static ProjectTerms withBounty(String name, Recipe recipe, BlobId initialModel, int rounds, int solvers, int coordinators,
+            int attempts, PhaseTimes phases, Aggregation aggregation, Optional<ChallengeTerms> challenges, BountyTerms bounty) {
+        return new ProjectTerms(name, recipe, initialModel, rounds, bounty.maxFee(Math.max(1, rounds)), solvers, coordinators, 1, List.of(), attempts, phases, true, 0, 0, Law.WHOLE)
+                .with(new Safeguards(false, aggregation, challenges, List.of(), Optional.of(bounty)));
+    }
+
     /** The same terms with these safeguards. {@link Safeguards#NONE} is left out, so version 1 of the rules accepts it. */
     public ProjectTerms with(Safeguards value) {
         return new ProjectTerms(
@@ -242,12 +256,21 @@ public record ProjectTerms(
         return ownerData.flatMap(OwnerData::scaling).orElse(ScalingTerms.NONE);
     }
 
+    public Optional<BountyTerms> bounty() {
+        return safeguardsOrNone().bounty();
+    }
+
     public AggregationRule aggregationRule() {
         return safeguardsOrNone().aggregation().rule(weight());
     }
 
     public Optional<ChallengeTerms> challenges() {
         return safeguardsOrNone().challenges();
+    }
+
+    /** PROJ-33: how long the first round waits for members, on a network with this time divisor. */
+    public Duration joiningTime(long timeDivisor) {
+        return RoundPolicies.data(this).joiningTime(timeDivisor);
     }
 
     public boolean isConsortium() {
@@ -261,7 +284,7 @@ public record ProjectTerms(
                 RoundPolicies.settlement(this).seatBondInPays());
         return pays == 0
                 ? Amount.ZERO
-                : law.share(Parameter.COORDINATOR_PAY, reward).share(pays, coordinators);
+                : RoundPolicies.pay(this).committeePay(reward, law).share(pays, coordinators);
     }
 
     /** STAKE-03, CHAL-02: how long a stake must remain locked to serve another attempt. */

@@ -1,5 +1,9 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.court.NetworkCourt;
+import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.task.BountyTerms;
 import static computer.autonet.protocol.project.ProjectTerms.no;
 
 import computer.autonet.base.Amount;
@@ -294,7 +298,7 @@ public record ProjectTermsValidator(ProjectTerms terms, Law law) {
     /** CHAL-01. */
     public Optional<Refusal> unfitSafeguards(Safeguards chosen) {
         return RulesFeature.SAFEGUARDS
-                .unlessEnacted(law)
+                .unlessEnacted(law).or(() -> chosen.bounty().flatMap(bounty -> unfitBounty(chosen, bounty)))
                 .or(() -> chosen.aggregation().appendsTrees()
                         ? RulesFeature.BOOSTED_TREES.unlessEnacted(law).or(this::unfitForTrees)
                         : Optional.empty())
@@ -304,9 +308,52 @@ public record ProjectTermsValidator(ProjectTerms terms, Law law) {
                 .or(() -> chosen.challenges().flatMap(window -> unfitWindow(window, law)));
     }
 
+    /** BOUNTY-10: an owner with a court of its own could withdraw every round, and keep the updates. */
+    Optional<Refusal> unfitCourt(Genesis genesis) {
+        Optional<ProcessId> court = terms.challenges().map(ChallengeTerms::court);
+        return terms.bounty().isEmpty() || court.isEmpty() || court.equals(NetworkCourt.of(genesis))
+                ? Optional.empty()
+                : no("a bounty names a court that is not the network's", "name the network's court, or none");
+    }
+
+    /** BOUNTY-01. */
+    private Optional<Refusal> unfitBounty(Safeguards chosen, BountyTerms bounty) {
+        return RulesFeature.NETWORK_COURT.unlessEnacted(law, "a bounty")
+                .or(() -> unfitForBounty(chosen))
+                .or(() -> unfitReward(bounty.amount()))
+                .or(() -> unfitOffer(bounty))
+                .or(() -> unfitJoiningTime(bounty.joiningMillis()));
+    }
+
+    private Optional<Refusal> unfitForBounty(Safeguards chosen) {
+        if (!terms.privateData() || terms.privateWeight() != Law.WHOLE || terms.truths() != 1 || terms.recipe().manifest().isEmpty()) {
+            return no("a bounty needs a model manifest, private data at full weight and one held-out set per round", "create the project with train --bounty");
+        }
+        if (!terms.proposers().isEmpty() || !chosen.consortium().isEmpty() || chosen.aggregation().comparesUpdates()) {
+            return no("a bounty is combined with named proposers, a consortium or robust aggregation", "leave those out");
+        }
+        return terms.rounds() > BountyTerms.MAX_ROUNDS
+                ? no("a bounty of " + terms.rounds() + " rounds", "ask for 1 to " + BountyTerms.MAX_ROUNDS)
+                : Optional.empty();
+    }
+
+    private Optional<Refusal> unfitOffer(BountyTerms bounty) {
+        Amount maxFee = bounty.maxFee(terms.rounds());
+        if (!maxFee.covers(terms.reward())) {
+            return no("the fees exceed a tenth of the bounty", "raise the bounty, or lower a round's fee to " + maxFee + " ATN");
+        }
+        if (bounty.minHolders() < 1 || bounty.minHolders() > terms.solvers()) {
+            return no("the bounty waits for " + bounty.minHolders() + " holders", "ask for 1 to " + terms.solvers());
+        }
+        return bounty.columns().size() > BountyTerms.MAX_COLUMNS || bounty.label().length() > BountyTerms.MAX_NAME
+                        || bounty.columns().stream().anyMatch(name -> name.length() > BountyTerms.MAX_NAME)
+                ? no("the bounty's list of columns is too long", "list at most " + BountyTerms.MAX_COLUMNS + " names of " + BountyTerms.MAX_NAME + " characters")
+                : Optional.empty();
+    }
+
     /** LEARN-14: scoring, momentum and rounding treat parameters as coordinates, and a sampled point could hold malformed trees. */
     private Optional<Refusal> unfitForTrees() {
-        if (terms.ownerData().isEmpty() || terms.recipe().manifest().isEmpty()) {
+        if ((terms.ownerData().isEmpty() && terms.bounty().isEmpty()) || terms.recipe().manifest().isEmpty()) {
             return no(
                     "appending trees needs a model manifest and owner-supplied data",
                     "create the project with train --model trees");

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -97,7 +98,7 @@ final class ProjectTransition {
         }
         if (state.nonFinal().pending().size() >= ChallengeTerms.MAX_PENDING_ROUNDS
                 || !enough(Role.PROPOSER, state.terms().truths(), law)
-                || !enough(Role.SOLVER, state.terms().solvers(), law)
+                || !enough(Role.SOLVER, RoundPolicies.data(state.terms()).awaitedSolvers(state), law)
                 || !enough(Role.COORDINATOR, state.terms().coordinators(), law)
                 || state.eligible(Role.COORDINATOR, law).owners()
                         < TaskRules.leastSeats(state.terms().coordinators())
@@ -193,10 +194,19 @@ final class ProjectTransition {
 
     /** PROJ-10: the project alone pays from this lock, and its escrow has no owner who could take it back. */
     void askReward() {
-        ask(
-                escrow(),
-                new AccountCommand.Lock(
-                        context.self(), "reward", Asset.ATN, state.terms().reward(), Long.MAX_VALUE, Optional.empty()));
+        Optional<Amount> needed = RoundPolicies.pay(state.terms()).nextLock(state);
+        if (needed.isEmpty()) {
+            fundFrom(state.escrow().lock());
+            return;
+        }
+        ask(escrow(), new AccountCommand.Lock(context.self(), "reward", Asset.ATN, needed.get(), Long.MAX_VALUE, Optional.empty()));
+    }
+
+    /** Ends the funding stage: this lock of the escrow pays the attempt. */
+    void fundFrom(long lock) {
+        Hash reference = ((Stage.Funding) state.stage()).proposal().reference();
+        record(new ProjectEvent.RewardLocked(lock));
+        askBeacon(reference);
     }
 
     /** PROJ-07, PROJ-08: a draw's seed must not be known before it is asked for. */
@@ -295,6 +305,7 @@ final class ProjectTransition {
     }
 
     void sweep() {
+RoundPolicies.pay(state.terms()).beforeSweep(this);
         send(escrow(), new AccountCommand.Sweep(state.owner().address()));
     }
 }

@@ -227,7 +227,7 @@ public final class RoundChallenges {
             if (!round.earnings().isEmpty()) {
                 new AttemptFinisher(progress).pay(round.lock(), round.earnings());
             }
-            progress.send(progress.escrow(), new AccountCommand.Release(round.lock(), 0));
+            RoundPolicies.pay(progress.state().terms()).release(progress, round.lock());
             progress.record(new ProjectEvent.RoundSettled(round.round(), round.earnings()));
         }
         progress.afterSettlement();

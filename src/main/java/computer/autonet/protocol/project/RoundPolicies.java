@@ -1,5 +1,6 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.task.BountyVerification;
 import computer.autonet.protocol.task.DeferredVerification;
 import computer.autonet.protocol.task.HoldoutVerification;
 import computer.autonet.protocol.task.PledgedVerification;
@@ -26,7 +27,7 @@ public final class RoundPolicies {
                 terms,
                 () -> new OwnerDataPolicy(terms, terms.ownerData().orElseThrow()),
                 () -> new PledgedDataPolicy(terms),
-                () -> new PrivateDataPolicy(terms, terms.safeguardsOrNone().consortium()));
+                () -> terms.bounty().isPresent() ? new BountyDataPolicy(terms, terms.bounty().orElseThrow()) : new PrivateDataPolicy(terms, terms.safeguardsOrNone().consortium()));
     }
 
     static PayPolicy pay(ProjectTerms terms) {
@@ -36,7 +37,7 @@ public final class RoundPolicies {
                         ? new PayPolicy.EqualSeats(new PayPolicy.FixedPrice(terms))
                         : new PayPolicy.FixedPrice(terms),
                 () -> new PayPolicy.WorkAndUsefulness(terms),
-                () -> terms.isConsortium() ? new PayPolicy.EqualShares(terms) : new PayPolicy.UsefulnessOnly(terms));
+                () -> terms.bounty().<PayPolicy>map(PayPolicy.Bounty::new).orElseGet(() -> terms.isConsortium() ? new PayPolicy.EqualShares(terms) : new PayPolicy.UsefulnessOnly(terms)));
     }
 
     public static VerificationPolicy verification(ProjectTerms terms) {
@@ -122,7 +123,7 @@ public final class RoundPolicies {
         }
 
         VerificationPolicy holdoutOnly() {
-            return new HoldoutVerification(recipe);
+            return safeguards.bounty().isPresent() ? new BountyVerification(recipe) : new HoldoutVerification(recipe);
         }
 
         private WitnessPolicy witnesses() {

@@ -88,7 +88,7 @@ public final class Commitments {
         return numbers("autonet/copied/1", vote.copied());
     }
 
-    private static List<Hash> numbers(String tag, SortedMap<Identity, Long> bySolver) {
+    static List<Hash> numbers(String tag, SortedMap<Identity, Long> bySolver) {
         return bySolver.entrySet().stream()
                 .map(row -> Commitment.tagged(tag)
                         .with(row.getKey().address())

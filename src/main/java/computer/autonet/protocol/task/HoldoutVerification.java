@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The committee scores updates on held-out sets and replays nothing, because the training data is private. */
-public final class HoldoutVerification extends VerificationPolicy {
+public sealed class HoldoutVerification extends VerificationPolicy permits BountyVerification {
     public HoldoutVerification(Recipe recipe) {
         super(new ReplayScope(recipe, 0), new WitnessPolicy.Unwitnessed());
     }

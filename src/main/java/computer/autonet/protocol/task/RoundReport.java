@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
  * @param diverged solvers whose training diverges when it is replayed, ascending (OWNED-10)
  * @param baseLossMicros the mean loss of the model that the round started from; 0 unless the terms ask for it (BEST-02)
  * @param hiddenTasks present if a proposer's tasks were readable (PROPOSE-06)
+ * @param bounty present in the rounds of a bounty (BOUNTY-04)
  */
 public record RoundReport(
         String metric,
@@ -24,11 +25,16 @@ public record RoundReport(
         long lossMicros,
         List<Identity> diverged,
         long baseLossMicros,
-        Optional<HiddenTaskReport> hiddenTasks) {
+        Optional<HiddenTaskReport> hiddenTasks, Optional<BountyFit> bounty) {
     private static final Pattern METRIC = Pattern.compile("[a-z][a-z0-9-]{0,31}");
 
     public RoundReport {
         diverged = List.copyOf(diverged);
+    }
+
+    /** A report without a bounty. */
+    public RoundReport(String metric, long valueMicros, long lossMicros, List<Identity> diverged, long baseLossMicros, Optional<HiddenTaskReport> hiddenTasks) {
+        this(metric, valueMicros, lossMicros, diverged, baseLossMicros, hiddenTasks, Optional.empty());
     }
 
     /** A report without hidden tasks. */
@@ -49,16 +55,20 @@ public record RoundReport(
     /** Adds the base's loss if the task's terms ask for it. */
     public RoundReport withBaseLoss(TaskTerms terms, double loss) {
         return takesBaseLoss(terms)
-                ? new RoundReport(metric, valueMicros, lossMicros, diverged, Math.round(loss * Law.WHOLE), hiddenTasks)
+                ? new RoundReport(metric, valueMicros, lossMicros, diverged, Math.round(loss * Law.WHOLE), hiddenTasks, bounty)
                 : this;
     }
 
     public RoundReport withHiddenTasks(Optional<HiddenTaskReport> report) {
-        return new RoundReport(metric, valueMicros, lossMicros, diverged, baseLossMicros, report);
+        return new RoundReport(metric, valueMicros, lossMicros, diverged, baseLossMicros, report, bounty);
+    }
+
+    public RoundReport withBounty(BountyFit fit) {
+        return new RoundReport(metric, valueMicros, lossMicros, diverged, baseLossMicros, hiddenTasks, Optional.of(fit));
     }
 
     private static boolean takesBaseLoss(TaskTerms terms) {
-        return terms.scalingOrNone().bestRound().isPresent();
+        return terms.scalingOrNone().bestRound().isPresent() || terms.verification().fitsWeights();
     }
 
     public double value() {
@@ -73,7 +83,7 @@ public record RoundReport(
     boolean isWellFormed(TaskTerms terms, List<Identity> unaveraged) {
         return METRIC.matcher(metric).matches()
                 && valueMicros >= 0
-                && lossMicros >= 0
+                && lossMicros >= 0 && bounty.isPresent() == terms.verification().fitsWeights()
                 && (baseLossMicros == 0 || (baseLossMicros > 0 && takesBaseLoss(terms)))
                 && hiddenTasks.stream()
                         .allMatch(report ->
@@ -96,6 +106,7 @@ public record RoundReport(
                         .with(plain)
                         .with(baseLossMicros)
                         .hash();
-        return hiddenTasks.map(report -> report.extend(measured)).orElse(measured);
+        Hash withTasks = hiddenTasks.map(report -> report.extend(measured)).orElse(measured);
+        return bounty.map(fit -> fit.extend(withTasks)).orElse(withTasks);
     }
 }

@@ -16,14 +16,20 @@ import java.util.Optional;
  *
  * @param forcedErrors whether each vote must prove its replay (FORCE-01)
  * @param consortium with private data, the only solvers; each accepted update earns a fixed share (REWARD-07)
+ * @param bounty with private data, pay for the loss that is removed (BOUNTY-01)
  */
 public record Safeguards(
-        boolean forcedErrors, Aggregation aggregation, Optional<ChallengeTerms> challenges, List<Identity> consortium) {
+        boolean forcedErrors, Aggregation aggregation, Optional<ChallengeTerms> challenges, List<Identity> consortium, Optional<BountyTerms> bounty) {
     /** How a project without these terms behaves. */
     public static final Safeguards NONE = new Safeguards(false, Aggregation.FEDAVG, Optional.empty(), List.of());
 
     public Safeguards {
         consortium = List.copyOf(consortium);
+    }
+
+    /** Terms without a bounty. */
+    public Safeguards(boolean forcedErrors, Aggregation aggregation, Optional<ChallengeTerms> challenges, List<Identity> consortium) {
+        this(forcedErrors, aggregation, challenges, consortium, Optional.empty());
     }
 
     /** The default of new projects: forced errors wherever there is replay and the rules allow them. */
@@ -39,9 +45,9 @@ public record Safeguards(
         return challenges.filter(ChallengeTerms::openData).isPresent();
     }
 
-    /** Without the list of members, which a task does not need. */
+    /** Without the lists of members and columns, which a task does not need. */
     public Safeguards forTask() {
-        return new Safeguards(forcedErrors, aggregation, challenges, List.of());
+        return new Safeguards(forcedErrors, aggregation, challenges, List.of(), bounty.map(BountyTerms::withoutColumns));
     }
 
     /** Why these cannot be part of the project's terms, if so. Kept for API users; the rules call the validator directly. */

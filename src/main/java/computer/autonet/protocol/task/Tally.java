@@ -154,7 +154,7 @@ sealed interface Tally {
         // TASK-16, TASK-17.
         List<MemberKey> wrong = MemberKey.together(
                 MemberKey.all(Role.PROPOSER, agreed.oddTruths()), MemberKey.all(Role.SOLVER, agreed.forged()));
-        if (solvers.isEmpty()) {
+        if (solvers.isEmpty() && evidence.withheld().isEmpty()) {
             return new NothingReadable(silent, wrong);
         }
         Identity escrow = Weights.escrow(evidence.terms().project());

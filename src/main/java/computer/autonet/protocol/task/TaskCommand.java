@@ -46,6 +46,14 @@ public sealed interface TaskCommand extends Command {
         }
     }
 
+    /** Signed by a bounty's solver in place of {@link RevealSolution}: its update stays encrypted and unpaid (BOUNTY-03). */
+    record WithholdSolution() implements TaskCommand, Act {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
+
     /**
      * From the project: the drawn coordinators. Fewer than needed is a void task.
      *
@@ -123,7 +131,9 @@ public sealed interface TaskCommand extends Command {
 
         R on(RevealSolution command);
 
-        R on(Committee command);
+        R on(WithholdSolution command);
+
+R on(Committee command);
 
         R on(ShareData command);
 

@@ -103,6 +103,17 @@ public sealed interface TaskEvent extends Event {
         }
     }
 
+    /** A bounty's solver keeps its update secret. */
+    record SolutionWithheld(Identity solver) implements TaskEvent {
+        @Override
+        public TaskState evolve(TaskState state) {
+            if (state instanceof TaskState.AwaitingSolutions a) {
+                return new TaskState.AwaitingSolutions(a.evidence().withheldBy(solver), a.deadlineMillis());
+            }
+            throw impossible(state, this);
+        }
+    }
+
     /** Nothing more is revealed; a committee is to be drawn. */
     record RevealsClosed() implements TaskEvent {
         @Override

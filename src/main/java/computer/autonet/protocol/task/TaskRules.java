@@ -229,6 +229,31 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
             return transition.accepted();
         }
 
+        /** BOUNTY-03. */
+        @Override
+        public Decision<TaskEvent> on(TaskCommand.WithholdSolution command) {
+            if (!(state instanceof TaskState.AwaitingSolutions s)) {
+                return wrongPhase("AwaitingSolutions");
+            }
+            Identity solver = context.signer();
+            if (!s.evidence().commitments().containsKey(solver)) {
+                return notAuthorised(solver.brief() + " has not committed");
+            }
+            if (!s.evidence().terms().verification().allowsWithholding()) {
+                return Decision.refuse(Code.INVALID_ARGUMENT, "only a bounty lets a solver withhold its update", "reveal the update");
+            }
+            if (s.evidence().answered().contains(solver)) {
+                return done(solver.brief() + " has revealed or withheld its update");
+            }
+            var transition = new TaskTransition(context);
+            transition.event(new TaskEvent.SolutionWithheld(solver));
+            TaskState.Evidence next = s.evidence().withheldBy(solver);
+            if (next.complete()) {
+                transition.solutions(next);
+            }
+            return transition.accepted();
+        }
+
         /** TASK-08: fewer seats than a committee needs void the task. */
         @Override
         public Decision<TaskEvent> on(TaskCommand.Committee command) {

@@ -274,7 +274,22 @@ public sealed interface TaskState {
             return solutions.size() + abstained().size() == commitments.size();
         }
 
-        /** OWNED-09: the solvers that cannot read the owner's data. */
+        /** BOUNTY-03: the solver's commitment becomes an abstention, which nothing opens. */
+        Evidence withheldBy(Identity solver) {
+            return new Evidence(terms, Tables.with(commitments, solver, Commitments.NO_DATA), truths, solutions, keys, data, beacon, missed, unopened);
+        }
+
+        /** BOUNTY-03: the solvers that keep their updates secret. With any of them, a round counts even without an update. */
+        List<Identity> withheld() {
+            return terms.verification().allowsWithholding() ? abstained() : List.of();
+        }
+
+        /** The solvers that revealed or withheld an update, ascending. */
+        List<Identity> answered() {
+            return Stream.concat(solutions.keySet().stream(), withheld().stream()).sorted().toList();
+        }
+
+        /** The solvers that cannot read the owner's data (OWNED-09), or withhold their updates (BOUNTY-03). */
         public List<Identity> abstained() {
             return commitments.keySet().stream()
                     .filter(solver -> terms.isAbstention(Tables.at(commitments, solver)))

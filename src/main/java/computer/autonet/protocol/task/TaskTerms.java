@@ -173,6 +173,10 @@ public record TaskTerms(
         return safeguards.orElse(Safeguards.NONE);
     }
 
+    public Optional<BountyTerms> bounty() {
+        return safeguardsOrNone().bounty();
+    }
+
     public AggregationRule aggregationRule() {
         return safeguardsOrNone().aggregation().rule(weight());
     }

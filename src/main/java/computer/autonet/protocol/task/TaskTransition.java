@@ -100,6 +100,9 @@ final class TaskTransition {
 
     /** TASK-14: the same when solvers reveal, or have revealed, already. */
     void spent(TaskState.Evidence evidence, Identity proposer) {
+if (!evidence.terms().verification().dropsSpentTruth(evidence)) {
+return;
+}
         acts.event(new TaskEvent.TruthSpent(proposer));
         TaskState.Evidence left = evidence.without(proposer);
         if (left.truths().size() < left.terms().leastTruths()) {
@@ -121,7 +124,7 @@ final class TaskTransition {
     }
 
     void solutions(TaskState.Evidence evidence) {
-        if (evidence.solutions().isEmpty()) {
+        if (evidence.answered().isEmpty()) {
             voided(evidence.terms(), VoidReason.NO_SOLUTION, List.of(), evidence.silent(), List.of());
             return;
         }
@@ -210,7 +213,7 @@ final class TaskTransition {
             voided(
                     evidence.terms(),
                     VoidReason.NO_TRUTH,
-                    List.copyOf(evidence.solutions().keySet()),
+                    evidence.answered(),
                     MemberKey.together(none.silent(), s.silentCoordinators()),
                     List.of());
         } else if (tally instanceof Tally.NothingReadable nothing) {
@@ -228,7 +231,7 @@ final class TaskTransition {
     /** TASK-13: what more than half of the seats cannot read leaves the round, however they differ otherwise. */
     private void disagreed(TaskState.Opening s, boolean last) {
         TaskState.Evidence left = s.readable();
-        boolean none = left.solutions().isEmpty();
+        boolean none = left.answered().isEmpty();
         if (2 * s.seatsWithoutData() > s.seats().size() || (last && s.seatsWithoutData() > 0)) {
             noData(left.terms(), left.solutions().keySet());
         } else if (last || none) {

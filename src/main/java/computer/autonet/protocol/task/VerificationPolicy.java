@@ -95,6 +95,21 @@ public abstract sealed class VerificationPolicy permits HoldoutVerification, Ple
         return true;
     }
 
+    /** BOUNTY-04: whether votes carry a {@link BountyFit}. */
+    boolean fitsWeights() {
+        return false;
+    }
+
+    /** BOUNTY-03: whether a solver may keep its update secret once it has seen the held-out set. */
+    boolean allowsWithholding() {
+        return false;
+    }
+
+    /** TASK-14: whether a set is still dropped at this point, when the project reports that it is spent. */
+    boolean dropsSpentTruth(TaskState.Evidence evidence) {
+        return true;
+    }
+
     /** The events that end the commit phase. */
     List<TaskEvent> closeCommits(TaskTerms terms, long deadlineMillis) {
         return List.of(new TaskEvent.CommitsClosed(deadlineMillis));
