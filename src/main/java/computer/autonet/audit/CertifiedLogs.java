@@ -118,6 +118,11 @@ public final class CertifiedLogs {
         return before(process);
     }
 
+    /** Reads certified states on other threads. A state may be of another checkpoint, so compare it with the heads. */
+    public Function<ProcessId, ProcessState<?>> concurrentStates() {
+        return states::peek;
+    }
+
     /** The laws that were adopted up to the last certificate. */
     public LawSchedule certifiedLaws() {
         return laws(before(constitution));

@@ -35,6 +35,15 @@ final class CertifiedStates {
         return state;
     }
 
+    /** For any thread at any time. It caches nothing, because the state may be outdated by the time it returns. */
+    ProcessState<?> peek(ProcessId process) {
+        ProcessState<?> state = unsaved.get(process);
+        if (state == null) {
+            state = cached.get(process);
+        }
+        return state != null ? state : disk.apply(process);
+    }
+
     void put(ProcessState<?> state) {
         unsaved.put(state.id(), state);
         cached.remove(state.id());

@@ -78,7 +78,7 @@ public record RowProof(Bytes key, Bytes row, List<Step> path) {
         return path.stream().allMatch(step -> isSet(own, step.bit()) == isSet(other, step.bit()));
     }
 
-    private static boolean isSet(byte[] key, int bit) {
+    static boolean isSet(byte[] key, int bit) {
         int index = bit >>> 3;
         return index < key.length && (key[index] & 0x80 >>> (bit & 7)) != 0;
     }

@@ -1,5 +1,9 @@
 package computer.autonet.client;
 
+import computer.autonet.base.Bytes;
+import java.util.Set;
+import computer.autonet.protocol.committee.SignedCertificate;
+import computer.autonet.protocol.committee.ValidatorStakes;
 import computer.autonet.base.Hash;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.committee.LogHead;
@@ -16,4 +20,17 @@ public interface CheckpointVerifier {
      *     have signed off, so that no checkpoint can be checked
      */
     CompletionStage<Optional<LogHead>> awaitHead(NetworkClient network, Hash trusted, SealedEntry entry);
+
+    /**
+     * Follows the validator set from a trusted checkpoint, for a bounded time, until it vouches for the target or the log ends.
+     *
+     * @return empty if the gateway does not show the trusted checkpoint's validators
+     */
+    CompletionStage<Optional<Succession>> follow(NetworkClient network, Hash trusted, SignedCertificate target);
+
+    /** The validators at a genuine checkpoint, with its number and time. */
+    record Validators(long number, long atMillis, Set<Bytes> chainKeys, ValidatorStakes stakes) {}
+
+    /** The validators at the trusted checkpoint, and the last ones that follow from them. */
+    record Succession(Validators first, Validators last) {}
 }

@@ -1,5 +1,9 @@
 package computer.autonet.client;
 
+import java.util.Collections;
+import java.util.concurrent.ConcurrentHashMap;
+import computer.autonet.protocol.process.Input;
+import computer.autonet.base.LruMap;
 import com.google.protobuf.Message;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
@@ -68,11 +72,15 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import computer.autonet.client.CertifiedEntries.Mark;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A client of a network through a gateway: within a node its own ({@link NodeGateway}), elsewhere one reached over gRPC ({@link
  * RemoteGateway}). Nothing here blocks; stages fail with {@link RefusedException} or {@link UnreachableException}.
+ *
+ * <p>With a {@link Verification} that has a checkpoint, reads of states, logs, short ids and the law are proved (docs/spec/proofs.md).
+ * {@link #at} and {@link #live} give other views of the same connection.
  */
 public final class NetworkClient {
     /** Lanes of acts that are remembered with their nonces; an idle one costs one question when it is forgotten. */
@@ -80,6 +88,11 @@ public final class NetworkClient {
 
     /** Longer than a question is repeated, and than clocks differ. */
     private static final long QUESTION_LIFE_MILLIS = 5 * 60 * 1000;
+
+    /** Receipts whose message is remembered for {@link #confirm(Receipt)}. */
+    private static final int MAX_RECEIPTS = 4_096;
+
+    private static final Verification TRUSTING = new Verification("", Optional.empty(), new Verification.Listener() {});
 
     private record QueueKey(ProcessId target, Identity sender) {}
 
@@ -95,7 +108,18 @@ public final class NetworkClient {
     private volatile @Nullable LawInForce law;
     private volatile @Nullable Genesis genesis;
     volatile @Nullable Consumer<computer.autonet.protocol.message.Message> beforeSending;
-    volatile @Nullable CertifiedEntries certified;
+    private volatile @Nullable Hash collisionCheckpoint;
+
+    /** The view without proofs. It holds what all views share: nonces, the clock and genesis. */
+    private final NetworkClient live;
+
+    private final Verification verification;
+    private final Retries reads;
+    private final @Nullable ProofReader proofs;
+    private final Map<Freshness, NetworkClient> views = new ConcurrentHashMap<>();
+    private final Map<Receipt, Hash> messages = Collections.synchronizedMap(new LruMap<>(MAX_RECEIPTS));
+    final CertifiedEntries certifiedEntries;
+    final CheckpointWaits waits;
 
     public NetworkClient(GatewayApi gateway) {
         this(gateway, Witness.NONE);
@@ -108,10 +132,159 @@ public final class NetworkClient {
 
     /** @param timer by which it waits, and whoever works with it */
     public NetworkClient(GatewayApi gateway, Witness witness, Timer timer) {
+        this(TRUSTING, gateway, witness, timer);
+    }
+
+    /** A client of a gateway that is not trusted. With a checkpoint, it reads at {@link Freshness#NEXT}. */
+    public NetworkClient(GatewayApi gateway, Witness witness, Timer timer, Verification verification) {
+        this(new NetworkClient(verification, gateway, witness, timer), Freshness.NEXT);
+    }
+
+    private NetworkClient(Verification verification, GatewayApi gateway, Witness witness, Timer timer) {
         this.gateway = gateway;
         this.witness = witness;
         this.timer = timer;
         this.blobs = new BlobCalls(gateway, timer, ByteBudget.JVM);
+        this.live = this;
+        this.verification = verification;
+        this.reads = Retries.CALL;
+        this.certifiedEntries = new CertifiedEntries(gateway, timer, verification);
+        this.waits = new CheckpointWaits(timer);
+        this.proofs = verification.checkpoint().isPresent() ? new ProofReader(this, verification) : null;
+    }
+
+    private NetworkClient(NetworkClient live, Freshness freshness) {
+        this.witness = live.witness;
+        this.timer = live.timer;
+        this.blobs = live.blobs;
+        this.live = live;
+        this.verification = live.verification;
+        this.certifiedEntries = live.certifiedEntries;
+        this.waits = live.waits;
+        this.proofs = live.proofs;
+        this.gateway = proofs == null ? live.gateway : new VerifyingGateway(live, verification, proofs, freshness);
+        this.reads = proofs == null ? Retries.CALL : Retries.NONE;
+    }
+
+    /** Whether it has a checkpoint to prove answers against. Without one, all views are the same and believe the gateway. */
+    public boolean verifies() {
+        return proofs != null;
+    }
+
+    /** The view whose reads are proved with this freshness. */
+    public NetworkClient at(Freshness freshness) {
+        return verifies() ? live.views.computeIfAbsent(freshness, any -> new NetworkClient(live, freshness)) : this;
+    }
+
+    /** The view that returns the gateway's answers at once and unproved. */
+    public Unverified<NetworkClient> live() {
+        return Unverified.of(verifies() ? live : this);
+    }
+
+    /** The calls of this view. Even in a proved view, only those of PROOF-01 are checked. */
+    public GatewayApi gateway() {
+        return gateway;
+    }
+
+    private VerifyingGateway verifying() {
+        return gateway instanceof VerifyingGateway own ? own : (VerifyingGateway) at(Freshness.NEXT).gateway;
+    }
+
+    /** The newest checkpoint, of any age. A client that does not verify takes the gateway's word, and gets none without proofs. */
+    public CompletionStage<Optional<VerifiedCheckpoint>> checkpoint() {
+        return proofs == null
+                ? ProofReader.onFirstUse(live, verification)
+                : proofs.checkpoint(Freshness.FIXED).thenApply(Optional::of);
+    }
+
+    /**
+     * Proves one fact about a {@link #state}, in any view. It waits for a checkpoint only if the fact has changed since the last one,
+     * however busy the process is.
+     *
+     * @param fact is also applied to earlier states, and its results are compared with {@code equals}
+     * @return the certified fact; empty if the state is of another type
+     */
+    public <S, F> CompletionStage<Optional<F>> prove(ProcessId process, Class<S> type, Function<S, F> fact) {
+        return verifies()
+                ? verifying().fact(process, state -> decode(process, type, state).map(fact))
+                : state(process, type).thenApply(state -> state.map(fact));
+    }
+
+    /** If this client verifies, waits until a checkpoint shows that the log's first {@code nextSlot} entries end in this hash. */
+    public CompletionStage<Void> confirm(ProcessId process, long nextSlot, Hash head) {
+        return verifies() && nextSlot != 0
+                ? verifying().covering(process, nextSlot)
+                        .thenCompose(certified -> certifiedEntries.link(new Mark(process, nextSlot, head), certified))
+                : CompletableFuture.completedFuture(null);
+    }
+
+    /** The same for an entry. */
+    public CompletionStage<Void> confirm(SealedEntry entry) {
+        return verifies() && entry.draft().slot() < 0
+                ? CompletableFuture.failedFuture(lie("sent an entry with a negative slot"))
+                : confirm(entry.process(), entry.draft().slot() + 1, entry.hash());
+    }
+
+    /** The same for a receipt. If it is among the last 4,096 that this client got, its entry must also hold the message sent. */
+    public CompletionStage<Void> confirm(Receipt receipt) {
+        if (!verifies()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        Hash sent = live.messages.get(receipt);
+        return verifying().covering(receipt.process(), receipt.slot() + 1)
+                .thenCompose(certified -> certifiedEntries.page(receipt.slot(), receipt.slot() + 1, certified))
+                .thenAccept(page -> {
+                    SealedEntry entry = page.get(0);
+                    boolean own = entry.draft().input() instanceof Input.Signed signed && (sent == null || signed.id().equals(sent));
+                    if (!own || !Receipt.of(entry.process(), entry.draft(), entry.hash()).equals(receipt)) {
+                        throw lie("gave a false receipt for a command to " + receipt.process().brief());
+                    }
+                });
+    }
+
+    Receipt received(Receipt receipt, Hash message) {
+        if (verifies()) {
+            live.messages.put(receipt, message);
+        }
+        return receipt;
+    }
+
+    /** WORK-01: true when a checkpoint covers the entry, and false if there is none to trust. Fails if none comes in time. */
+    CompletionStage<Boolean> confirmCollision(SealedEntry entry) {
+        Hash trusted = collisionCheckpoint;
+        if (verifies() || trusted == null) {
+            return confirm(entry).thenApply(done -> verifies());
+        }
+        return waits.during(CheckpointTracker.lightClient().awaitHead(this, trusted, entry))
+                .thenCompose(head -> head.isEmpty()
+                        ? CompletableFuture.completedFuture(false)
+                        : certifiedEntries.link(Mark.after(entry), new Mark(entry.process(), head.get().entries(), head.get().head()))
+                                .thenApply(linked -> true));
+    }
+
+    /** The error GATEWAY_LIED, for a check of the caller's own; {@code what} continues "gateway NAME". */
+    public RefusedException lie(String what) {
+        return verification.lie(what);
+    }
+
+    /** With a {@link Verification}, throws CLOCK_SKEW if the gateway's time is more than ten minutes from this machine's. */
+    public void requireClock(long networkMillis) {
+        if (!verification.equals(TRUSTING)) {
+            verification.requireClock(networkMillis - timer.millis());
+        }
+    }
+
+    /** {@link #network}, if its clock is fit to set an expiry. */
+    CompletionStage<NetworkInfo> forSigning() {
+        return network().thenApply(info -> {
+            try {
+                requireClock(info.nowMillis());
+                return info;
+            } catch (RefusedException e) {
+                forgetClock();
+                throw e;
+            }
+        });
     }
 
     public Timer timer() {
@@ -120,13 +293,32 @@ public final class NetworkClient {
 
     /** Asked once, and again when the clocks turn out to differ. */
     public CompletionStage<NetworkInfo> network() {
-        NetworkInfo info = known;
+        NetworkInfo info = live.known;
         if (info != null) {
             return CompletableFuture.completedFuture(info);
         }
-        return Retries.CALL
-                .run(timer, "asking for the network", () -> gateway.getNetwork(GetNetworkRequest.getDefaultInstance()))
-                .thenApply(this::remember);
+        return live.describe().thenApply(live::remember);
+    }
+
+    /** Asks the live view's gateway for the network, and checks all that needs no checkpoint. */
+    CompletionStage<GetNetworkResponse> describe() {
+        return ask("network", () -> gateway.getNetwork(GetNetworkRequest.getDefaultInstance())).thenApply(response -> {
+            verification.listener().network(Ids.hash(response.getNetworkId()));
+            networkId(response);
+            if (verifies()) {
+                requireGenesis(response);
+            }
+            return response;
+        });
+    }
+
+    private void requireGenesis(GetNetworkResponse response) {
+        Genesis first = verification.check("genesis", () -> rememberGenesis(response));
+        if (!first.name().equals(response.getName())
+                || first.timeDivisor() != response.getTimeDivisor()
+                || !Ids.bytes(first.treasury().address()).equals(response.getTreasury())) {
+            throw lie("shows a name, treasury or time divisor that differs from the network's genesis");
+        }
     }
 
     /** A later answer must not move this client's signatures to another network. */
@@ -165,11 +357,7 @@ public final class NetworkClient {
         long now = timer.millis();
         return heard != null && now < heard.untilMillis()
                 ? CompletableFuture.completedFuture(heard.law())
-                : Retries.CALL
-                        .run(
-                                timer,
-                                "asking for the law",
-                                () -> gateway.getNetwork(GetNetworkRequest.getDefaultInstance()))
+: ask("law", () -> gateway.getNetwork(GetNetworkRequest.getDefaultInstance()))
                         .thenApply(response -> {
                             LawInForce next = LawInForce.of(response, now);
                             law = next;
@@ -179,15 +367,10 @@ public final class NetworkClient {
 
     /** What the network began with, from which every state follows; asked once. */
     public CompletionStage<Genesis> genesis() {
-        Genesis read = genesis;
+        Genesis read = live.genesis;
         return read != null
                 ? CompletableFuture.completedFuture(read)
-                : Retries.CALL
-                        .run(
-                                timer,
-                                "asking for the genesis",
-                                () -> gateway.getNetwork(GetNetworkRequest.getDefaultInstance()))
-                        .thenApply(this::rememberGenesis);
+: live.describe().thenApply(live::rememberGenesis);
     }
 
     private Genesis rememberGenesis(GetNetworkResponse response) {
@@ -201,7 +384,7 @@ public final class NetworkClient {
 
     /** The network's clock is asked for again before it is needed next. */
     public void forgetClock() {
-        known = null;
+        live.known = null;
     }
 
     /**
@@ -216,7 +399,7 @@ public final class NetworkClient {
 
     /** Submits one of an intent's alternatives, after the previous one was refused. */
     public CompletionStage<Receipt> submit(SigningKey key, ProcessId target, Command command, Intent intent) {
-        return queue(key, target).submit(command, intent);
+        return live.queue(key, target).submit(command, intent);
     }
 
     /**
@@ -225,23 +408,22 @@ public final class NetworkClient {
      * @param attempts all that were sent with the latest nonce
      */
     public void resume(SigningKey key, ProcessId target, List<Intent.Attempt> attempts) {
-        queue(key, target).resume(attempts);
+        live.queue(key, target).resume(attempts);
     }
 
     /** From now on a payment takes another nonce only if a checkpoint, verified from this one, shows that its first was used. */
     public void trustCheckpoint(Hash id) {
-        certified = new CertifiedEntries(this, id);
+        live.collisionCheckpoint = id;
     }
 
     /** Whether a command waits for a checkpoint, or did within this period. That wait has its own limit. */
     public boolean awaitedCheckpointWithin(Duration period) {
-        CertifiedEntries entries = certified;
-        return entries != null && entries.waitedWithin(period);
+        return waits.anyWithin(period);
     }
 
     /** Passes each signed command to a write-ahead log. If that throws, the command is not sent. */
     public void beforeSending(Consumer<computer.autonet.protocol.message.Message> log) {
-        beforeSending = log;
+        live.beforeSending = log;
     }
 
     /** Hands in a data item of another protocol; it can be sent again, since it counts once. */
@@ -254,10 +436,11 @@ public final class NetworkClient {
                 Refusal why = refused.refusal();
                 throw new RefusedException(why.code().name(), why.detail(), why.remedy());
             }
-            ProcessId target = ((MessageCodec.Accepted) parsed).target(info.id());
+            var message = (MessageCodec.Accepted) parsed;
+ProcessId target = message.target(info.id());
             return Retries.CALL
                     .run(timer, "sending a message", () -> gateway.submit(request))
-                    .thenApply(response -> ActQueue.receipt(response, target));
+                    .thenApply(response -> received(ActQueue.receipt(response, target), message.input().id()));
         });
     }
 
@@ -271,10 +454,11 @@ public final class NetworkClient {
 
     /** The whole state of a process, if it is of that type; one that nobody has founded is of another. */
     public <S> CompletionStage<Optional<S>> state(ProcessId process, Class<S> type) {
-        return process(process, 0, 0)
-                .thenApply(seen -> Optional.of(KindCodec.of(process.kind()).stateFromProto(seen.state()))
-                        .filter(type::isInstance)
-                        .map(type::cast));
+        return process(process, 0, 0).thenApply(seen -> decode(process, type, seen.state()));
+    }
+
+    private static <S> Optional<S> decode(ProcessId process, Class<S> type, Message state) {
+        return Optional.of(KindCodec.of(process.kind()).stateFromProto(state)).filter(type::isInstance).map(type::cast);
     }
 
     /**
@@ -339,7 +523,7 @@ public final class NetworkClient {
 
     /** A part of a validator's snapshot, which the caller must check against a checkpoint. */
     public CompletionStage<GetCertifiedStateResponse> certifiedState(GetCertifiedStateRequest request) {
-        return ask("certified state", () -> gateway.getCertifiedState(request));
+        return live.ask("certified state", () -> gateway.getCertifiedState(request));
     }
 
     public CompletionStage<Observed<SolverState>> solver(Identity owner) {
@@ -383,19 +567,19 @@ public final class NetworkClient {
 
     /** HOST:PORT of the node that runs with this key, if one does (GATE-22). */
     public CompletionStage<Optional<String>> node(SigningKey key) {
-        return network()
+        return forSigning()
                 .thenCompose(info -> {
                     var request = FindIdentityRequest.newBuilder()
                             .setMessage(Ids.bytes(MessageCodec.signFindIdentity(
                                     key, info.id(), info.nowMillis() + QUESTION_LIFE_MILLIS)))
                             .build();
-                    return ask("node that has a key", () -> gateway.findIdentity(request));
+                    return live.ask("node that has a key", () -> gateway.findIdentity(request));
                 })
                 .thenApply(found -> Optional.of(found.getNode()).filter(node -> !node.isEmpty()));
     }
 
     private <T> CompletionStage<T> ask(String what, Supplier<CompletionStage<T>> call) {
-        return Retries.CALL.run(timer, "asking for the " + what, call);
+        return reads.run(timer, "asking for the " + what, call);
     }
 
     private static <S> Observed<S> observed(Class<S> type, Kind kind, Message state, Head head) {
@@ -409,8 +593,7 @@ public final class NetworkClient {
      * @param consumer may get an entry twice
      */
     public CompletionStage<Void> entries(ProcessId process, LongSupplier fromSlot, Consumer<SealedEntry> consumer) {
-        return Retries.CALL
-                .read(
+        return reads.read(
                         timer,
                         "reading the log of " + process.brief(),
                         () -> gateway.readEntries(ReadEntriesRequest.newBuilder()
@@ -497,7 +680,8 @@ public final class NetworkClient {
     }
 
     private CompletionStage<Changes> list(ListProcessesRequest.Builder request) {
-        return ListingReader.read(gateway, timer, request.build());
+        ListProcessesRequest built = request.build();
+return ListingReader.read(gateway, timer, VerifyingGateway.isProved(built) ? reads : Retries.CALL, built);
     }
 
     /** Entries of a log as they are stored, from a slot on: so many, or fewer if they have so many bytes or no more stand now. */
@@ -515,7 +699,7 @@ public final class NetworkClient {
                 .setMaxBytes(mostBytes)
                 .setCheckpointsOnly(checkpointsOnly)
                 .build();
-        return Retries.CALL.read(
+        return reads.read(
                 timer,
                 "reading the log of " + process.brief(),
                 () -> gateway.readEntries(request),
@@ -568,7 +752,7 @@ public final class NetworkClient {
 
     /** The same under a mandate, or spread over nodes. */
     public CompletionStage<BlobId> putBlob(SigningKey signer, Wish wish, byte[] content) {
-        return network()
+        return forSigning()
                 .thenCompose(info ->
                         blobs.put(wish.blob(), StorageCodec.sign(signer, info.id(), wish, info.nowMillis()), content));
     }
@@ -576,7 +760,7 @@ public final class NetworkClient {
     /** How long a new project's data, updates and intermediate models are kept after its settlement; empty if for ever (RETAIN-08). */
     public CompletionStage<Optional<Duration>> blobRetention() {
         return network()
-                .thenApply(info -> Optional.of(blobRetentionMillis)
+                .thenApply(info -> Optional.of(live.blobRetentionMillis)
                         .filter(millis -> millis > 0)
                         .map(Duration::ofMillis));
     }

@@ -29,6 +29,9 @@ record Retries(int tries, long firstPauseMillis, long longestPauseMillis, long p
      */
     static final Retries BLOB = new Retries(6, 200, 5_000, 25_000);
 
+    /** For calls that retry and time out by themselves. */
+    static final Retries NONE = new Retries(1, 0, 0, 0);
+
     /** The slowest way that a blob still goes in one try. */
     private static final long BYTES_PER_MILLI = 500;
 
@@ -42,6 +45,9 @@ record Retries(int tries, long firstPauseMillis, long longestPauseMillis, long p
     }
 
     <T> CompletionStage<T> run(Timer timer, String what, Supplier<CompletionStage<T>> call) {
+        if (equals(NONE)) {
+            return call.get();
+        }
         return run(
                 timer,
                 what,
@@ -70,6 +76,9 @@ record Retries(int tries, long firstPauseMillis, long longestPauseMillis, long p
             Supplier<R> first,
             BiFunction<R, T, R> step,
             Function<R, S> result) {
+        if (equals(NONE)) {
+            return Folded.of(stream.get(), first.get(), step).thenApply(result);
+        }
         return run(
                 timer,
                 what,

@@ -1,5 +1,6 @@
 package computer.autonet.client;
 
+import computer.autonet.support.DaemonThreads;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +27,11 @@ public interface Timer {
         public <T> T await(CompletableFuture<T> answer) {
             return answer.join();
         }
+
+        @Override
+        public Executor blocking() {
+            return work -> DaemonThreads.start("autonet-client", work);
+        }
     };
 
     /** Milliseconds since 1970. */
@@ -33,6 +39,11 @@ public interface Timer {
 
     /** Runs each task so much later. */
     Executor after(long millis);
+
+    /** Runs tasks that may call {@link #await}. */
+    default Executor blocking() {
+        return after(0);
+    }
 
     /** The same future, which fails with a {@link java.util.concurrent.TimeoutException} if it is not complete by then. */
     <T> CompletableFuture<T> within(long millis, CompletableFuture<T> answer);

@@ -25,10 +25,19 @@ public final class BatchCodec {
         return MAPPER.write(batch, CertifiedBatch.newBuilder()).build().toByteArray();
     }
 
+    /** A batch without its logs, which take most of the time to decode. */
+    public static Batch decodeHeader(byte[] bytes) {
+        return MAPPER.read(parse(bytes).toBuilder().clearLogs().build());
+    }
+
     /** @throws CodecException if the bytes are no batch */
     public static Batch decode(byte[] bytes) {
+        return MAPPER.read(parse(bytes));
+    }
+
+    private static CertifiedBatch parse(byte[] bytes) {
         try {
-            return MAPPER.read(ProtoParser.parse(CertifiedBatch.parser(), bytes));
+            return ProtoParser.parse(CertifiedBatch.parser(), bytes);
         } catch (InvalidProtocolBufferException e) {
             throw new CodecException("the bytes are not a checkpoint batch", e);
         }

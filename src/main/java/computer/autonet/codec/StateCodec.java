@@ -64,7 +64,7 @@ public final class StateCodec {
             return ownTables().mapToInt(table -> table.rows().size()).max().orElse(0);
         }
 
-        private Stream<StateTable<?, ?>> ownTables() {
+        Stream<StateTable<?, ?>> ownTables() {
             return tables.stream().filter(table -> table.name().startsWith(DOMAIN));
         }
     }

@@ -114,6 +114,10 @@ public record StateProof(Bytes rest, List<Hash> tables, Optional<Asked> asked) {
     }
 
     public Bytes encode() {
+        return Bytes.of(message().toByteArray());
+    }
+
+    computer.autonet.v1.StateProof message() {
         var proof = computer.autonet.v1.StateProof.newBuilder().setRest(Ids.bytes(rest));
         tables.forEach(table -> proof.addTables(Ids.bytes(table)));
         asked.ifPresent(question -> {
@@ -121,7 +125,7 @@ public record StateProof(Bytes rest, List<Hash> tables, Optional<Asked> asked) {
             question.found().ifPresent(found -> row.setFound(toProto(found)));
             proof.setAsked(row);
         });
-        return Bytes.of(proof.build().toByteArray());
+        return proof.build();
     }
 
     private static ProvedRow toProto(RowProof found) {
@@ -139,15 +143,14 @@ public record StateProof(Bytes rest, List<Hash> tables, Optional<Asked> asked) {
 
     /** @throws CodecException if the bytes are no proof */
     public static StateProof decode(Bytes bytes) {
-        try {
-            var proof = ProtoParser.parse(computer.autonet.v1.StateProof.parser(), bytes.toArray());
-            return new StateProof(
-                    Ids.bytes(proof.getRest()),
-                    proof.getTablesList().stream().map(Ids::hash).toList(),
-                    proof.hasAsked() ? Optional.of(asked(proof.getAsked())) : Optional.empty());
-        } catch (InvalidProtocolBufferException e) {
-            throw new CodecException("the bytes are not a state proof", e);
-        }
+        return read(ProofLimits.parse(computer.autonet.v1.StateProof.getDefaultInstance(), Ids.bytes(bytes)));
+    }
+
+    static StateProof read(computer.autonet.v1.StateProof proof) {
+        return new StateProof(
+                Ids.bytes(proof.getRest()),
+                proof.getTablesList().stream().map(Ids::hash).toList(),
+                proof.hasAsked() ? Optional.of(asked(proof.getAsked())) : Optional.empty());
     }
 
     private static Asked asked(AskedRow row) {

@@ -1,5 +1,6 @@
 package computer.autonet.codec;
 
+import computer.autonet.base.TableExcerpt;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.RowBytes;
@@ -33,6 +34,10 @@ public record StateTable<K extends Comparable<? super K>, V>(String name, Sorted
     /** Shows what stands under a key (PROC-17); absent if there are no rows at all. */
     public Optional<RowProof> proof(Bytes key) {
         return Tables.proof(rows, key, form);
+    }
+
+    TableExcerpt excerpt(int fromRow, int maxRows) {
+        return TableExcerpt.ofPage(rows, form, fromRow, maxRows);
     }
 
     /** Rows by rising key, the first being 0. */

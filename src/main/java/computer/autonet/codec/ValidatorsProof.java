@@ -31,6 +31,10 @@ public record ValidatorsProof(long number, ProcessState<?> state, Hash stateRoot
 
     /** An {@code autonet.v1.CertifiedValidators}. The heads must include the committee. */
     public static Bytes encode(long number, ProcessState<?> committee, CertifiedHeads heads) {
+        return Ids.bytes(message(number, committee, heads).toByteString());
+    }
+
+    static CertifiedValidators message(long number, ProcessState<?> committee, CertifiedHeads heads) {
         var proto = CertifiedValidators.newBuilder()
                 .setNumber(number)
                 .setState(Ids.bytes(StateCodec.encode(bare(committee))));
@@ -43,7 +47,7 @@ public record ValidatorsProof(long number, ProcessState<?> state, Hash stateRoot
                 .path()
                 .forEach(step ->
                         proto.addPath(ProofStep.newBuilder().setBit(step.bit()).setSibling(Ids.bytes(step.sibling()))));
-        return Ids.bytes(proto.build().toByteString());
+        return proto.build();
     }
 
     /** @throws CodecException if the bytes are no proof for this committee */
@@ -87,10 +91,6 @@ public record ValidatorsProof(long number, ProcessState<?> state, Hash stateRoot
         if (bytes.size() > MAX_BYTES) {
             throw new CodecException("the proof has more than " + MAX_BYTES + " bytes");
         }
-        try {
-            return ProtoParser.parse(CertifiedValidators.parser(), bytes.toArray());
-        } catch (InvalidProtocolBufferException e) {
-            throw new CodecException("the bytes are not a proof of the validator set", e);
-        }
+        return ProofLimits.parse(CertifiedValidators.getDefaultInstance(), Ids.bytes(bytes));
     }
 }

@@ -1,5 +1,6 @@
 package computer.autonet.gateway;
 
+import computer.autonet.codec.ModelMessages;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.Ids;
@@ -23,7 +24,7 @@ final class Models {
 
     CompletionStage<List<Model>> list(computer.autonet.v1.ProcessId project) {
         ProcessId id = Queries.idOf(Kind.PROJECT, project);
-        return queries.state(id, ProjectState.class).thenApply(found -> models(id, found.domain()));
+        return queries.state(id, ProjectState.class).thenApply(found -> ModelMessages.of(id, found.domain()));
     }
 
     /** @param round 0 asks for the latest */
@@ -33,7 +34,7 @@ final class Models {
     }
 
     static Model find(ProcessId project, ProjectState state, int round) {
-        List<Model> models = models(project, state);
+        List<Model> models = ModelMessages.of(project, state);
         if (round < 0 || round > models.size() || models.isEmpty()) {
             throw Problem.of(
                     Status.Code.NOT_FOUND,
@@ -60,36 +61,4 @@ final class Models {
                         "wait for the next round; model list names the trials"));
     }
 
-    static List<Model> models(ProcessId project, ProjectState message) {
-        ProjectState.Founded state = message.getFounded();
-        List<Integer> ranked = KindCodec.of(Kind.PROJECT).stateFromProto(message) instanceof Founded founded
-                ? founded.ranking().rounds()
-                : List.of();
-        List<Model> models = new ArrayList<>();
-        for (int i = 0; i < state.getModelsCount(); i++) {
-            int round = i + 1;
-            var model = Model.newBuilder()
-                    .setProject(Ids.toProto(project))
-                    .setRound(round)
-                    .setRank(ranked.indexOf(round) + 1)
-                    .setId(state.getModels(i))
-                    .setConfidential(
-                            state.getTerms().getOwnerData().getMembership().getConfidential())
-                    .setRecipe(state.getTerms().getRecipe());
-            for (RoundSummary summary : state.getSummariesList()) {
-                if (summary.getRound() == round && !summary.getModel().isEmpty()) {
-                    model.setTask(summary.getTask());
-                    if (summary.hasReport()) {
-                        model.setReport(summary.getReport());
-                    }
-                }
-            }
-            model.setPending(state.getFinality().getPendingList().stream().anyMatch(held -> held.getRound() == round));
-            state.getFinality().getWithdrawnList().stream()
-                    .filter(withdrawn -> withdrawn.getRound() == round)
-                    .forEach(withdrawn -> model.setWithdrawnBy(withdrawn.getTrial()));
-            models.add(model.build());
-        }
-        return models;
-    }
 }

@@ -1,5 +1,6 @@
 package computer.autonet.gateway;
 
+import computer.autonet.codec.ModelMessages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
@@ -70,13 +71,13 @@ class ModelsTest {
     void best04RanksFollowTheLossAndRoundZeroStaysTheLatestAfterCompletion() {
         ProjectState state = complete(Optional.of(new BestRound(0)));
 
-        assertThat(Models.models(PROJECT, state)).map(Model::getRank).containsExactly(2, 1, 3, 0);
+        assertThat(ModelMessages.of(PROJECT, state)).map(Model::getRank).containsExactly(2, 1, 3, 0);
         assertThat(Models.find(PROJECT, state, 0).getRound()).isEqualTo(3);
     }
 
     @Test
     void best04WithoutTheTermTheNewestValidModelRanksFirst() {
-        assertThat(Models.models(PROJECT, complete(Optional.empty())))
+        assertThat(ModelMessages.of(PROJECT, complete(Optional.empty())))
                 .map(Model::getRank)
                 .containsExactly(3, 2, 1, 0);
     }

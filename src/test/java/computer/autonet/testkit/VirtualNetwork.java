@@ -1,5 +1,6 @@
 package computer.autonet.testkit;
 
+import computer.autonet.engine.sync.StateServer;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import computer.autonet.base.BlobId;
@@ -78,6 +79,10 @@ public final class VirtualNetwork {
 
     public GatewayApi gateway() {
         return gateway.api();
+    }
+
+    public void serveStates(StateServer server) {
+        gateway.serveStates(server::answer);
     }
 
     public NetworkClient client() {

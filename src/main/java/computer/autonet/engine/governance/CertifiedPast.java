@@ -135,12 +135,13 @@ public final class CertifiedPast implements AutoCloseable {
         return begin(network, new CommitteeFeed());
     }
 
-    Runnable begin(NetworkClient network, CommitteeFeed feed) {
+    Runnable begin(NetworkClient client, CommitteeFeed feed) {
+        NetworkClient network = CommitteeStart.source(client);
         Genesis genesis = NetworkLogs.await(network, network.genesis());
         Optional<CommitteeStart> newest = fetch(network, genesis, Optional.empty());
         Optional<CommitteeState> current =
                 known.map(id -> NetworkLogs.await(network, network.committee()).state());
-        Optional<CommitteeStart> first = newest.filter(start -> current.isEmpty() || isKnownSince(start, current.get()))
+        Optional<CommitteeStart> first = newest.filter(start -> current.isEmpty() || start.precedes(known.orElseThrow(), current.get()))
                 .or(() -> known.flatMap(id -> fetch(network, genesis, known)));
         long beganMillis = NetworkLogs.await(network, network.network()).nowMillis();
         logs.began(beganMillis);
@@ -152,16 +153,6 @@ public final class CertifiedPast implements AutoCloseable {
     private static Optional<CommitteeStart> fetch(NetworkClient network, Genesis genesis, Optional<Hash> checkpoint) {
         return network.timer()
                 .await(CommitteeStart.fetch(network, genesis, checkpoint).toCompletableFuture());
-    }
-
-    /** Whether the known checkpoint is one of the last two, which sources may not have yet, and not before this start. */
-    private boolean isKnownSince(CommitteeStart start, CommitteeState current) {
-        return current.certification()
-                .last()
-                .map(SignedCertificate::certificate)
-                .filter(last -> (known.equals(Optional.of(last.id())) && start.number() <= last.number())
-                        || (known.equals(Optional.of(last.parent())) && start.number() < last.number()))
-                .isPresent();
     }
 
     /** A certificate whose batch is still to be read. */

@@ -1,5 +1,7 @@
 package computer.autonet.engine.governance;
 
+import computer.autonet.engine.sync.ProofSource;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.audit.CertifiedLogs;
 import computer.autonet.audit.TimeMarks;
 import computer.autonet.base.BlobId;
@@ -67,6 +69,9 @@ public final class Certifier implements AutoCloseable {
     /** At a network that has been idle for long. */
     private static final int LOOKS_PER_HEARTBEAT = 10;
 
+    /** Between two requests of the next proposer for the list of changes, while there is nothing to certify. */
+    private static final long IDLE_LOOK_MILLIS = 2_000;
+
     /** New entries in a proposal from which on a busy machine needs seconds to check it. */
     private static final long MANY_ENTRIES = 2_000;
 
@@ -95,6 +100,8 @@ public final class Certifier implements AutoCloseable {
     /** Threads that read logs. */
     private int readers = 1;
 
+    private final ProofSource proofs = new ProofSource();
+    private boolean heartbeats;
     private CommitteeFeed feed = new CommitteeFeed();
     private BooleanSupplier serves = () -> false;
     private GatewayTrust gateway = GatewayTrust.OWN_NODE;
@@ -133,9 +140,9 @@ public final class Certifier implements AutoCloseable {
             Supplier<? extends Collection<SigningKey>> members,
             BooleanSupplier fresh,
             SnapshotStore store) {
-        this.snapshots = new Snapshots(network, store);
+        this.network = CommitteeStart.source(network);
+        this.snapshots = new Snapshots(this.network, store);
         this.store = store;
-        this.network = network;
         this.members = members;
         this.fresh = fresh;
         this.thread = Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-certifier"));
@@ -165,8 +172,20 @@ public final class Certifier implements AutoCloseable {
         return this;
     }
 
-    /** Looks repeatedly until it is closed. */
+    /** The proofs that this machine can serve. */
+    public ProofSource proofs() {
+        return proofs;
+    }
+
+    /** CERT-22: keeps certifying an idle network. A simulation that skips idle time leaves this out. Call it before any turn. */
+    public Certifier withHeartbeats() {
+        heartbeats = true;
+        return this;
+    }
+
+    /** Looks repeatedly, with heartbeats, until it is closed. */
     public Certifier start() {
+        withHeartbeats();
         // A busy machine gives each thread the same share, and one alone less than it takes to follow those who write.
         readers = Math.max(4, Runtime.getRuntime().availableProcessors());
         PeriodicTasks.repeat(
@@ -186,6 +205,7 @@ public final class Certifier implements AutoCloseable {
                 return;
             }
             Validation current = catchUp(genesis);
+            publish(current.validator());
             if (mine.isEmpty() || !mayBuildOn(current.parent())) {
                 return;
             }
@@ -209,6 +229,12 @@ public final class Certifier implements AutoCloseable {
             }
             LOG.debug("certification failed", e);
         }
+    }
+
+    private void publish(CheckpointValidator read) {
+        read.committee().state().certification().last()
+                .filter(last -> read.hasRootsOf(last.certificate()))
+                .ifPresent(last -> proofs.publish(last, read.committee().id(), read.logs()));
     }
 
     private boolean mayBuildOn(TrustedParent parent) {
@@ -240,11 +266,15 @@ public final class Certifier implements AutoCloseable {
 
     private boolean isTurnToServe() {
         long now = network.timer().millis();
-        if (Math.abs(now - servedMillis) < SERVING_PAUSE_MILLIS) {
+        if (!proofs.takeDemand() && Math.abs(now - servedMillis) < SERVING_PAUSE_MILLIS) {
             return false;
         }
         servedMillis = now;
-        return serves.getAsBoolean();
+        boolean serving = serves.getAsBoolean();
+        if (!serving) {
+            proofs.withdraw();
+        }
+        return serving;
     }
 
     private Optional<SealedEntry> firstEntry(Genesis genesis) {
@@ -290,6 +320,7 @@ public final class Certifier implements AutoCloseable {
 
     private Validation restore(Genesis genesis) {
         examiner = null;
+        proofs.withdraw();
         SignatureScheme.hasten();
         var marks = new TimeMarks();
         var logs = new CertifiedLogs(genesis, new NetworkLogs(network), marks, readers);
@@ -418,6 +449,10 @@ public final class Certifier implements AutoCloseable {
                 .last()
                 .map(last -> last.atMillis() + pause)
                 .orElse(sinceMillis);
+        // The members of a machine share one pause, so the first in turn looks for all.
+        if (heartbeats && turn > 0 && members.get().stream().map(SigningKey::identity).anyMatch(turns.subList(0, turn)::contains)) {
+            return;
+        }
         // Others get their turn if those before them do nothing.
         if (turn < 0
                 || state.electorate().size() < law.get(Parameter.BEACON_MEMBERS)
@@ -428,8 +463,7 @@ public final class Certifier implements AutoCloseable {
         long number = state.certification().number();
         CertifiedLogs.Made made = read.logs().next(number, now, state.beacon(), judged(read));
         readUntilMillis = now;
-        ProcessId own = ProcessId.committee(genesis.networkId());
-        boolean nothing = made.batch().logs().keySet().stream().allMatch(own::equals);
+        boolean nothing = made.batch().isIdle();
         long beat = law.get(Parameter.HEARTBEAT);
         boolean old = state.certification()
                 .last()
@@ -438,7 +472,11 @@ public final class Certifier implements AutoCloseable {
         // While nothing is agreed to, proposals become rarer. So do looks at an idle network, but new work must not
         // wait a heartbeat.
         idleUntilMillis = now + (!old ? pause * (turn + 1) : nothing ? beat / LOOKS_PER_HEARTBEAT : beat);
-        if (nothing) {
+        if (nothing && !isHeartbeatDue(state, law, now - turn * law.get(Parameter.CERTIFICATE_TIME))) {
+            // A gateway without a cursor lists every log each time.
+            if (heartbeats && !read.logs().pending().cursor().isEmpty()) {
+                idleUntilMillis = Math.min(idleUntilMillis, now + IDLE_LOOK_MILLIS * (turn + 1));
+            }
             return;
         }
         byte[] content = BatchCodec.encode(made.batch());
@@ -448,6 +486,14 @@ public final class Certifier implements AutoCloseable {
         read.made(next, made);
         current.guard().saveApproval(next);
         submit(member, genesis, followed, new CommitteeCommand.Propose(next, now));
+    }
+
+    private boolean isHeartbeatDue(CommitteeState state, Law law, long nowMillis) {
+        return heartbeats
+                && RulesFeature.IDLE_CHECKPOINTS.isEnacted(law)
+                && state.certification().last()
+                        .filter(last -> nowMillis >= last.atMillis() + law.get(Parameter.HEARTBEAT))
+                        .isPresent();
     }
 
     /** CERT-04: who may propose the next certificate, in an order that each certificate changes. */

@@ -30,8 +30,7 @@ public final class CoveringCheckpoint implements CheckpointVerifier {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private static final long POLL_MILLIS = 1_000;
-    private static final int PAGE_ENTRIES = 256;
-
+    
     @Override
     public CompletionStage<Optional<LogHead>> awaitHead(NetworkClient network, Hash trusted, SealedEntry entry) {
         return CompletableFuture.supplyAsync(
@@ -39,31 +38,26 @@ public final class CoveringCheckpoint implements CheckpointVerifier {
                 work -> DaemonThreads.start("autonet-checkpoint", work));
     }
 
-    private static final class Search {
-        private final NetworkClient network;
-        private final Hash trusted;
-        private final SealedEntry wanted;
-        private final Genesis genesis;
-        private final ProcessId committee;
-        private final LightClient light;
-        private final DepartedValidators departed;
-        private Replica replica;
+    @Override
+    public CompletionStage<Optional<Succession>> follow(NetworkClient network, Hash trusted, SignedCertificate target) {
+        return CompletableFuture.supplyAsync(
+                () -> new ValidatorSuccession(network, trusted, target).run(PATIENCE), network.timer().blocking());
+    }
 
+    private static final class Search extends CommitteeWalk {
+                        private final SealedEntry wanted;
+                                private final DepartedValidators departed;
+        
         /** From the first batch that covers the entry. Any trusted checkpoint from then on confirms it through its parents. */
         private Optional<LogHead> head = Optional.empty();
 
         private boolean confirmed;
 
         Search(NetworkClient network, Hash trusted, SealedEntry wanted) {
-            this.network = network;
-            this.trusted = trusted;
-            this.wanted = wanted;
-            this.genesis = NetworkLogs.await(network, network.genesis());
-            this.committee = ProcessId.committee(genesis.networkId());
-            this.light = new LightClient(Optional.of(trusted));
-            this.departed = new DepartedValidators(genesis);
-            this.replica = Replica.of(committee, genesis);
-        }
+            super(network, trusted);
+                        this.wanted = wanted;
+                                                this.departed = new DepartedValidators(genesis);
+                    }
 
         Optional<LogHead> run() {
             Timer timer = network.timer();
@@ -91,7 +85,7 @@ public final class CoveringCheckpoint implements CheckpointVerifier {
 
         /** A batch names only the logs that grew, so a start must not skip the entry's. */
         private Optional<CommitteeStart> start(Optional<Hash> checkpoint) {
-            return NetworkLogs.await(network, CommitteeStart.fetch(network, genesis, checkpoint))
+            return fetch(checkpoint)
                     .filter(start -> !mayCover(start.checkpoint()));
         }
 
@@ -99,37 +93,18 @@ public final class CoveringCheckpoint implements CheckpointVerifier {
             return made.atMillis() >= wanted.draft().timestampMillis();
         }
 
-        private void skipTo(CommitteeStart start) {
-            light.skipTo(start.checkpoint().certificate());
-            replica = Replica.from(start.state(), genesis);
-            show();
-            for (SealedEntry entry : start.entries()) {
-                replica.take(entry);
-                departed.take(entry);
-                show();
-            }
-            judge();
+        @Override
+        void taken(SealedEntry entry) {
+            departed.take(entry);
         }
 
-        /** Returns whether the log has grown. */
-        private boolean readPage() {
-            long from = replica.nextSlot();
-            List<Bytes> page =
-                    NetworkLogs.await(network, network.stored(committee, from, PAGE_ENTRIES, LogSource.PART_BYTES));
-            for (Bytes stored : page) {
-                SealedEntry entry = EntryCodec.read(committee, stored);
-                if (!confirmed && replica.take(entry)) {
-                    departed.take(entry);
-                    show();
-                    if (entry.draft().events().stream().anyMatch(CommitteeEvent.Certified.class::isInstance)) {
-                        judge();
-                    }
-                }
-            }
-            return replica.nextSlot() > from;
+        @Override
+        boolean isDone() {
+            return confirmed;
         }
 
-        private void judge() {
+        @Override
+        void judge() {
             SignedCertificate made = state().certification().last().orElseThrow();
             boolean genuine =
                     light.judge(state(), mayCover(made) && light.knowsValidators()) == LightClient.Standing.TRUSTED;
@@ -150,12 +125,5 @@ public final class CoveringCheckpoint implements CheckpointVerifier {
                     .filter(named -> named.entries() > wanted.draft().slot()));
         }
 
-        private void show() {
-            light.shown(replica.nextSlot() - 1, replica.process().head(), state());
-        }
-
-        private CommitteeState state() {
-            return (CommitteeState) replica.state();
-        }
     }
 }

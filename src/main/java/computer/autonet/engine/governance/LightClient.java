@@ -1,5 +1,9 @@
 package computer.autonet.engine.governance;
 
+import computer.autonet.protocol.committee.Batch;
+import computer.autonet.client.CheckpointVerifier;
+import java.util.Objects;
+import computer.autonet.protocol.committee.ValidatorStakes;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -51,51 +55,12 @@ final class LightClient {
     /** The committee after an entry of its log. */
     private record Seen(Hash entry, SortedMap<Identity, Member> members, long epoch) {}
 
-    /**
-     * Stakes under the addresses of chain keys.
-     *
-     * @param counting of those who count
-     * @param coming of these, and of those who will count in a later epoch
-     */
-    private record Stakes(Map<Bytes, BigInteger> counting, Map<Bytes, BigInteger> coming) {
-        static Stakes of(SortedMap<Identity, Member> members, long epoch) {
-            return new Stakes(
-                    of(members, member -> member.countsIn(epoch)),
-                    of(members, member -> member.countsIn(epoch) || member.present()));
-        }
-
-        private static Map<Bytes, BigInteger> of(SortedMap<Identity, Member> members, Predicate<Member> which) {
-            Map<Bytes, BigInteger> stakes = new HashMap<>();
-            members.values().stream()
-                    .filter(which)
-                    .forEach(member ->
-                            stakes.merge(member.chain(), member.stake().units(), BigInteger::add));
-            return Map.copyOf(stakes);
-        }
-
-        boolean vouchFor(SignedCertificate made) {
-            Hash id = made.certificate().id();
-            Set<Bytes> signers = made.signatures().values().stream()
-                    .flatMap(signature -> Secp256k1Key.signer(id, signature).stream())
-                    .collect(Collectors.toSet());
-            return exceedThird(signers, counting) || exceedThird(signers, coming);
-        }
-
-        private static boolean exceedThird(Set<Bytes> signers, Map<Bytes, BigInteger> stakes) {
-            BigInteger all = stakes.values().stream().reduce(BigInteger.ZERO, BigInteger::add);
-            BigInteger signed = signers.stream()
-                    .map(signer -> stakes.getOrDefault(signer, BigInteger.ZERO))
-                    .reduce(BigInteger.ZERO, BigInteger::add);
-            return signed.multiply(BigInteger.valueOf(3)).compareTo(all) > 0;
-        }
-    }
-
     private final Optional<Hash> known;
     private final TreeMap<Long, Seen> log = new TreeMap<>();
     private Hash last = Certificate.NO_PARENT;
     private long lastNumber;
     private @Nullable Certificate newestTrusted;
-    private @Nullable Stakes trusted;
+    private @Nullable ValidatorStakes trusted;
     private SortedMap<Identity, Member> validators = new TreeMap<>();
     private Optional<Problem> problem = Optional.empty();
 
@@ -118,6 +83,12 @@ final class LightClient {
     /** The validator set that the trusted checkpoints fix; empty before the first. */
     SortedMap<Identity, Member> validators() {
         return validators;
+    }
+
+    /** The validators that it has just learnt from this batch. */
+    CheckpointVerifier.Validators validatorsAt(Batch batch) {
+        return new CheckpointVerifier.Validators(
+                batch.number(), batch.atMillis(), chainKeys(validators), Objects.requireNonNull(trusted));
     }
 
     boolean knowsValidators() {
@@ -159,7 +130,7 @@ final class LightClient {
         if (made.signatures().isEmpty() || !state.isSigned(made)) {
             return fail(name + " lacks the signatures of two thirds of the validators' stake", false);
         }
-        Stakes before = trusted;
+        ValidatorStakes before = trusted;
         if (before == null) {
             if (known.map(last::equals).orElse(recent)) {
                 return trust(made);
@@ -168,7 +139,7 @@ final class LightClient {
                     ? fail("its history lacks checkpoint " + known.orElseThrow() + ", which was seen earlier", true)
                     : Standing.USELESS;
         }
-        if (!recent && before.equals(Stakes.of(state.members(), state.epoch()))) {
+        if (!recent && before.equals(ValidatorStakes.of(state.members(), state.epoch()))) {
             return Standing.USELESS;
         }
         if (before.vouchFor(made)) {
@@ -188,7 +159,7 @@ final class LightClient {
         if (newestTrusted == null) {
             return known.isEmpty() ? TrustAnchor.ANY : TrustAnchor.NONE;
         }
-        Stakes stakes = trusted;
+        ValidatorStakes stakes = trusted;
         return new TrustAnchor(
                 newestTrusted.number(),
                 newestTrusted.id(),
@@ -211,7 +182,7 @@ final class LightClient {
                 return false;
             }
             log.headMap(slot).clear();
-            var stakes = Stakes.of(seen.members(), seen.epoch());
+            var stakes = ValidatorStakes.of(seen.members(), seen.epoch());
             if (!stakes.coming().isEmpty()) {
                 trusted = stakes;
                 validators = seen.members();

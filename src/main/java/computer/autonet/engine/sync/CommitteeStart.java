@@ -1,5 +1,6 @@
 package computer.autonet.engine.sync;
 
+import computer.autonet.client.Risk;
 import com.google.protobuf.ByteString;
 import computer.autonet.audit.LogSource;
 import computer.autonet.base.Bytes;
@@ -40,8 +41,23 @@ public record CommitteeStart(ProcessState<?> state, List<SealedEntry> entries, S
     /** As many as a light client remembers between a head and its checkpoint. */
     private static final int MAX_ENTRIES = 65_536;
 
+    /** The view for code that checks logs against checkpoints itself, and so must not wait for one. */
+    public static NetworkClient source(NetworkClient network) {
+        return network.live().accept(Risk.OMISSION);
+    }
+
     public long number() {
         return checkpoint.certificate().number();
+    }
+
+    /** Whether a checkpoint is one of the last two, which sources may not have yet, and not before this start. */
+    public boolean precedes(Hash known, CommitteeState current) {
+        return current.certification()
+                .last()
+                .map(SignedCertificate::certificate)
+                .filter(last -> (known.equals(last.id()) && number() <= last.number())
+                        || (known.equals(last.parent()) && number() < last.number()))
+                .isPresent();
     }
 
     /** A new replica that has applied the entries. */
@@ -59,7 +75,7 @@ public record CommitteeStart(ProcessState<?> state, List<SealedEntry> entries, S
      */
     public static CompletionStage<Optional<CommitteeStart>> read(
             NetworkClient network, Genesis genesis, ProcessState<?> state, long number) {
-        return new Reading(network, state, number, Replica.from(state, genesis), new ArrayList<>()).next();
+        return new Reading(source(network), state, number, Replica.from(state, genesis), new ArrayList<>()).next();
     }
 
     private record Reading(

@@ -13,17 +13,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Answers {@code GetCertifiedState} from snapshot stores, while their validators keep writing to them (SYNC-01). */
-public record StateServer(List<? extends SnapshotStore> sources) {
+public record StateServer(List<? extends SnapshotStore> sources, ProofSource proofs) {
     /** Clients try no more sources than this, whatever a gateway claims. */
     public static final int MAX_SOURCES = 16;
 
     private static final Logger LOG = LoggerFactory.getLogger(StateServer.class);
+
+    /** Serves snapshots only. */
+    public StateServer(List<? extends SnapshotStore> sources) {
+        this(sources, new ProofSource());
+    }
 
     /** Blocks on the disk. A store that cannot be read answers like an empty one. */
     public GetCertifiedStateResponse answer(GetCertifiedStateRequest request) {
         var response = GetCertifiedStateResponse.newBuilder().setSources(sources.size());
         if (Integer.toUnsignedLong(request.getSource()) >= sources.size()) {
             return response.build();
+        }
+        if (request.hasProof()) {
+            return response.setServesProofs(true).setProof(proofs.answer(request.getProof())).build();
         }
         SnapshotStore store = sources.get(request.getSource());
         try {

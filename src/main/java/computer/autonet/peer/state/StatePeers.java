@@ -36,7 +36,7 @@ public final class StatePeers {
     private static final int KEEPERS = 2;
 
     /** Far more than a key or a checkpoint id takes. */
-    private static final int MAX_REQUEST_BYTES = 256;
+    private static final int MAX_REQUEST_BYTES = 2_048;
 
     private static final ServiceKey<Ask> KEY = ServiceKey.create(Ask.class, "certified-state");
 

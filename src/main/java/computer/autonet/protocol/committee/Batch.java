@@ -21,6 +21,11 @@ public record Batch(
         logs = Tables.copyOf(logs);
     }
 
+    /** Whether no log but the committee's own has grown. */
+    public boolean isIdle() {
+        return logs.keySet().stream().allMatch(ProcessId.committee(network)::equals);
+    }
+
     /** What the next batch would be if this one had not been certified: with the newest head of each log that either names. */
     public Batch then(Batch next) {
         SortedMap<ProcessId, LogHead> both = logs;

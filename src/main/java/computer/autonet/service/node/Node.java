@@ -1,5 +1,6 @@
 package computer.autonet.service.node;
 
+import computer.autonet.engine.sync.ProofSource;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import computer.autonet.adapter.journal.EmbeddedJournal;
@@ -216,8 +217,8 @@ public final class Node implements AutoCloseable {
     }
 
     /** Offers a snapshot to the cluster, and the cluster's snapshots at this gateway. Call it once. */
-    public StatePeers serveStates(SnapshotStore snapshot) {
-        var peers = new StatePeers(system, new StateServer(List.of(snapshot))::answer);
+    public StatePeers serveStates(SnapshotStore snapshot, ProofSource proofs) {
+        var peers = new StatePeers(system, new StateServer(List.of(snapshot), proofs)::answer);
         endpoint.serveStates(peers::ask);
         return peers;
     }
