@@ -1,5 +1,6 @@
 package computer.autonet.adapter.metrics;
 
+import computer.autonet.port.training.RawOutputs;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.EnvironmentModel;
@@ -47,6 +48,11 @@ record MeteredTrainer(Trainer trainer, Timer training, Timer measuring) implemen
     @Override
     public CompletionStage<Measured> measure(ModelDefinition model, float[] parameters, Examples examples) {
         return timed(measuring, trainer.measure(model, parameters, examples));
+    }
+
+    @Override
+    public CompletionStage<RawOutputs> outputs(ModelManifest model, float[] parameters, Examples examples) {
+        return timed(measuring, trainer.outputs(model, parameters, examples));
     }
 
     @Override

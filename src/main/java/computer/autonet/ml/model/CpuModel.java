@@ -1,5 +1,6 @@
 package computer.autonet.ml.model;
 
+import computer.autonet.port.training.RawOutputs;
 import computer.autonet.ml.model.ParameterLayout.Slot;
 import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.tensor.BackendSwitchable;
@@ -128,6 +129,13 @@ public record CpuModel(
         float[][] predictions = new float[inputs.count()][];
         infer(parameters, inputs, (index, output, loss) -> predictions[index] = objective.prediction(output));
         return predictions;
+    }
+
+    @Override
+    public RawOutputs outputs(float[] parameters, EncodedExamples examples) {
+        float[][] values = new float[examples.count()][];
+        infer(parameters, examples, (index, output, loss) -> values[index] = output);
+        return new RawOutputs(values, new LabelLoss(examples, classWeights));
     }
 
     private void infer(float[] parameters, EncodedExamples examples, OutputVisitor visitor) {

@@ -1,5 +1,6 @@
 package computer.autonet.ml.training;
 
+import computer.autonet.port.training.RawOutputs;
 import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.CpuReference;
@@ -183,6 +184,11 @@ public final class DispatchingTrainer implements Trainer {
         return model instanceof ModelManifest manifest
                 ? run(manifest, open -> open.evaluate(parameters, checked(manifest, examples, parameters)))
                 : builtIn.get().measure(model, parameters, examples);
+    }
+
+    @Override
+    public CompletionStage<RawOutputs> outputs(ModelManifest model, float[] parameters, Examples examples) {
+        return models.run(model, blobs, open -> (open instanceof DeviceModel onDevice ? onDevice.cpu() : open).outputs(parameters, checked(model, examples, parameters)));
     }
 
     @Override

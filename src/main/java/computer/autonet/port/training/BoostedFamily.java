@@ -8,6 +8,29 @@ public interface BoostedFamily extends ModelFamily {
     /** Bounds rows times outputs of one example set, whose scores are held in memory (TREE-08). */
     long MAX_SCORES = 1 << 26;
 
+    /** The fewest rows in any leaf that is grown on private data (FIT-08). */
+    int MIN_PRIVATE_LEAF_ROWS = 20;
+
+    /** The setting whose presence turns that minimum on. It does not change the parameters' shape. */
+    String PRIVATE_ROWS = "private-rows";
+
+    /** The plan by which a holder of private data trains, whatever the project's manifest says. */
+    static TrainingPlan forPrivateRows(TrainingPlan plan) {
+        return plan.model() instanceof ModelManifest manifest && shapeOf(manifest).isPresent()
+                ? plan.withModel(manifest.withSetting(PRIVATE_ROWS, "1"))
+                : plan;
+    }
+
+    /** Throws EXAMPLES_MISMATCH if even a tree without splits would rest on too few private rows. */
+    static void requirePrivateRows(int rows) {
+        if (rows < MIN_PRIVATE_LEAF_ROWS) {
+            throw new TrainingException(
+                    TrainingException.Reason.EXAMPLES_MISMATCH,
+                    "each leaf of a published tree needs " + MIN_PRIVATE_LEAF_ROWS + " rows, and the data has " + rows,
+                    "bring more rows");
+        }
+    }
+
     /** The shape of an untrusted manifest's ensemble; throws RECIPE_INVALID if it has none. */
     TreeEnsemble.Shape ensembleShape(ModelManifest manifest);
 

@@ -158,6 +158,11 @@ public interface ModelFamily {
         return false;
     }
 
+    /** Whether a bounty can pay for this model: a weighted sum of its steps must act much like that of their outputs (FIT-07). */
+    default boolean supportsBounty(ModelManifest manifest) {
+        return cachesEmbeddings(manifest);
+    }
+
     /** All families on the class path. Autonet's own come first, so that no other can take over their names. */
     static List<ModelFamily> installed() {
         return FamilyProviders.all().stream().map(ServiceLoader.Provider::get).toList();

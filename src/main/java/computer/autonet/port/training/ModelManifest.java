@@ -169,6 +169,13 @@ public record ModelManifest(
         return new ModelManifest(family, schema, changed, frozen, preprocessing, parameterCount, costPerExample);
     }
 
+    /** The same model with one setting added or replaced. */
+    public ModelManifest withSetting(String name, String value) {
+        Map<String, String> changed = new TreeMap<>(settings);
+        changed.put(name, value);
+        return new ModelManifest(family, schema, changed, frozen, preprocessing, parameterCount, costPerExample);
+    }
+
     /** The form in which a recipe carries it. */
     public DeclaredModel declared() {
         List<BlobId> blobs = Stream.concat(frozen.values().stream(), preprocessing.values().stream())

@@ -43,6 +43,11 @@ public interface TrainableModel {
     /** For each example, the class probabilities, the embedding, or the one predicted value in its original unit. Targets are ignored. */
     float[][] predict(float[] parameters, EncodedExamples inputs);
 
+    /** The outputs before the softmax or link. Throws RECIPE_INVALID unless the model predicts a label. */
+    default RawOutputs outputs(float[] parameters, EncodedExamples examples) {
+        throw TrainingException.recipeInvalid("this model gives no raw outputs", "use trees or mlp");
+    }
+
     /** The class with the highest probability; the first in a tie. */
     static int mostProbable(float[] probabilities) {
         int best = 0;

@@ -96,6 +96,10 @@ public record TrainingPlan(
                 model, other, steps, batch, learningRateMicros, segmentSteps, optimization, levelWeights);
     }
 
+    TrainingPlan withModel(ModelDefinition other) {
+        return new TrainingPlan(other, seed, steps, batch, learningRateMicros, segmentSteps, optimization, levelWeights);
+    }
+
     public TrainingPlan withSteps(int other) {
         return new TrainingPlan(
                 model, seed, other, batch, learningRateMicros, segmentSteps, optimization, levelWeights);

@@ -5,6 +5,7 @@ import computer.autonet.base.Tables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
@@ -29,13 +30,19 @@ final class AppendTrees implements AggregationRule {
 
     @Override
     public Parameters aggregate(Parameters base, List<Identity> order, Function<Identity, Parameters> load) {
+        return append(base, order, load, (solver, tree) -> tree.dividedBy(order.size()));
+    }
+
+    /** Each solver gets an equal part of the free steps. */
+    static Parameters append(
+            Parameters base, List<Identity> order, Function<Identity, Parameters> load, BiFunction<Identity, Tree, Tree> scale) {
         TreeEnsemble model = TreeEnsemble.parse(base.toArray());
         long freeSteps = model.shape().capacity() - (long) model.steps();
         List<Tree> appended = new ArrayList<>();
         for (Identity solver : order) {
             added(model, load.apply(solver)).stream()
                     .limit(freeSteps / order.size() * model.shape().outputs())
-                    .forEach(tree -> appended.add(tree.dividedBy(order.size())));
+                    .forEach(tree -> appended.add(scale.apply(solver, tree)));
         }
         return Parameters.owning(model.append(appended).toArray());
     }

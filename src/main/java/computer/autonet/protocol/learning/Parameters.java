@@ -99,6 +99,11 @@ public final class Parameters {
         return true;
     }
 
+    /** The nearest value that {@link #isTrainable} allows. */
+    static float clamped(double value) {
+        return (float) Math.max(-LARGEST_TRAINABLE, Math.min(LARGEST_TRAINABLE, value));
+    }
+
     public int count() {
         return values.length;
     }

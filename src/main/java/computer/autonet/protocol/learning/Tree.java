@@ -117,6 +117,15 @@ public final class Tree {
         return new Tree(divided, splits);
     }
 
+    /** The same splits, with each leaf's value multiplied and kept within {@link #MAX_VALUE}. */
+    public Tree times(double factor) {
+        float[] scaled = values.clone();
+        for (int i = SPLIT_SIZE * splits; i < scaled.length; i++) {
+            scaled[i] = Parameters.clamped(factor * scaled[i]);
+        }
+        return new Tree(scaled, splits);
+    }
+
     @Override
     public boolean equals(Object other) {
         return other instanceof Tree tree && Arrays.equals(values, tree.values);

@@ -1,5 +1,6 @@
 package computer.autonet.engine.work.training;
 
+import computer.autonet.port.training.RawOutputs;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.port.training.BlobSource;
@@ -120,6 +121,11 @@ public final class CachingTrainer implements Trainer {
     @Override
     public CompletionStage<Measured> measure(ModelDefinition model, float[] parameters, Examples examples) {
         return counted(trainer.measure(model, parameters, examples));
+    }
+
+    @Override
+    public CompletionStage<RawOutputs> outputs(ModelManifest model, float[] parameters, Examples examples) {
+        return counted(trainer.outputs(model, parameters, examples));
     }
 
     @Override

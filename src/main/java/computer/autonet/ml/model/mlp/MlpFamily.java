@@ -27,6 +27,11 @@ public final class MlpFamily extends CpuFamily {
     }
 
     @Override
+    public boolean supportsBounty(ModelManifest manifest) {
+        return true;
+    }
+
+    @Override
     public Design design(Request request) {
         return variant(request, 2, 48, 1);
     }

@@ -59,6 +59,19 @@ final class RowPartition {
         return sum;
     }
 
+    /** For each bin of a column, the leaf's rows in it and in all lower bins. */
+    int[] cumulativeCounts(int leaf, BinnedColumn column) {
+        int[] counts = new int[column.binCount()];
+        byte[] bins = column.bins();
+        for (int i = starts[leaf]; i < ends[leaf]; i++) {
+            counts[bins[rows[i]] & 0xff]++;
+        }
+        for (int bin = 1; bin < counts.length; bin++) {
+            counts[bin] += counts[bin - 1];
+        }
+        return counts;
+    }
+
     void fillHistogram(int leaf, Histograms histograms, long[] histogram) {
         histograms.fill(histogram, rows, starts[leaf], ends[leaf]);
     }

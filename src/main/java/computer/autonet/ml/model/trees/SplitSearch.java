@@ -24,12 +24,18 @@ final class SplitSearch {
         }
     }
 
+    /** A further condition on splits. It is asked only about those that would be the best so far. */
+    interface Filter {
+        boolean allows(int column, int bin, boolean missingLeft);
+    }
+
     private final Histograms layout;
     private final long[] histogram;
     private final long total;
     private final int minHessian;
     private final double penalty;
 
+    private Filter filter = (column, bin, missingLeft) -> true;
     private double bestScore;
     private int bestColumn = -1;
     private int bestBin;
@@ -45,6 +51,10 @@ final class SplitSearch {
         this.penalty = penalty;
         minHessian = 1 + (int) (minShare * Gradients.hessian(total));
         bestScore = score(total);
+    }
+
+    void restrict(Filter condition) {
+        filter = condition;
     }
 
     /** Tries every threshold or category of a column. */
@@ -95,7 +105,7 @@ final class SplitSearch {
         if (Gradients.hessian(left) >= minHessian && Gradients.hessian(total - left) >= minHessian) {
             double score = score(left) + score(total - left);
             checksum += Double.doubleToRawLongBits(score);
-            if (score > bestScore) {
+            if (score > bestScore && filter.allows(column, bin, missingLeft)) {
                 bestScore = score;
                 bestColumn = column;
                 bestBin = bin;

@@ -18,6 +18,7 @@ final class TreeGrower {
     private static final int MIN_PACKED_ROWS = 50_000;
 
     private final TreeSettings settings;
+    private final boolean privateRows;
     private final List<BinnedColumn> columns;
     private final Optional<PackedBins> packed;
     private final Supplier<ParallelLoop> loop;
@@ -27,8 +28,9 @@ final class TreeGrower {
     private long checksum;
 
     /** @param loop gives the threads that the next tree may use */
-    TreeGrower(TreeSettings settings, List<BinnedColumn> columns, int rows, Supplier<ParallelLoop> loop) {
+    TreeGrower(TreeSettings settings, boolean privateRows, List<BinnedColumn> columns, int rows, Supplier<ParallelLoop> loop) {
         this.settings = settings;
+        this.privateRows = privateRows;
         this.columns = columns;
         this.loop = loop;
         packed = rows < MIN_PACKED_ROWS ? Optional.empty() : Optional.of(new PackedBins(columns, rows));
@@ -131,6 +133,9 @@ final class TreeGrower {
                     sums[leaf],
                     (settings.minRows() - 0.5) / sampled.count(leaf),
                     settings.penalty() / gradients.hessianUnit());
+            if (privateRows) {
+                search.restrict(new LeafSizeFilter(columns, sampled, leaf));
+            }
             int wanted = (settings.columnPercent() * columnOrder.length + 99) / 100;
             for (int i = 0; i < wanted || (i < columnOrder.length && !search.found()); i++) {
                 int column = drawColumn(i);

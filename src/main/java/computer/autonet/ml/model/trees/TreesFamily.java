@@ -48,6 +48,11 @@ public final class TreesFamily extends ReproducibleFamily implements BoostedFami
     }
 
     @Override
+    public boolean supportsBounty(ModelManifest manifest) {
+        return true;
+    }
+
+    @Override
     public Design design(Request request) {
         return design(request, defaultsFor(request).settings());
     }
@@ -127,6 +132,7 @@ public final class TreesFamily extends ReproducibleFamily implements BoostedFami
         var declared = new ModelSettings(manifest.settings());
         TreeSettings settings = TreeSettings.read(declared);
         ClassWeights weights = ClassWeights.read(declared, manifest.schema());
+        boolean privateRows = declared.has(PRIVATE_ROWS) && declared.integer(PRIVATE_ROWS, 1, 1) == 1;
         declared.allowRowWeights();
         declared.requireAllRead();
         if (!manifest.frozen().isEmpty() || manifest.costPerExample() != cost(shape)) {
@@ -135,7 +141,7 @@ public final class TreesFamily extends ReproducibleFamily implements BoostedFami
         if (shape.leaves() > TreeSettings.maxLeaves(manifest.schema(), settings.bins())) {
             throw ModelSettings.invalid("trees have too many leaves for " + shape.inputs() + " inputs");
         }
-        return new TreesModel(manifest, settings, weights, threads);
+        return new TreesModel(manifest, settings, weights, privateRows, threads);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package computer.autonet.ml.model.trees;
 
+import computer.autonet.ml.model.LabelLoss;
+import computer.autonet.port.training.RawOutputs;
 import computer.autonet.ml.model.ClassWeights;
 import computer.autonet.ml.model.HostObjective;
 import computer.autonet.ml.model.Objective;
@@ -36,16 +38,18 @@ final class TreesModel implements TrainableModel {
     private final ModelManifest manifest;
     private final TreeSettings settings;
     private final ClassWeights weights;
+    private final boolean privateRows;
     private final TreeEnsemble.Shape shape;
     private final Objective objective;
     private final ParallelLoop loop;
     private final TableCache cache;
     private final AtomicInteger trainings = new AtomicInteger();
 
-    TreesModel(ModelManifest manifest, TreeSettings settings, ClassWeights weights, int threads) {
+    TreesModel(ModelManifest manifest, TreeSettings settings, ClassWeights weights, boolean privateRows, int threads) {
         this.manifest = manifest;
         this.settings = settings;
         this.weights = weights;
+        this.privateRows = privateRows;
         shape = TreesFamily.shape(manifest);
         objective = Objective.of(manifest.schema());
         loop = new ParallelLoop(threads);
@@ -85,10 +89,13 @@ final class TreesModel implements TrainableModel {
     }
 
     private TrainedSegment grow(TrainingPlan plan, TrainingPoint from, EncodedExamples examples, ProgressMeter meter) {
+        if (privateRows) {
+            BoostedFamily.requirePrivateRows(examples.count());
+        }
         TreeEnsemble base = read(from.parameters(), examples);
         float[][] scores = TableCache.copy(cache.scores(base, examples));
         var loss = new BoostingLoss(examples, weights);
-        var grower = new TreeGrower(settings, cache.columns(examples), examples.count(), this::shareOfThreads);
+        var grower = new TreeGrower(settings, privateRows, cache.columns(examples), examples.count(), this::shareOfThreads);
         long seed = new SplittableRandom(plan.seed()).nextLong();
         List<Tree> grown = new ArrayList<>();
         float[] losses = new float[plan.nextPoint(from.step()) - from.step()];
@@ -174,6 +181,14 @@ final class TreesModel implements TrainableModel {
         float[][] predictions = new float[inputs.count()][];
         Arrays.setAll(predictions, row -> objective.prediction(output(scores, row)));
         return predictions;
+    }
+
+    @Override
+    public RawOutputs outputs(float[] parameters, EncodedExamples examples) {
+        float[][] scores = cache.scores(read(parameters, examples), examples);
+        float[][] values = new float[examples.count()][];
+        Arrays.setAll(values, row -> output(scores, row));
+        return new RawOutputs(values, new LabelLoss(examples, weights));
     }
 
     @Override
