@@ -1,6 +1,5 @@
 package computer.autonet.ml.model;
 
-import computer.autonet.port.training.RawOutputs;
 import computer.autonet.ml.model.ParameterLayout.Slot;
 import computer.autonet.ml.tensor.Backend;
 import computer.autonet.ml.tensor.BackendSwitchable;
@@ -8,6 +7,7 @@ import computer.autonet.ml.tensor.FloatMatrix;
 import computer.autonet.ml.tensor.Ops;
 import computer.autonet.ml.weights.NamedTensor;
 import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.RawOutputs;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainedSegment;
 import computer.autonet.port.training.Trainer;

@@ -1,11 +1,11 @@
 package computer.autonet.ml.model;
 
-import java.util.Arrays;
 import computer.autonet.port.training.Distribution;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
-import java.util.stream.IntStream;
 import computer.autonet.protocol.scoring.OutputLoss;
+import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /** The uncapped loss of an {@link Objective} in double precision, with the weights of rows and classes (FIT-01). */
 public final class LabelLoss implements OutputLoss {
@@ -19,7 +19,9 @@ public final class LabelLoss implements OutputLoss {
         if (examples.schema().target() instanceof ExampleSchema.Regression number) {
             unweighted = number.distribution().hasLogLink()
                     ? new Deviance(examples, number.distribution())
-                    : OutputLoss.squared(IntStream.range(0, examples.count()).mapToDouble(examples::target).toArray());
+                    : OutputLoss.squared(IntStream.range(0, examples.count())
+                            .mapToDouble(examples::target)
+                            .toArray());
         } else {
             unweighted = examples.schema().hasTags() ? new Logistic(examples) : new CrossEntropy(examples);
         }

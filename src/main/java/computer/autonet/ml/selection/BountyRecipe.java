@@ -1,23 +1,23 @@
 package computer.autonet.ml.selection;
 
-import java.util.ArrayList;
-import java.util.Arrays;
-import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.ml.model.trees.BountyTrees;
+import computer.autonet.ml.model.trees.TreesFamily;
+import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.EncodedExamples;
-import java.util.stream.IntStream;
-import java.util.List;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
-import java.util.OptionalInt;
-import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingException;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
-import computer.autonet.ml.model.trees.TreesFamily;
+import computer.autonet.protocol.learning.Parameters;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.stream.IntStream;
 
 /** The model that a bounty starts from, and the training that each holder does in a round (FIT-07). */
 public record BountyRecipe(SavedModel initial, TrainingPlan plan) {
@@ -49,7 +49,8 @@ public record BountyRecipe(SavedModel initial, TrainingPlan plan) {
         if (!ModelFamily.named(manifest.family()).supportsBounty(manifest)) {
             throw new TrainingException(
                     TrainingException.Reason.RECIPE_INVALID,
-                    "a bounty trains trees, an MLP or a head on a frozen encoder, and not this " + manifest.family() + " model",
+                    "a bounty trains trees, an MLP or a head on a frozen encoder, and not this " + manifest.family()
+                            + " model",
                     "use --model auto, without --lora");
         }
     }
@@ -61,8 +62,14 @@ public record BountyRecipe(SavedModel initial, TrainingPlan plan) {
      * @param solvers the most in one round
      */
     public static BountyRecipe of(
-            SavedModel created, boolean pretrained, EncodedExamples testRows, int solvers, int rounds,
-            OptionalInt steps, OptionalInt rateMicros, long seed) {
+            SavedModel created,
+            boolean pretrained,
+            EncodedExamples testRows,
+            int solvers,
+            int rounds,
+            OptionalInt steps,
+            OptionalInt rateMicros,
+            long seed) {
         requireSupported(created.manifest());
         ModelFamily family = ModelFamily.named(created.manifest().family());
         if (family instanceof BoostedFamily) {
@@ -71,13 +78,18 @@ public record BountyRecipe(SavedModel initial, TrainingPlan plan) {
             long capacity = TreesFamily.usedSteps(start) + (long) solvers * rounds * count;
             SavedModel sized = TreesFamily.withCapacity(start, (int) Math.min(Integer.MAX_VALUE, capacity));
             int rate = rateMicros.orElse(BountyTrees.RATE_MICROS);
-            return new BountyRecipe(sized, new TrainingPlan(sized.manifest(), seed, count, TrainingPlan.MAX_BATCH, rate));
+            return new BountyRecipe(
+                    sized, new TrainingPlan(sized.manifest(), seed, count, TrainingPlan.MAX_BATCH, rate));
         }
         SavedModel start = pretrained ? created : withConstantHead(created, testRows);
         ModelFamily.Hyperparameters usual = family.defaults(start.manifest(), testRows.count(), 1);
         return new BountyRecipe(
                 start,
-                new TrainingPlan(start.manifest(), seed, steps.orElse(usual.steps()), usual.batch(),
+                new TrainingPlan(
+                        start.manifest(),
+                        seed,
+                        steps.orElse(usual.steps()),
+                        usual.batch(),
                         rateMicros.orElse(usual.learningRateMicros())));
     }
 
@@ -109,7 +121,8 @@ public record BountyRecipe(SavedModel initial, TrainingPlan plan) {
             List<Trainer.Measured> parts = new ArrayList<>();
             double loss = 0;
             for (int fold = 0; fold < FOLDS; fold++) {
-                parameters[fold] = model.advance(whole, TrainingPoint.start(parameters[fold]), fold(testRows, fold, false))
+                parameters[fold] = model.advance(
+                                whole, TrainingPoint.start(parameters[fold]), fold(testRows, fold, false))
                         .end()
                         .parameters();
                 Trainer.Measured part = model.evaluate(parameters[fold], fold(testRows, fold, true));
@@ -125,6 +138,8 @@ public record BountyRecipe(SavedModel initial, TrainingPlan plan) {
     }
 
     private static EncodedExamples fold(EncodedExamples rows, int fold, boolean heldOut) {
-        return rows.select(IntStream.range(0, rows.count()).filter(row -> (row % FOLDS == fold) == heldOut).toArray());
+        return rows.select(IntStream.range(0, rows.count())
+                .filter(row -> (row % FOLDS == fold) == heldOut)
+                .toArray());
     }
 }

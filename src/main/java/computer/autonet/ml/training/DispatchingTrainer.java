@@ -1,6 +1,5 @@
 package computer.autonet.ml.training;
 
-import computer.autonet.port.training.RawOutputs;
 import computer.autonet.ml.training.cpu1.PyTorchTrainer;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.CpuReference;
@@ -10,6 +9,7 @@ import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.RawOutputs;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainedSegment;
 import computer.autonet.port.training.Trainer;
@@ -188,7 +188,11 @@ public final class DispatchingTrainer implements Trainer {
 
     @Override
     public CompletionStage<RawOutputs> outputs(ModelManifest model, float[] parameters, Examples examples) {
-        return models.run(model, blobs, open -> (open instanceof DeviceModel onDevice ? onDevice.cpu() : open).outputs(parameters, checked(model, examples, parameters)));
+        return models.run(
+                model,
+                blobs,
+                open -> (open instanceof DeviceModel onDevice ? onDevice.cpu() : open)
+                        .outputs(parameters, checked(model, examples, parameters)));
     }
 
     @Override

@@ -16,7 +16,8 @@ public interface BoostedFamily extends ModelFamily {
 
     /** The plan by which a holder of private data trains, whatever the project's manifest says. */
     static TrainingPlan forPrivateRows(TrainingPlan plan) {
-        return plan.model() instanceof ModelManifest manifest && shapeOf(manifest).isPresent()
+        return plan.model() instanceof ModelManifest manifest
+                        && shapeOf(manifest).isPresent()
                 ? plan.withModel(manifest.withSetting(PRIVATE_ROWS, "1"))
                 : plan;
     }

@@ -97,7 +97,8 @@ public record TrainingPlan(
     }
 
     TrainingPlan withModel(ModelDefinition other) {
-        return new TrainingPlan(other, seed, steps, batch, learningRateMicros, segmentSteps, optimization, levelWeights);
+        return new TrainingPlan(
+                other, seed, steps, batch, learningRateMicros, segmentSteps, optimization, levelWeights);
     }
 
     public TrainingPlan withSteps(int other) {

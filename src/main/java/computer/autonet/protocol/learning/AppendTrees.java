@@ -35,7 +35,10 @@ final class AppendTrees implements AggregationRule {
 
     /** Each solver gets an equal part of the free steps. */
     static Parameters append(
-            Parameters base, List<Identity> order, Function<Identity, Parameters> load, BiFunction<Identity, Tree, Tree> scale) {
+            Parameters base,
+            List<Identity> order,
+            Function<Identity, Parameters> load,
+            BiFunction<Identity, Tree, Tree> scale) {
         TreeEnsemble model = TreeEnsemble.parse(base.toArray());
         long freeSteps = model.shape().capacity() - (long) model.steps();
         List<Tree> appended = new ArrayList<>();

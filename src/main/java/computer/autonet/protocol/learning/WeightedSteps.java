@@ -1,11 +1,11 @@
 package computer.autonet.protocol.learning;
 
-import java.util.function.Function;
 import computer.autonet.base.Identity;
+import computer.autonet.base.Tables;
 import computer.autonet.protocol.law.Law;
 import java.util.List;
 import java.util.SortedMap;
-import computer.autonet.base.Tables;
+import java.util.function.Function;
 
 /** A bounty's next model: the base plus each update's step times its weight, in the order of the solvers (FIT-05). */
 public final class WeightedSteps {

@@ -1,9 +1,9 @@
 package computer.autonet.protocol.scoring;
 
-import java.util.Arrays;
-import java.util.stream.IntStream;
 import computer.autonet.protocol.law.Law;
+import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * How much of each update a bounty's next model takes, and how the round's pay is divided. Lists are in the order of the updates.
@@ -15,7 +15,8 @@ import java.util.List;
  * @param loss the mean loss of the weighted outputs
  * @param optimism how much of the mean loss was removed only because the same rows chose the weights
  */
-public record FittedWeights(List<Boolean> admitted, List<Long> weights, List<Long> shares, double loss, double optimism) {
+public record FittedWeights(
+        List<Boolean> admitted, List<Long> weights, List<Long> shares, double loss, double optimism) {
     public static final long MAX_WEIGHT = 1_000L * Law.WHOLE;
 
     /** Rounding a weight to millionths then moves no output by more than 0.005. */
@@ -38,10 +39,12 @@ public record FittedWeights(List<Boolean> admitted, List<Long> weights, List<Lon
         double[] slopes = updates.stream()
                 .mapToDouble(update -> significantSlope(loss, base, update, standardErrors))
                 .toArray();
-        int[] fitted = IntStream.range(0, slopes.length).filter(i -> slopes[i] > 0).toArray();
+        int[] fitted =
+                IntStream.range(0, slopes.length).filter(i -> slopes[i] > 0).toArray();
         while (true) {
             int[] tried = fitted;
-            var blend = new OutputBlend(loss, base, Arrays.stream(tried).mapToObj(updates::get).toList());
+            var blend = new OutputBlend(
+                    loss, base, Arrays.stream(tried).mapToObj(updates::get).toList());
             double[] found = blend.minimize();
             long[] weights = new long[slopes.length];
             for (int i = 0; i < tried.length; i++) {

@@ -20,7 +20,9 @@ final class NonNegativeQuadratic {
             if (entering < 0) {
                 break;
             }
-            int[] free = IntStream.range(0, b.length).filter(i -> i == entering || x[i] > 0).toArray();
+            int[] free = IntStream.range(0, b.length)
+                    .filter(i -> i == entering || x[i] > 0)
+                    .toArray();
             while (!moveTowards(x, solve(a, b, free), free)) {
                 free = Arrays.stream(free).filter(i -> x[i] > 0).toArray();
             }

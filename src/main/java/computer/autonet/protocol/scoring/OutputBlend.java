@@ -1,10 +1,11 @@
 package computer.autonet.protocol.scoring;
 
+import static computer.autonet.protocol.scoring.NonNegativeQuadratic.dot;
+
 import java.util.Arrays;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.Optional;
-import static computer.autonet.protocol.scoring.NonNegativeQuadratic.dot;
+import java.util.stream.IntStream;
 
 /** The loss of a base model's outputs plus a weighted sum of the updates' changes to them (FIT-03). Every sum has a fixed order. */
 final class OutputBlend {
@@ -84,7 +85,8 @@ final class OutputBlend {
 
     /** How much higher the total loss would be if each row were left out of its own fit, to first order (Takeuchi's criterion). */
     double optimism(double[] weights) {
-        int[] free = IntStream.range(0, weights.length).filter(i -> weights[i] > 0).toArray();
+        int[] free =
+                IntStream.range(0, weights.length).filter(i -> weights[i] > 0).toArray();
         double[][] hessian = hessian(weights);
         double[][] slopes = slopes(weights);
         double trace = 0;

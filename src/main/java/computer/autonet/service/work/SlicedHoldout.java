@@ -1,12 +1,12 @@
 package computer.autonet.service.work;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import computer.autonet.protocol.law.Law;
-import computer.autonet.protocol.law.Parameter;
+import computer.autonet.base.BlobId;
 import computer.autonet.engine.work.training.HoldoutSource;
 import computer.autonet.port.training.Examples;
-import computer.autonet.base.BlobId;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 

@@ -41,6 +41,13 @@ public record DatasetSize(double shard, double validation, double total, double 
         return of(List.of(costs(model, shard)), new Costs(0, 0, 0), false);
     }
 
+    /** With a held-out set of that size, and without the training set unless the participant {@code trains}. */
+    DatasetSize withValidation(int examples, boolean trains) {
+        return trains
+                ? new DatasetSize(shard, examples, shard + examples, stepFactor)
+                : new DatasetSize(0, examples, examples, 1);
+    }
+
     /** @param ownerChoosesSeed if so, it can arrange that the longest texts are drawn */
     static DatasetSize of(List<Costs> shards, Costs validation, boolean ownerChoosesSeed) {
         return new DatasetSize(

@@ -276,7 +276,7 @@ public record ParticipantContext(
         return open(ciphertext, key.toArray(), update.plaintext());
     }
 
-    private static Optional<byte[]> open(byte[] ciphertext, byte[] salt, BlobId expected) {
+    static Optional<byte[]> open(byte[] ciphertext, byte[] salt, BlobId expected) {
         return Sealing.open(Salt.of(salt), ciphertext) instanceof Sealing.Opened.Plaintext plaintext
                         && BlobId.of(plaintext.bytes()).equals(expected)
                 ? Optional.of(plaintext.bytes())

@@ -3,8 +3,10 @@ package computer.autonet.engine.work.training;
 import computer.autonet.base.Hash;
 import computer.autonet.client.RefusedException;
 import computer.autonet.engine.challenge.Examination;
+import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.DataShare;
 import computer.autonet.protocol.task.TaskState;
@@ -17,7 +19,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A solver's data never leaves its machine, so coordinators only score its updates. */
-final class PrivateDataSource extends SolverDataSource {
+sealed class PrivateDataSource extends SolverDataSource permits BountySource {
     /** A coordinator replays nothing, but it measures, so the model must fit its memory (SEAM-05). */
     @Override
     public CompletionStage<Void> prepare(
@@ -25,6 +27,12 @@ final class PrivateDataSource extends SolverDataSource {
         return context.role() == Role.COORDINATOR && model instanceof ModelManifest
                 ? context.trainer().warmUp(model)
                 : Duty.NOTHING;
+    }
+
+    /** FIT-08: nobody replays this training, so the solver need not trust the manifest with its rows. */
+    @Override
+    TrainingPlan adapt(TrainingPlan plan) {
+        return BoostedFamily.forPrivateRows(plan);
     }
 
     @Override

@@ -32,7 +32,8 @@ public final class Recipes {
 
     /** WORK-06: what a solver does in a task, and whoever repeats it. */
     public static TrainingPlan toTrainer(TaskTerms terms, Identity solver) {
-        return toTrainer(terms.recipe())
+        return TrainingSource.of(terms)
+                .adapt(toTrainer(terms.recipe()))
                 .withOptimization(optimization(terms))
                 .withLevelWeights(
                         terms.hiddenTasks().map(HiddenTaskTerms::levelWeights).orElse(List.of()))

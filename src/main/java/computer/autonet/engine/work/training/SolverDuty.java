@@ -155,25 +155,36 @@ public class SolverDuty implements Duty {
 
     protected CompletionStage<Void> reveal(ProcessId task, TaskState.Evidence evidence) {
         TaskTerms terms = evidence.terms();
-        return sealed(task, terms)
-                .thenCompose(update -> {
-                    // WORK-07: what does not open the commitment would only give the salt away.
-                    if (!commitment(task, terms, update).equals(Tables.at(evidence.commitments(), context.me()))) {
-                        return CompletableFuture.failedFuture(new IllegalStateException(
-                                "the update of round " + terms.round() + " is not the one that was committed to:"
-                                        + " restore the work folder of this participant"));
-                    }
-                    var solution = new TaskCommand.RevealSolution(
-                            update.ciphertextId(),
-                            update.plaintext(),
-                            update.trace(),
-                            Hash.of(salt(terms).toArray()));
-                    // Without quota or a second disk it still reveals what the network has.
-                    return upload(update)
-                            .exceptionallyCompose(refused ->
-                                    Duty.done(context.network().ensureBlob(context.key(), update.ciphertext())))
-                            .thenCompose(done -> context.submit(task, solution));
-                })
+        return sealed(task, terms).thenCompose(update -> {
+            // WORK-07: what does not open the commitment would only give the salt away.
+            if (!commitment(task, terms, update).equals(Tables.at(evidence.commitments(), context.me()))) {
+                return CompletableFuture.failedFuture(new IllegalStateException("the update of round " + terms.round()
+                        + " is not the one that was committed to:" + " restore the work folder of this participant"));
+            }
+            return TrainingSource.of(terms)
+                    .isWorthRevealing(context, evidence, () -> plaintext(terms, update))
+                    .thenCompose(worth -> worth
+                            ? disclose(task, terms, update)
+                            : Duty.done(context.submit(task, new TaskCommand.WithholdSolution())));
+        });
+    }
+
+    private byte[] plaintext(TaskTerms terms, EncryptedUpdate update) {
+        return ParticipantContext.open(update.ciphertext(), salt(terms).toArray(), update.plaintext())
+                .orElseThrow();
+    }
+
+    private CompletionStage<Void> disclose(ProcessId task, TaskTerms terms, EncryptedUpdate update) {
+        var solution = new TaskCommand.RevealSolution(
+                update.ciphertextId(),
+                update.plaintext(),
+                update.trace(),
+                Hash.of(salt(terms).toArray()));
+        // Without quota or a second disk it still reveals what the network has.
+        return upload(update)
+                .exceptionallyCompose(
+                        refused -> Duty.done(context.network().ensureBlob(context.key(), update.ciphertext())))
+                .thenCompose(done -> context.submit(task, solution))
                 .thenAccept(receipt -> context.tell(new WorkEvent.Revealed(terms.round())));
     }
 

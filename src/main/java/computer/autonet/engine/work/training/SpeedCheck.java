@@ -61,7 +61,8 @@ public final class SpeedCheck {
     private boolean computes(ProjectTerms terms) {
         return switch (context.role()) {
             case SOLVER -> true;
-            case COORDINATOR -> terms.repeatedSteps() > 0;
+            case COORDINATOR ->
+                terms.repeatedSteps() > 0 || TrainingSource.of(terms).fitsWeights();
             case PROPOSER -> terms.taskProposers().isPresent();
             case AGGREGATOR -> false;
         };
@@ -82,8 +83,9 @@ public final class SpeedCheck {
         var processors = new CpuConfirmation(context, plan.model());
         ParticipantContext timed =
                 TrainingSource.of(terms).usesDevice(context.role()) ? processors.fastest() : processors.cpu();
-        boolean evaluates =
-                DutyTimes.embeds(plan.model()) || (size.validation() > 0 && context.role() == Role.COORDINATOR);
+        boolean evaluates = DutyTimes.embeds(plan.model())
+                || TrainingSource.of(terms).fitsWeights()
+                || (size.validation() > 0 && context.role() == Role.COORDINATOR);
         CompletionStage<Duration> step =
                 recent(timed.outcomes().stepTimes, run, () -> timed.trainer().stepTime(plan));
         CompletionStage<Duration> example = evaluates

@@ -49,6 +49,13 @@ public record TimeLimit(long neededMillis, long allowedMillis, String cause) {
     /** A check has the limits of a training (CHECK-04, QUORUM-04). A head start shortens neither. */
     private static List<TimeLimit> ofSolver(ProjectTerms terms, DutyTimes times) {
         List<TimeLimit> limits = new ArrayList<>(ofTraining(terms, times, "commit"));
+        if (TrainingSource.of(terms).fitsWeights()) {
+            limits.add(deadline(
+                    BountyPhases.ownCheckMillis(times),
+                    "to test its update",
+                    terms.phases().revealMillis(),
+                    "reveal"));
+        }
         if (RoundPolicies.verification(terms).bondedSamples() > 0) {
             // OWNED-20: after a restart it has to train again.
             limits.add(deadline(
@@ -62,6 +69,13 @@ public record TimeLimit(long neededMillis, long allowedMillis, String cause) {
 
     /** With checkers, a coordinator also replays as a checker and on panels, within the time to commit (CHECK-04, CHECK-05). */
     private static List<TimeLimit> ofCoordinator(ProjectTerms terms, DutyTimes times) {
+        if (TrainingSource.of(terms).fitsWeights()) {
+            return List.of(deadline(
+                    BountyPhases.voteMillis(times, terms.solvers()),
+                    "to weigh a round's updates",
+                    terms.phases().sealMillis(),
+                    "seal a vote"));
+        }
         boolean checks = !RoundPolicies.verification(terms).seatsReplay();
         List<TimeLimit> limits = new ArrayList<>(checks ? ofTraining(terms, times, "check an update") : List.of());
         limits.add(deadline(

@@ -8,6 +8,7 @@ import computer.autonet.engine.challenge.Examination;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.aggregator.AggregationTerms;
 import computer.autonet.protocol.crypto.Salt;
 import computer.autonet.protocol.learning.Parameters;
@@ -22,6 +23,7 @@ import computer.autonet.protocol.task.Update;
 import computer.autonet.protocol.task.Vote;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -38,11 +40,19 @@ public abstract sealed class TrainingSource permits OwnerDataSource, SolverDataS
     record AuditData(Examples examples, Supplier<Salt> runKey) {}
 
     public static TrainingSource of(ProjectTerms terms) {
-        return RoundPolicies.select(terms, OwnerDataSource::new, PledgedDataSource::new, PrivateDataSource::new);
+        return RoundPolicies.select(
+                terms,
+                OwnerDataSource::new,
+                PledgedDataSource::new,
+                () -> terms.bounty().isPresent() ? new BountySource() : new PrivateDataSource());
     }
 
     static TrainingSource of(TaskTerms terms) {
-        return RoundPolicies.select(terms, OwnerDataSource::new, PledgedDataSource::new, PrivateDataSource::new);
+        return RoundPolicies.select(
+                terms,
+                OwnerDataSource::new,
+                PledgedDataSource::new,
+                () -> terms.bounty().isPresent() ? new BountySource() : new PrivateDataSource());
     }
 
     /**
@@ -95,6 +105,22 @@ public abstract sealed class TrainingSource permits OwnerDataSource, SolverDataS
 
     /** WORK-06: the seed of a solver's data order. */
     abstract long seed(TaskTerms terms, Identity solver);
+
+    /** The plan that a solver follows, given the project's. */
+    TrainingPlan adapt(TrainingPlan plan) {
+        return plan;
+    }
+
+    /** Whether a solver reveals its encoded update, now that it knows the held-out set. Otherwise it withholds the update. */
+    CompletionStage<Boolean> isWorthRevealing(
+            ParticipantContext context, TaskState.Evidence evidence, Supplier<byte[]> update) {
+        return CompletableFuture.completedFuture(true);
+    }
+
+    /** Whether solvers and coordinators need time to fit weights on the held-out set (FIT-11). */
+    boolean fitsWeights() {
+        return false;
+    }
 
     /** Puts received examples in the order in which their solver had them. */
     abstract Examples replayOrder(Examples examples);

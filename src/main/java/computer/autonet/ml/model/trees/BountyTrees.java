@@ -1,16 +1,16 @@
 package computer.autonet.ml.model.trees;
 
-import java.util.ArrayList;
 import computer.autonet.ml.model.ClassWeights;
 import computer.autonet.port.training.EncodedExamples;
-import java.util.List;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
-import java.util.Optional;
-import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.port.training.SavedModel;
+import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.learning.Tree;
 import computer.autonet.protocol.learning.TreeEnsemble;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** The trees that a bounty starts from, and the settings by which holders grow more (FIT-07). */
 public final class BountyTrees {

@@ -28,7 +28,12 @@ final class TreeGrower {
     private long checksum;
 
     /** @param loop gives the threads that the next tree may use */
-    TreeGrower(TreeSettings settings, boolean privateRows, List<BinnedColumn> columns, int rows, Supplier<ParallelLoop> loop) {
+    TreeGrower(
+            TreeSettings settings,
+            boolean privateRows,
+            List<BinnedColumn> columns,
+            int rows,
+            Supplier<ParallelLoop> loop) {
         this.settings = settings;
         this.privateRows = privateRows;
         this.columns = columns;

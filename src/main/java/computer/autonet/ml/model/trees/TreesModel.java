@@ -1,9 +1,8 @@
 package computer.autonet.ml.model.trees;
 
-import computer.autonet.ml.model.LabelLoss;
-import computer.autonet.port.training.RawOutputs;
 import computer.autonet.ml.model.ClassWeights;
 import computer.autonet.ml.model.HostObjective;
+import computer.autonet.ml.model.LabelLoss;
 import computer.autonet.ml.model.Objective;
 import computer.autonet.ml.tensor.ParallelLoop;
 import computer.autonet.ml.tensor.ScalarMath;
@@ -11,6 +10,7 @@ import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.RawOutputs;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainedSegment;
 import computer.autonet.port.training.Trainer;
@@ -95,7 +95,8 @@ final class TreesModel implements TrainableModel {
         TreeEnsemble base = read(from.parameters(), examples);
         float[][] scores = TableCache.copy(cache.scores(base, examples));
         var loss = new BoostingLoss(examples, weights);
-        var grower = new TreeGrower(settings, privateRows, cache.columns(examples), examples.count(), this::shareOfThreads);
+        var grower =
+                new TreeGrower(settings, privateRows, cache.columns(examples), examples.count(), this::shareOfThreads);
         long seed = new SplittableRandom(plan.seed()).nextLong();
         List<Tree> grown = new ArrayList<>();
         float[] losses = new float[plan.nextPoint(from.step()) - from.step()];
