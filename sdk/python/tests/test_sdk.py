@@ -244,6 +244,36 @@ class Lies(unittest.TestCase):
         with patch.object(self.client.signer, "submit_item", return_value=api.Receipt(process={"hash": bytes(32)})):
             self.assertRaisesRegex(AutonetError, "^OUTCOME_UNKNOWN", Program.spawn, self.client)
 
+    def test_a_receipt_names_only_processes_that_its_entry_can_create(self):
+        account = self.client.gateway.parse_process(self.client.account_id())
+        created = [self.client.gateway.parse_process(each) for each in environ["CREATED_AT_7"].split()]
+        with patch.object(self.client.signer, "submit_item") as submit:
+            submit.return_value = api.Receipt(process=account, slot=7, created=created)
+            self.assertEqual(list(self.client.transfer("ab" * 32, 1).created), created)
+            for lie in (api.Receipt(process=account, slot=8, created=created), api.Receipt(process=created[0])):
+                submit.return_value = lie
+                self.assertRaisesRegex(AutonetError, "^OUTCOME_UNKNOWN", self.client.transfer, "ab" * 32, 1)
+
+    def test_another_network_than_the_pinned_one_is_refused(self):
+        connect(network_id=self.client.network_id.upper()).close()
+        self.assertRaisesRegex(AutonetError, f"^WRONG_NETWORK: {environ['GATEWAY']}", connect, network_id="ab" * 32)
+
+    def test_nothing_is_signed_by_a_false_clock(self):
+        gateway, call = self.client.gateway, self.client.gateway.call
+
+        def lying(request, response_type):
+            response = call(request, response_type)
+            if response_type is api.GetNetworkResponse:
+                response.now_millis += 3_600_000
+            return response
+
+        with patch.object(gateway, "call", lying), patch.object(self.client.signer, "submit_item") as submit:
+            gateway.synchronize_clock()
+            self.assertGreater(self.client.balance(), 0)
+            self.assertRaisesRegex(AutonetError, "^CLOCK_SKEW", self.client.transfer, "ab" * 32, atn(1))
+            submit.assert_not_called()
+        self.client.transfer("ab" * 32, atn(1))
+
 
 class Tls(unittest.TestCase):
     def connect(self, *files, **options):

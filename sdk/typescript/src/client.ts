@@ -27,7 +27,12 @@ export class Client {
   /** Connects to the gateway at HOST:PORT. Reading needs no key. */
   static async connect(address: string, key?: Key, options: GatewayOptions = {}): Promise<Client> {
     const gateway = new Gateway(address, options);
-    await gateway.synchronize();
+    try {
+      await gateway.synchronize();
+    } catch (error) {
+      gateway.close();
+      throw error;
+    }
     return new Client(gateway, key);
   }
 

@@ -7,7 +7,7 @@ import { AutonetError, isTransient, parseError } from "./errors.js";
 import { GatewayService, GetNetworkResponseSchema, type ReadEntriesRequestSchema } from "./generated/autonet/v1/gateway_pb.js";
 import { type Entry, EntryEventsSchema, EntrySchema } from "./generated/autonet/v1/journal_pb.js";
 import { type ProcessId, ProcessIdSchema } from "./generated/autonet/v1/process_id_pb.js";
-import { parseHash } from "./ids.js";
+import { parseHash, toHex } from "./ids.js";
 import { openSession } from "./session.js";
 
 const MAX_RESPONSE_BYTES = 64 << 20;
@@ -30,6 +30,10 @@ export interface GatewayOptions {
   timeoutMs?: number;
   /** Default: 8. */
   attempts?: number;
+  /** In hex. A gateway of another network is refused. */
+  networkId?: string;
+  /** No command is signed while the gateway's clock differs from this machine's by more. Default: 600,000. */
+  maxClockSkewMs?: number;
 }
 
 /** The signal ends the streams that the operation leaves unread. */
@@ -60,10 +64,16 @@ export class Gateway {
   readonly #attempts: number;
   readonly #session: Http2SessionManager;
   readonly #api: Client<typeof GatewayService>;
+  readonly #address: string;
+  readonly #pinned?: Buffer;
+  readonly #maxClockSkewMs: number;
   #clockOffset = 0n;
   #closed = false;
 
-  constructor(address: string, { tls, timeoutMs = 60_000, attempts = 8 }: GatewayOptions) {
+  constructor(address: string, { tls, timeoutMs = 60_000, attempts = 8, networkId, maxClockSkewMs = 600_000 }: GatewayOptions) {
+    this.#address = address;
+    this.#pinned = networkId === undefined ? undefined : parseHash(networkId);
+    this.#maxClockSkewMs = maxClockSkewMs;
     this.#session = openSession(address, tls);
     const baseUrl = this.#session.authority;
     this.timeoutMs = timeoutMs;
@@ -80,14 +90,23 @@ export class Gateway {
   /** Reads the network's description and the node's clock. */
   async synchronize(): Promise<void> {
     const network = await this.call((api) => api.getNetwork({}));
+    if (this.#pinned && !this.#pinned.equals(network.networkId)) {
+      const found = `${this.#address} serves network ${toHex(network.networkId.subarray(0, 32))}, which is not networkId`;
+      throw new AutonetError("WRONG_NETWORK", `${found}; use a gateway of your network`);
+    }
     // A later answer must not move the client's signatures to another network.
     if (this.network.networkId.length > 0) network.networkId = this.network.networkId;
     this.network = network;
     this.#clockOffset = network.nowMillis - BigInt(Date.now());
   }
 
-  /** The time on the node's clock. */
+  /** The time on the node's clock. Expiries and locks count from it, so it must be near this machine's. */
   nowMillis(): bigint {
+    const skew = Math.abs(Number(this.#clockOffset));
+    if (skew > this.#maxClockSkewMs) {
+      const found = `the clocks of ${this.#address} and this machine differ by ${Math.round(skew / 1000)} s`;
+      throw new AutonetError("CLOCK_SKEW", `${found}; correct the wrong one and connect again, or raise maxClockSkewMs`);
+    }
     return BigInt(Date.now()) + this.#clockOffset;
   }
 

@@ -3,10 +3,7 @@ import { itemId, signItem } from "./ans104.js";
 import type { Client } from "./client.js";
 import { AutonetError } from "./errors.js";
 import type { ProcessId } from "./generated/autonet/v1/process_id_pb.js";
-import { ownedHash, parseHash, toHex, withKind } from "./ids.js";
-
-const PROGRAM_KIND = 10;
-const ID_PREFIX = Buffer.from("prog", "base64url");
+import { ownedHash, parseHash, PROGRAM_KIND, toHex, withKind } from "./ids.js";
 
 type TagMap = Record<string, string>;
 
@@ -60,7 +57,6 @@ async function deliver(
   const item = signItem(signer.key, Buffer.from(data), [...protocol, ...Object.entries(tags)], target, randomBytes(32));
   const { process: program, slot } = await signer.submitItem(item);
   const spawned = ownedHash(PROGRAM_KIND, networkId, itemId(item));
-  spawned.set(ID_PREFIX);
   if (toHex(program!.hash) !== toHex(target ?? spawned)) {
     throw new AutonetError("OUTCOME_UNKNOWN", "the receipt names another program; check through another gateway");
   }

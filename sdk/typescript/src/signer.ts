@@ -5,7 +5,7 @@ import { AutonetError, hasCode, isTransient } from "./errors.js";
 import type { Gateway } from "./gateway.js";
 import type { Receipt } from "./generated/autonet/v1/gateway_pb.js";
 import type { ProcessId } from "./generated/autonet/v1/process_id_pb.js";
-import { parseHash, toHex } from "./ids.js";
+import { isCreated, parseHash, toHex } from "./ids.js";
 import { Intent } from "./intent.js";
 import type { Key } from "./keys.js";
 
@@ -73,7 +73,7 @@ export class Signer {
       intent.ids.add(id);
       intent.signedMillis = Math.max(intent.signedMillis, Number(this.#gateway.nowMillis()));
       try {
-        const receipt = await this.submitItem(item);
+        const receipt = checked(await this.submitItem(item), target);
         intent.ids.clear();
         return receipt;
       } catch (error) {
@@ -116,6 +116,14 @@ export class Signer {
       throw outcomeUnknown(cause);
     }
   }
+}
+
+/** GATE-04: callers fund what a receipt names, so its ids must follow from the message's target. */
+function checked(receipt: Receipt, target: ProcessId): Receipt {
+  const { process, slot, created } = receipt;
+  const derived = created.every(({ kind, hash }) => isCreated(kind, hash, target.hash, slot));
+  if (derived && process?.kind === target.kind && toHex(process.hash) === toHex(target.hash)) return receipt;
+  throw new AutonetError("OUTCOME_UNKNOWN", "the receipt belongs to another command; check through another gateway");
 }
 
 function outcomeUnknown(cause?: unknown): AutonetError {

@@ -244,6 +244,28 @@ test("Lies: an answer cannot name another program or network", async (t) => {
   assert.equal(client.gateway.network.nowMillis, 0n);
 });
 
+test("Lies: a receipt names only processes that its entry can create", async (t) => {
+  const client = await connect(t);
+  const [account, ...created] = [client.accountId(), ...env.CREATED_AT_7.split(" ")].map((id) => client.gateway.parseProcess(id));
+  client.signer.submitItem = async () => ({ process: account, slot: 7n, created });
+  assert.deepEqual((await client.transfer(other, 1n)).created, created);
+  for (const lie of [{ process: account, slot: 8n, created }, { process: created[0], slot: 7n, created: [] }]) {
+    client.signer.submitItem = async () => lie;
+    await assert.rejects(client.transfer(other, 1n), { code: "OUTCOME_UNKNOWN" });
+  }
+});
+
+test("Lies: nothing is signed for another network than the pinned one, or by a false clock", async (t) => {
+  await assert.rejects(connect(t, { networkId: other }), { code: "WRONG_NETWORK" });
+  const client = await connect(t, { networkId: (await connect(t)).networkId });
+  const call = client.gateway.call.bind(client.gateway);
+  client.gateway.call = async (operation) => ({ ...(await call(operation)), nowMillis: BigInt(Date.now() + 3_600_000) });
+  client.signer.submitItem = () => assert.fail("it has signed");
+  await client.gateway.synchronize();
+  assert.ok((await client.balance()) > 0n);
+  await assert.rejects(client.transfer(other, atn("1")), { code: "CLOCK_SKEW" });
+});
+
 test("Tls: an answer is bought, and both sides need a trusted certificate", async (t) => {
   const files = ["server/ca.crt", "client/ca.crt", "client/tls.key", "client/tls.crt"];
   const [ca, otherCa, key, cert] = await Promise.all(files.map((name) => readFile(`${env.TLS}/${name}`)));

@@ -8,7 +8,7 @@ import grpc
 from google.protobuf.message import Message
 
 from .errors import AutonetError
-from .gateway import Gateway
+from .gateway import MAX_CLOCK_SKEW_SECONDS, Gateway
 from .ids import account_hash, parse_hash, sha256
 from .keys import Key
 from .signer import Signer
@@ -25,6 +25,8 @@ class Client:
     """A blocking, thread-safe client of the gateway at HOST:PORT. Reading needs no key.
 
     `credentials` turn on TLS. A call is tried `attempts` times, for `timeout` seconds each.
+    With `network_id`, a gateway of another network is refused. No command is signed while the gateway's clock
+    differs from this machine's by more than `max_clock_skew` seconds.
     """
 
     def __init__(
@@ -35,8 +37,10 @@ class Client:
         credentials: grpc.ChannelCredentials | None = None,
         timeout: float = 60,
         attempts: int = 8,
+        network_id: str | None = None,
+        max_clock_skew: float = MAX_CLOCK_SKEW_SECONDS,
     ) -> None:
-        self.gateway = Gateway(address, credentials, timeout, attempts)
+        self.gateway = Gateway(address, credentials, timeout, attempts, network_id, max_clock_skew)
         self.network_id = self.gateway.network.network_id.hex()
         self._signer = Signer(self.gateway, key) if key else None
 

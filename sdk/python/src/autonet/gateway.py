@@ -22,6 +22,7 @@ M = TypeVar("M", bound=Message)
 T = TypeVar("T")
 
 MAX_RESPONSE_BYTES = 64 << 20
+MAX_CLOCK_SKEW_SECONDS = 600
 OPTIONS: Options = [("grpc.max_receive_message_length", MAX_RESPONSE_BYTES), ("grpc.max_reconnect_backoff_ms", 2_000)]
 # A stream that is reset sooner has not met a proxy's idle timeout.
 MIN_IDLE_SECONDS = 0.5
@@ -64,8 +65,16 @@ class Gateway:
     """Makes any call of gateway.proto. The response type selects the method."""
 
     def __init__(
-        self, address: str, credentials: grpc.ChannelCredentials | None, timeout: float, attempts: int
+        self,
+        address: str,
+        credentials: grpc.ChannelCredentials | None,
+        timeout: float,
+        attempts: int,
+        network_id: str | None = None,
+        max_clock_skew: float = MAX_CLOCK_SKEW_SECONDS,
     ) -> None:
+        self._pinned = None if network_id is None else parse_hash(network_id)
+        self._max_offset = max_clock_skew * 1000
         self._address, self._credentials = address, credentials
         self._channel = open_channel(address, credentials, OPTIONS)
         self._has_login, self._login_lock = False, threading.Lock()
@@ -82,11 +91,19 @@ class Gateway:
 
     def synchronize_clock(self) -> api.GetNetworkResponse:
         network = self.call(api.GetNetworkRequest(), api.GetNetworkResponse)
+        if self._pinned not in (None, network.network_id):
+            found = f"{self._address} serves network {network.network_id[:32].hex()}, which is not network_id"
+            raise AutonetError("WRONG_NETWORK", f"{found}; use a gateway of your network")
         self._clock_offset = network.now_millis - time.time() * 1000
         return network
 
     def now_millis(self) -> int:
-        """The time on the node's clock."""
+        """The time on the node's clock. Expiries and locks count from it, so it must be near this machine's."""
+        if abs(self._clock_offset) > self._max_offset:
+            self.synchronize_clock()  # Either clock may have been corrected.
+        if (skew := abs(self._clock_offset)) > self._max_offset:
+            found = f"the clocks of {self._address} and this machine differ by {skew / 1000:.0f} s"
+            raise AutonetError("CLOCK_SKEW", f"{found}; correct the wrong one, or raise max_clock_skew")
         return int(time.time() * 1000 + self._clock_offset)
 
     def parse_process(self, process: str) -> ProcessId:

@@ -1,11 +1,16 @@
 """Hashes and ids. An address or blob id is 64 hex digits, and a process id is "kind:hex"."""
 
+import base64
 import hashlib
 import re
 
 from .errors import AutonetError
 
 ACCOUNT_KIND = 2
+PROGRAM_KIND = 10
+PROGRAM_PREFIX = base64.urlsafe_b64decode("prog")
+# A receipt omits the outbox index of a created process. The search for it ends here, far beyond any real outbox.
+MAX_OUTBOX = 1 << 16
 
 
 def sha256(*parts: bytes) -> bytes:
@@ -24,7 +29,19 @@ def account_hash(network: str, owner: str) -> bytes:
 
 def owned_hash(kind: int, network: str, owner: bytes) -> bytes:
     tag = sha256(b"autonet/process/owned/1")
-    return sha256(tag, kind.to_bytes(32), parse_hash(network), owner)
+    return _marked(kind, sha256(tag, kind.to_bytes(32), parse_hash(network), owner))
+
+
+def is_created(kind: int, child: bytes, parent: bytes, slot: int) -> bool:
+    """Whether the parent's entry at this slot can have created the child."""
+    if kind < 0 or slot < 0:
+        return False
+    start = sha256(b"autonet/process/created/1") + kind.to_bytes(32) + parent + slot.to_bytes(32)
+    return any(_marked(kind, sha256(start, index.to_bytes(32))) == child for index in range(MAX_OUTBOX))
+
+
+def _marked(kind: int, digest: bytes) -> bytes:
+    return PROGRAM_PREFIX + digest[len(PROGRAM_PREFIX) :] if kind == PROGRAM_KIND else digest
 
 
 def with_kind(kind: str, process: str) -> str:

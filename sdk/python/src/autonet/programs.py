@@ -10,13 +10,10 @@ from typing import Any, Self
 from .ans104 import item_id, sign_item
 from .client import Client
 from .errors import AutonetError
-from .ids import owned_hash, parse_hash, with_kind
+from .ids import PROGRAM_KIND, owned_hash, parse_hash, with_kind
 from .v1 import gateway_pb2 as api
 
 Reply = dict[str, Any]
-
-PROGRAM_KIND = 10
-ID_PREFIX = base64.urlsafe_b64decode("prog")
 
 
 class Program:
@@ -57,7 +54,7 @@ def _deliver(client: Client, target: bytes, tags: Mapping[str, str], data: str |
     body = data.encode() if isinstance(data, str) else data
     item = sign_item(client.signer.key, body, [*protocol, *tags.items()], target, os.urandom(32))
     receipt = client.signer.submit_item(item)
-    spawned = ID_PREFIX + owned_hash(PROGRAM_KIND, client.network_id, item_id(item))[len(ID_PREFIX) :]
+    spawned = owned_hash(PROGRAM_KIND, client.network_id, item_id(item))
     if receipt.process.hash != (target or spawned):
         raise AutonetError("OUTCOME_UNKNOWN", "the receipt names another program; check through another gateway")
     try:

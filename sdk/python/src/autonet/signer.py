@@ -10,10 +10,11 @@ from google.protobuf.message import DecodeError, Message
 from .ans104 import item_id, sign_item
 from .errors import AutonetError
 from .gateway import Gateway
-from .ids import parse_hash
+from .ids import is_created, parse_hash
 from .intent import Intent
 from .keys import Key
 from .v1 import gateway_pb2 as api
+from .v1.process_id_pb2 import ProcessId
 
 LIFETIME_MILLIS = 300_000
 MAX_SIGNINGS = 10
@@ -61,7 +62,7 @@ class Signer:
                 intent.ids.add(item_id(item))
                 intent.signed_millis = max(intent.signed_millis, self._gateway.now_millis())
                 try:
-                    receipt = self.submit_item(item)
+                    receipt = _checked(self.submit_item(item), request.process)
                 except AutonetError as error:
                     self._failed.append(item_id(item))
                     if error.code not in (STALE_CODES if signings < MAX_SIGNINGS else NONCE_CODES):
@@ -102,6 +103,14 @@ class Signer:
             if unanswered and (error.transient or error.code in STALE_CODES):
                 raise _outcome_unknown() from error
             raise
+
+
+def _checked(receipt: api.Receipt, target: ProcessId) -> api.Receipt:
+    """GATE-04: callers fund what a receipt names, so its ids must follow from the message's target."""
+    derived = all(is_created(child.kind, child.hash, target.hash, receipt.slot) for child in receipt.created)
+    if not derived or receipt.process != target:
+        raise AutonetError("OUTCOME_UNKNOWN", "the receipt belongs to another command; check through another gateway")
+    return receipt
 
 
 def _outcome_unknown() -> AutonetError:

@@ -11,6 +11,8 @@ import computer.autonet.app.demo.LocalMarket;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.client.market.MarketClient;
@@ -22,6 +24,7 @@ import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.SavedModel;
+import computer.autonet.protocol.program.ProgramRules;
 import computer.autonet.service.node.NodeConfig;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.NginxFront;
@@ -205,6 +208,12 @@ class SdkTest {
         var environment = new HashMap<>(ENVIRONMENT);
         environment.put(
                 "OFFERS", Files.write(folder.resolve("offers.csv"), offers).toString());
+        ProcessId account =
+                ProcessId.owned(Kind.ACCOUNT, network, market.buyer().identity().address());
+        environment.put(
+                "CREATED_AT_7",
+                ProcessId.created(Kind.PROJECT, account, 7, 0) + " "
+                        + ProcessId.created(ProgramRules.KIND, account, 7, 300));
         runGroup("Lies", environment);
     }
 
