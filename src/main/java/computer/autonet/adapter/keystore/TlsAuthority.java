@@ -21,10 +21,11 @@ import java.security.interfaces.RSAPrivateKey;
 import java.security.interfaces.RSAPublicKey;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
@@ -52,6 +53,9 @@ import org.bouncycastle.util.io.pem.PemWriter;
 public final class TlsAuthority {
     /** The authority's folder in the output of {@code network create}, beside the nodes' TLS folders. */
     public static final String FOLDER = "authority";
+
+    /** The URI name that marks a provider's certificate, which the cluster refuses (NODE-14). */
+    public static final String PROVIDER = "urn:autonet:provider";
 
     private static final String CERTIFICATE = "ca.crt";
     private static final String KEY = "ca.key";
@@ -120,10 +124,25 @@ public final class TlsAuthority {
      * @param names what the holder is called: hosts as clients write them, and what all members have in common
      */
     public void issue(Path out, String name, List<String> names, Duration life) throws IOException {
+        issue(out, name, names.stream().map(TlsAuthority::host), life);
+    }
+
+    /**
+     * The same for a provider, which gateways and the overlay accept, and the cluster does not. Its names are in upper case: TLS
+     * ignores case, but a node up to release 0.4, which ignores the mark, admits only a name that is spelled like its own.
+     */
+    public void issueToProvider(Path out, String name, List<String> names, Duration life) throws IOException {
+        var mark = new GeneralName(GeneralName.uniformResourceIdentifier, PROVIDER);
+        Stream<GeneralName> hosts = names.stream().map(each -> host(each.toUpperCase(Locale.ROOT)));
+        issue(out, name, Stream.concat(hosts, Stream.of(mark)), life);
+    }
+
+    private static GeneralName host(String name) {
+        return new GeneralName(IPAddress.isValid(name) ? GeneralName.iPAddress : GeneralName.dNSName, name);
+    }
+
+    private void issue(Path out, String name, Stream<GeneralName> all, Duration life) throws IOException {
         KeyPair pair = draw();
-        List<GeneralName> all = new ArrayList<>();
-        names.forEach(each ->
-                all.add(new GeneralName(IPAddress.isValid(each) ? GeneralName.iPAddress : GeneralName.dNSName, each)));
         try {
             var builder = builder(
                             new JcaX509CertificateHolder(certificate).getSubject(),

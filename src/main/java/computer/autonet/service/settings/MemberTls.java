@@ -1,5 +1,6 @@
 package computer.autonet.service.settings;
 
+import computer.autonet.adapter.keystore.TlsAuthority;
 import computer.autonet.adapter.keystore.TlsFolder;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,6 +27,8 @@ public final class MemberTls implements SSLEngineProvider {
 
     /** RFC 5280, 4.2.1.6. */
     private static final int DNS_NAME = 2;
+
+    private static final int URI_NAME = 6;
 
     private final TlsFolder folder;
 
@@ -68,8 +71,13 @@ public final class MemberTls implements SSLEngineProvider {
     /** An authority may have signed the certificates of several clusters. */
     private static Option<Throwable> refusal(SSLSession session) {
         try {
-            Set<Object> own = names(session.getLocalCertificates()[0]);
-            Set<Object> theirs = names(session.getPeerCertificates()[0]);
+            Certificate peer = session.getPeerCertificates()[0];
+            if (names(peer, URI_NAME).contains(TlsAuthority.PROVIDER)) {
+                return Option.apply(new SSLPeerUnverifiedException(
+                        "a provider's certificate does not admit to the cluster; use network certify --node"));
+            }
+            Set<Object> own = names(session.getLocalCertificates()[0], DNS_NAME);
+            Set<Object> theirs = names(peer, DNS_NAME);
             return own.stream().anyMatch(theirs::contains)
                     ? Option.empty()
                     : Option.apply(new SSLPeerUnverifiedException("a certificate for " + theirs
@@ -79,11 +87,11 @@ public final class MemberTls implements SSLEngineProvider {
         }
     }
 
-    private static Set<Object> names(Certificate certificate) throws CertificateParsingException {
+    private static Set<Object> names(Certificate certificate, int type) throws CertificateParsingException {
         Set<Object> names = new HashSet<>();
         Collection<List<?>> all = ((X509Certificate) certificate).getSubjectAlternativeNames();
         if (all != null) {
-            all.stream().filter(name -> name.get(0).equals(DNS_NAME)).forEach(name -> names.add(name.get(1)));
+            all.stream().filter(name -> name.get(0).equals(type)).forEach(name -> names.add(name.get(1)));
         }
         return names;
     }
