@@ -1,7 +1,5 @@
 package computer.autonet.api;
 
-import computer.autonet.base.Hash;
-import computer.autonet.client.RemoteGateway;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.service.batch.BatchOrder;
 import computer.autonet.service.batch.BatchPurchase;
@@ -53,10 +51,7 @@ final class InferCall {
                     values.embed,
                     values.predict.prompts(),
                     Optional.empty());
-            RemoteNetwork network = values.gateway.orElseThrow();
-            RemoteGateway gateway = network.connect();
-            try (var session = new Session(gateway, network.address(), network.timeout(), gateway::close)) {
-                network.checkpoint().map(Hash::ofHex).ifPresent(session.client()::trustCheckpoint);
+            try (Session session = NetworkSessions.open(values.gateway.orElseThrow())) {
                 var purchase = new BatchPurchase(session, order, progress);
                 JobModel model = new JobModels(purchase, values.threads, () -> DispatchingTrainer.withThreads(1))
                         .find(values.model, values.round);

@@ -43,6 +43,11 @@ public interface RemoteNetwork {
         };
     }
 
+    /** The gateways of a saved profile, whose answers are checked against its pins and checkpoint. Other networks are unverified. */
+    static RemoteNetwork profile(String name) {
+        return new ProfileNetwork(name);
+    }
+
     /** Opens a new connection, which the caller closes. */
     RemoteGateway connect();
 

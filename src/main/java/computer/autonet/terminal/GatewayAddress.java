@@ -4,15 +4,22 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.GatewayApi;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.Timer;
 import computer.autonet.client.Trust;
+import computer.autonet.client.Verification;
+import computer.autonet.client.Witness;
 import computer.autonet.port.file.BoundedInput;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.support.net.Egress;
+import computer.autonet.terminal.ProfileConnection.Link;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import picocli.CommandLine.Option;
@@ -21,6 +28,7 @@ import picocli.CommandLine.Option;
 @Topic("Gateway")
 public final class GatewayAddress {
     static final String VARIABLE = "AUTONET_GATEWAY";
+    static final String TRUST = "--trust-gateway";
 
     private static final int MAX_PEM_BYTES = 4 << 20;
 
@@ -50,6 +58,18 @@ public final class GatewayAddress {
     String certificate = "";
 
     private Optional<Profile> profile = Optional.empty();
+    private Optional<SavedCheckpoint> checkpoint = Optional.empty();
+    private ProfilePins pins = ProfilePins.inMemory();
+    private boolean boundsClock;
+    final GatewayNotes notes = new GatewayNotes();
+    boolean trustsGateway;
+
+    /** The gateways of a profile, with its pins. */
+    public static GatewayAddress of(ProfileStore store, Profile saved) {
+        GatewayAddress place = of(saved.gateways(), saved.authority(), saved.clientCertificate());
+        place.use(store, saved);
+        return place;
+    }
 
     /** Several gateways, tried in order. */
     public static GatewayAddress of(List<HostPort> addresses, Optional<Path> authority, Optional<Path> certificate) {
@@ -76,7 +96,7 @@ public final class GatewayAddress {
 
     /** Takes from the profile what neither a flag nor a variable sets. */
     void fill(Profile saved, GivenFlags given) {
-        profile = Optional.of(saved);
+        use(ProfileStore.ofUser(), saved);
         if (!ProfileOption.isSet(given, "--gateway", VARIABLE)) {
             gateway = format(saved.gateways());
         }
@@ -88,6 +108,68 @@ public final class GatewayAddress {
         }
     }
 
+    private void use(ProfileStore store, Profile saved) {
+        profile = Optional.of(saved);
+        checkpoint = Optional.of(new SavedCheckpoint(store, saved));
+        pins = new ProfilePins(Optional.of(store), saved.name(), notes::note);
+    }
+
+    /** Has the clock checked although there is no profile yet. */
+    public void boundClock() {
+        boundsClock = true;
+    }
+
+    /** Receives what is unverified, and the waits for checkpoints. Any thread may call it. */
+    public void sendNotesTo(Consumer<String> lines) {
+        notes.sendTo(lines, false);
+    }
+
+    public boolean requiresProofs() {
+        return !trustsGateway && pins.proofs() == ProfilePins.ProofMode.REQUIRED;
+    }
+
+    /** A session over a connection to this address, with the profile's pins and mode. */
+    public Session session(GatewayApi raw, Duration timeout, Timer timer, Runnable onClose) {
+        return session(new Link(raw, address(), timeout, Witness.NONE, timer), Optional.empty(), onClose);
+    }
+
+    /** INVITE-17: every client outside a node is made here. {@code onClose} also runs if this fails. */
+    Session session(Link link, Optional<Hash> stated, Runnable onClose) {
+        try {
+            boolean pinned =
+                    isOwn() || (!trustsGateway && pins.get(ProfilePins.NETWORK).isPresent());
+            NetworkClient client = pinned ? pinnedClient(link, stated) : trustingClient(link);
+            if (!client.verifies() && !trustsGateway) {
+                stated.or(this::checkpoint).ifPresent(client::trustCheckpoint);
+            }
+            return link.session(client, pinned ? pins : ProfilePins.inMemory(), onClose);
+        } catch (RuntimeException e) {
+            onClose.run();
+            throw e;
+        }
+    }
+
+    private NetworkClient pinnedClient(Link link, Optional<Hash> stated) {
+        var connection = new ProfileConnection(link, pins, checkpoint.orElseThrow(), notes, isOwn());
+        return trustsGateway ? connection.unverified("of " + TRUST) : connection.client(stated);
+    }
+
+    private NetworkClient trustingClient(Link link) {
+        notes.note(ProfileConnection.unverifiedNote(
+                address(), trustsGateway ? "of " + TRUST : "no profile is used for it"));
+        return boundsClock
+                ? new NetworkClient(
+                        link.raw(),
+                        link.witness(),
+                        link.timer(),
+                        new Verification(address().toString(), Optional.empty(), Verification.Listener.NONE))
+                : new NetworkClient(link.raw(), link.witness(), link.timer());
+    }
+
+    private boolean isOwn() {
+        return profile.filter(saved -> saved.gateways().contains(address())).isPresent();
+    }
+
     /** The profile that applies to this command. */
     public Optional<Profile> profile() {
         return profile;
@@ -95,12 +177,12 @@ public final class GatewayAddress {
 
     /** The profile's checkpoint, unless a flag names another gateway, which may serve another network. */
     public Optional<Hash> checkpoint() {
-        return profile.filter(saved -> saved.gateways().contains(address())).flatMap(Profile::checkpoint);
+        return profile.filter(saved -> isOwn()).flatMap(Profile::checkpoint);
     }
 
     /** The profile's court, under the same condition. */
     public Optional<ProcessId> court() {
-        return profile.filter(saved -> saved.gateways().contains(address())).flatMap(Profile::court);
+        return profile.filter(saved -> isOwn()).flatMap(Profile::court);
     }
 
     /** The file of CA certificates; empty without TLS. */

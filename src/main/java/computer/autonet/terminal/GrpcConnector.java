@@ -1,7 +1,10 @@
 package computer.autonet.terminal;
 
+import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.client.RemoteGateway;
+import computer.autonet.client.Timer;
+import computer.autonet.client.Witness;
 import computer.autonet.support.net.ConnectionProblem;
 import computer.autonet.support.net.Egress;
 import computer.autonet.support.net.HttpProxy;
@@ -30,9 +33,18 @@ public final class GrpcConnector implements Connector {
     @Override
     public Session connect(GatewayAddress place, Duration timeout) {
         RemoteGateway gateway = forSession(place, timeout);
-        var session = new Session(gateway, place.address(), timeout, gateway::close);
-        place.checkpoint().ifPresent(session.client()::trustCheckpoint);
-        return session;
+        return place.session(gateway, timeout, Timer.MACHINE, gateway::close);
+    }
+
+    /**
+     * A session for a participant that follows logs.
+     *
+     * @param checkpoint replaces the profile's
+     */
+    public Session connect(GatewayAddress place, Duration timeout, Witness witness, Optional<Hash> checkpoint) {
+        RemoteGateway gateway = open(place, timeout);
+        var link = new ProfileConnection.Link(gateway, place.address(), timeout, witness, Timer.MACHINE);
+        return place.session(link, checkpoint, gateway::close);
     }
 
     /** A gateway for a session with that timeout. */

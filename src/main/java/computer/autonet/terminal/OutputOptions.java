@@ -22,7 +22,15 @@ public final class OutputOptions {
     @Spec(Spec.Target.MIXEE)
     public CommandSpec command = CommandSpec.create();
 
+    Runnable beforeOutput = () -> {};
+
+    /** Prints the notes about the gateway, which wait for the command's first output. */
+    public void printNotes() {
+        beforeOutput.run();
+    }
+
     public void print(Report report) {
+        printNotes();
         PrintWriter out = command.commandLine().getOut();
         if (json) {
             out.println(report.json());
@@ -66,6 +74,7 @@ public final class OutputOptions {
 
     /** One event of a stream that takes several lines of text. */
     public void lines(List<String> text, Report report) {
+        printNotes();
         PrintWriter out = command.commandLine().getOut();
         (json ? List.of(report.json()) : text).forEach(line -> out.println(TerminalText.escape(line)));
         out.flush();
@@ -79,12 +88,14 @@ public final class OutputOptions {
 
     /** What has a form of its own, such as a script. */
     public void raw(String text) {
+        printNotes();
         PrintWriter out = command.commandLine().getOut();
         out.print(text);
         out.flush();
     }
 
     public void progress(String line) {
+        printNotes();
         PrintWriter err = command.commandLine().getErr();
         err.println(PhaseLine.clearing() + TerminalText.escape(line));
         err.flush();

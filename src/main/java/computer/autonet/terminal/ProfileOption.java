@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -29,6 +30,13 @@ public final class ProfileOption {
     @Nullable
     String name;
 
+    /** The flag that turns proofs off, for the commands that do not declare it themselves. */
+    @Topic("Profile")
+    static final class TrustFlag {
+        @Option(names = GatewayAddress.TRUST, description = "Act on the gateway's answers without proofs.")
+        boolean given;
+    }
+
     private ProfileOption() {}
 
     /** Adds the flag to this command and all below it that take a gateway or a keystore. */
@@ -38,6 +46,9 @@ public final class ProfileOption {
                         || mixin(spec, KeystoreOptions.class).isPresent())
                 && mixin(spec, ProfileOption.class).isEmpty()) {
             command.addMixin("profile", new ProfileOption());
+        }
+        if (mixin(spec, GatewayAddress.class).isPresent() && spec.findOption(GatewayAddress.TRUST) == null) {
+            command.addMixin("trust", new TrustFlag());
         }
         command.getSubcommands().values().forEach(ProfileOption::addTo);
     }
@@ -57,11 +68,16 @@ public final class ProfileOption {
             return;
         }
         if (spec.userObject() instanceof LocalByDefault local && !local.usesNetwork()) {
-            if (isNamed(spec)) {
-                throw new ParameterException(command, FLAG + " has no effect on a local run");
+            if (isNamed(spec) || trustsGateway(spec)) {
+                throw new ParameterException(
+                        command, (isNamed(spec) ? FLAG : GatewayAddress.TRUST) + " has no effect on a local run");
             }
             return;
         }
+        mixin(spec, GatewayAddress.class).ifPresent(gateway -> {
+            gateway.trustsGateway = trustsGateway(spec);
+            printNotes(command, gateway.notes);
+        });
         var given = new GivenFlags(spec);
         try {
             option.get().select(command, given).ifPresent(profile -> {
@@ -79,6 +95,29 @@ public final class ProfileOption {
             throw new MissingParameterException(
                     command, spec.findOption("--as"), "Missing required option: '--as=NAME'");
         }
+    }
+
+    private static boolean trustsGateway(CommandSpec command) {
+        return command.commandLine().getParseResult().matchedOptionValue(GatewayAddress.TRUST, false);
+    }
+
+    /** Notes go to stderr, before the command's first output. */
+    private static void printNotes(CommandLine command, GatewayNotes notes) {
+        Optional<OutputOptions> output = mixin(command.getCommandSpec(), OutputOptions.class);
+        output.ifPresent(options -> options.beforeOutput = notes::release);
+        if (PhaseLine.LOGS) {
+            notes.sendTo(
+                    line -> {
+                        command.getErr().println(PhaseLine.clearing() + TerminalText.escape(line));
+                        command.getErr().flush();
+                    },
+                    output.isPresent());
+        }
+    }
+
+    /** Gives a prepared command's notes about its gateway to a front end that has no terminal. */
+    public static void sendNotesTo(CommandSpec command, Consumer<String> lines) {
+        mixin(command, GatewayAddress.class).ifPresent(gateway -> gateway.sendNotesTo(lines));
     }
 
     private Optional<Profile> select(CommandLine command, GivenFlags given) throws IOException {

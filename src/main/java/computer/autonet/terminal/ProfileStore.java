@@ -19,8 +19,10 @@ import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -39,6 +41,8 @@ public record ProfileStore(Path root) {
     private static final String CURRENT = ".current";
     private static final String LOCK = ".lock";
     private static final int MAX_BYTES = 64 << 10;
+    private static final Duration LOCK_PAUSE = Duration.ofMillis(20);
+    private static final int LOCK_PAUSES = 250;
 
     /** The store that the property {@code autonet.profiles} or AUTONET_PROFILES names, else {@code ~/.autonet/profiles}. */
     public static ProfileStore ofUser() {
@@ -134,8 +138,26 @@ public record ProfileStore(Path root) {
                 "PROFILE_DAMAGED", file + " cannot be used: " + why, "correct it, or pass --profile " + NONE);
     }
 
-    /** Excludes other writers until it is closed. Hold it while calling any method below. */
+    /** Excludes other writers until it is closed. Hold it while calling any method below. It waits while a command saves a checkpoint. */
     public OwnedFile lock() throws IOException {
+        for (int pause = 0; pause < LOCK_PAUSES; pause++) {
+            Optional<OwnedFile> lock = tryLock();
+            if (lock.isPresent()) {
+                return lock.get();
+            }
+            LockSupport.parkNanos(LOCK_PAUSE.toNanos());
+        }
+        return lockNow();
+    }
+
+    /** The same without waiting. */
+    public OwnedFile lockNow() throws IOException {
+        return tryLock()
+                .orElseThrow(() -> CliException.users(
+                        "PROFILE_BUSY", "another command is changing " + root, "retry when it has ended"));
+    }
+
+    private Optional<OwnedFile> tryLock() throws IOException {
         if (PathNames.isInUnknownHome(root)) {
             throw CliException.users(
                     "HOME_MISSING", "HOME is not set, so no profile can be saved", "set HOME or AUTONET_PROFILES");
@@ -146,9 +168,7 @@ public record ProfileStore(Path root) {
         } catch (FileAlreadyExistsException e) {
             // An earlier writer has created it.
         }
-        return OwnedFile.take(root, LOCK)
-                .orElseThrow(() -> CliException.users(
-                        "PROFILE_BUSY", "another command is changing " + root, "retry when it has ended"));
+        return OwnedFile.take(root, LOCK);
     }
 
     /** Creates a profile's folder if there is none. */
@@ -196,6 +216,12 @@ public record ProfileStore(Path root) {
         WholeFile.replacePrivate(root.resolve(CURRENT), UTF_8.encode(name + "\n"));
     }
 
+    /** Deletes all of a profile's pins. */
+    public void unpin(String name) throws IOException {
+        Files.deleteIfExists(folder(name).resolve(SavedCheckpoint.CACHE));
+        Files.deleteIfExists(folder(name).resolve(ProfilePins.FILE));
+    }
+
     /**
      * Deletes a profile's settings, and never a key.
      *
@@ -208,6 +234,7 @@ public record ProfileStore(Path root) {
         }
         Path folder = folder(name);
         Files.delete(folder.resolve(SETTINGS));
+        unpin(name);
         try {
             Files.delete(folder);
             return Optional.empty();

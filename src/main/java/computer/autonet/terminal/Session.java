@@ -7,12 +7,17 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Failures;
 import computer.autonet.client.Folded;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
 import computer.autonet.client.Subscription;
 import computer.autonet.client.Timer;
 import computer.autonet.client.UnreachableException;
+import computer.autonet.client.Unverified;
+import computer.autonet.client.Verification;
+import computer.autonet.client.VerifiedCheckpoint;
 import computer.autonet.client.Witness;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.Ids;
@@ -34,10 +39,13 @@ import computer.autonet.v1.GetNetworkRequest;
 import computer.autonet.v1.ReadEntriesRequest;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Flow.Publisher;
@@ -57,8 +65,11 @@ public final class Session implements AutoCloseable {
     /** CLI-05: the pauses between questions for a process that is not there, three seconds in all. */
     private static final List<Integer> PAUSES_MILLIS = List.of(25, 50, 100, 200, 400, 800, 1_500);
 
-    private final GatewayApi gateway;
+    /** Three default heartbeats. Validators whose last checkpoint is older may have stopped. */
+    private static final Duration RECENT = Duration.ofMinutes(30);
+
     private final NetworkClient client;
+    private final ProfilePins pins;
     private final HostPort address;
     private final Duration timeout;
     private final Runnable onClose;
@@ -73,31 +84,61 @@ public final class Session implements AutoCloseable {
     /** @param pausesMillis between questions for a process that is not there */
     public Session(
             GatewayApi gateway, HostPort address, Duration timeout, List<Integer> pausesMillis, Runnable onClose) {
-        this(gateway, address, timeout, pausesMillis, Timer.MACHINE, onClose);
-    }
-
-    /** @param timer of the session's client; {@code timeout} is always real time */
-    public Session(GatewayApi gateway, HostPort address, Duration timeout, Timer timer, Runnable onClose) {
-        this(gateway, address, timeout, PAUSES_MILLIS, timer, onClose);
-    }
-
-    private Session(
-            GatewayApi gateway,
-            HostPort address,
-            Duration timeout,
-            List<Integer> pausesMillis,
-            Timer timer,
-            Runnable onClose) {
+        this(new NetworkClient(gateway), ProfilePins.inMemory(), address, timeout, onClose);
         this.pausesMillis = List.copyOf(pausesMillis);
-        this.gateway = gateway;
-        this.client = new NetworkClient(gateway, Witness.NONE, timer);
+    }
+
+    /** @param timer of the session's client; a simulated one bounds the waits itself */
+    public Session(GatewayApi gateway, HostPort address, Duration timeout, Timer timer, Runnable onClose) {
+        this(new NetworkClient(gateway, Witness.NONE, timer), ProfilePins.inMemory(), address, timeout, onClose);
+    }
+
+    Session(NetworkClient client, ProfilePins pins, HostPort address, Duration timeout, Runnable onClose) {
+        this.pausesMillis = PAUSES_MILLIS;
+        this.client = client;
+        this.pins = pins;
         this.address = address;
         this.timeout = timeout;
         this.onClose = onClose;
     }
 
     public GatewayApi gateway() {
-        return gateway;
+        return client.gateway();
+    }
+
+    /** This connection without proofs and their waits. Closing either session closes both. */
+    public Unverified<Session> live() {
+        return Unverified.of(view(liveClient()));
+    }
+
+    /** This connection with proofs of another age. Closing either session closes both. */
+    public Session at(Freshness freshness) {
+        return view(client.at(freshness));
+    }
+
+    private NetworkClient liveClient() {
+        return client.live().accept(Risk.OMISSION);
+    }
+
+    private Session view(NetworkClient other) {
+        return other.equals(client) ? this : new Session(other, pins, address, timeout, onClose);
+    }
+
+    public HostPort address() {
+        return address;
+    }
+
+    public ProfilePins pins() {
+        return pins;
+    }
+
+    /** The newest checkpoint, if the gateway proves it and validators are at work. Without proofs it is trusted as it comes. */
+    public Optional<VerifiedCheckpoint> recentCheckpoint() {
+        return await(client.checkpoint())
+                .filter(newest -> client.timer().millis() - newest.atMillis() < RECENT.toMillis())
+                .filter(newest -> !newest.validators().electorate().isEmpty())
+                .filter(newest ->
+                        !await(liveClient().committee()).state().electorate().isEmpty());
     }
 
     public NetworkClient client() {
@@ -115,8 +156,10 @@ public final class Session implements AutoCloseable {
 
     private <T> T await(CompletionStage<T> answer, long millis) {
         try {
-            return answer.toCompletableFuture().get(millis, TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
+            return client.timer().equals(Timer.MACHINE)
+                    ? answer.toCompletableFuture().get(millis, TimeUnit.MILLISECONDS)
+                    : client.timer().await(answer.toCompletableFuture());
+        } catch (ExecutionException | CompletionException e) {
             throw failure(e);
         } catch (TimeoutException e) {
             if (client.awaitedCheckpointWithin(timeout)) {
@@ -132,7 +175,7 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    private RuntimeException failure(ExecutionException failure) {
+    private RuntimeException failure(Exception failure) {
         Throwable cause = Causes.of(failure);
         var refusal = Failures.refusal(cause);
         if (refusal.isPresent()) {
@@ -188,9 +231,12 @@ public final class Session implements AutoCloseable {
                 "NO_SUCH_PROJECT", "there is no " + project, "check the id that project create printed");
     }
 
-    /** The node's time, milliseconds since 1970. */
+    /** The node's time, milliseconds since 1970. Under a profile, one far from this machine's fails with CLOCK_SKEW. */
     public long nowMillis() {
-        return await(gateway.getNetwork(GetNetworkRequest.getDefaultInstance())).getNowMillis();
+        long now = await(liveClient().gateway().getNetwork(GetNetworkRequest.getDefaultInstance()))
+                .getNowMillis();
+        client.requireClock(now);
+        return now;
     }
 
     /**
@@ -203,13 +249,17 @@ public final class Session implements AutoCloseable {
             if (answer.isPresent()) {
                 return answer;
             }
-            CompletableFuture.runAsync(() -> {}, Timer.MACHINE.after(pause)).join();
+            pause(pause);
         }
         Optional<T> last = question.get();
         if (last.isEmpty()) {
             pausesMillis = List.of();
         }
         return last;
+    }
+
+    public void pause(long millis) {
+        client.timer().await(CompletableFuture.runAsync(() -> {}, client.timer().after(millis)));
     }
 
     /** Empty where the gateway says that nobody created the process. */
@@ -232,7 +282,7 @@ public final class Session implements AutoCloseable {
     /** Waits briefly for a process that another one creates. If it does not begin, the command's own question says so. */
     private ProcessId awaited(ProcessId id) {
         if (!pausesMillis.isEmpty() && KindCodec.of(id.kind()).existence() instanceof Existence.CreatedBy) {
-            soon(() -> ifCreated(client.process(id, 0, 1)).filter(seen -> seen.nextSlot() > 0));
+            soon(() -> ifCreated(liveClient().process(id, 0, 1)).filter(seen -> seen.nextSlot() > 0));
         }
         return id;
     }
@@ -291,10 +341,16 @@ public final class Session implements AutoCloseable {
         if (SHORT_PROGRAM.matcher(text).matches()) {
             return only(
                     text,
-                    () -> client.processes(ProgramRules.KIND),
+                    () -> client.processes(ProgramRules.KIND, hexPrefix(text)),
                     id -> ProgramState.text(id.hash()).startsWith(text));
         }
         return isShortProgram(text) ? process(ProgramRules.KIND, text) : Parse.program(text);
+    }
+
+    /** The hexadecimal digits that the start of an id in base64 fixes. */
+    private static String hexPrefix(String base64) {
+        byte[] padded = Base64.getUrlDecoder().decode(base64 + "A".repeat(Math.floorMod(-base64.length(), 4)));
+        return HexFormat.of().formatHex(padded).substring(0, base64.length() * 6 / 4);
     }
 
     static boolean isShortProgram(String text) {
@@ -310,7 +366,11 @@ public final class Session implements AutoCloseable {
     /** An act: without an answer nobody knows whether it was applied, and a repetition would be a second one. */
     public Receipt submit(SigningKey key, ProcessId target, Command command) {
         try {
-            return await(client.submit(key, target, command));
+            Receipt receipt = await(client.submit(key, target, command));
+            if (!receipt.created().isEmpty() && !client.equals(liveClient())) {
+                confirm(receipt);
+            }
+            return receipt;
         } catch (CliException | UnreachableException e) {
             throw CliException.ours(
                     "OUTCOME_UNKNOWN",
@@ -319,6 +379,19 @@ public final class Session implements AutoCloseable {
                                     ? " (" + e.getMessage() + ")"
                                     : ""),
                     "check the account or project before retrying, because a retry is a second command");
+        }
+    }
+
+    /** Callers fund what a receipt names. The command may have been applied even if no checkpoint shows it. */
+    private void confirm(Receipt receipt) {
+        try {
+            await(client.confirm(receipt));
+        } catch (RefusedException e) {
+            throw new RefusedException(
+                    e.code(),
+                    e.detail(),
+                    "the command may have created " + receipt.created().get(0)
+                            + ", so check that before you repeat it");
         }
     }
 
@@ -335,16 +408,22 @@ public final class Session implements AutoCloseable {
                 found.complete(entry.draft());
             }
         })) {
+            var unused = watch.ended().whenComplete((over, failure) -> {
+                if (failure != null && Verification.failed(failure)) {
+                    found.completeExceptionally(failure);
+                }
+            });
             return await(found);
         }
     }
 
     /** The entries of a process that stand now, from a slot on; their hashes are checked. */
     public List<SealedEntry> entries(ProcessId process, long fromSlot) {
-        return all(gateway.readEntries(ReadEntriesRequest.newBuilder()
-                        .setProcess(Ids.toProto(process))
-                        .setFromSlot(fromSlot)
-                        .build()))
+        return all(client.gateway()
+                        .readEntries(ReadEntriesRequest.newBuilder()
+                                .setProcess(Ids.toProto(process))
+                                .setFromSlot(fromSlot)
+                                .build()))
                 .stream()
                 .map(response -> EntryCodec.read(process, Ids.bytes(response.getEntry())))
                 .toList();

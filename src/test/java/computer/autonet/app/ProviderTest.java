@@ -116,7 +116,7 @@ class ProviderTest {
             assertThatThrownBy(() -> Provider.start(
                             Settings.load(Settings.parseFile(early), Map.of(), Map.of()),
                             STORER,
-                            node.api(),
+                            node.client(),
                             HostPort.parse(gateway)))
                     .isInstanceOf(UserError.class)
                     .hasMessageStartingWith("STAKE_TOO_LOW");

@@ -3,7 +3,11 @@ package computer.autonet.cli.audit;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkInfo;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
+import computer.autonet.client.VerifiedCheckpoint;
 import computer.autonet.codec.Ids;
+import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
@@ -15,6 +19,7 @@ import computer.autonet.v1.GetNetworkRequest;
 import computer.autonet.v1.ListProcessesRequest;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
@@ -24,7 +29,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "status",
         mixinStandardHelpOptions = true,
-        description = "Show a node's availability, network and process count.",
+        description = "Show a node's availability, network, process count and validators.",
         footer = {"Example: autonet status --gateway 127.0.0.1:9090", "Exit 0 if the node serves, 1 if it does not."})
 public final class StatusCommand implements Callable<Integer> {
     private final CliContext equipment;
@@ -41,7 +46,7 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (Session session = gateway.open(equipment.connector())) {
+        try (Session session = gateway.open(equipment.connector()).live().accept(Risk.DISPLAY)) {
             boolean serves = session.await(session.gateway().serves());
             long askedNanos = System.nanoTime();
             NetworkInfo network = session.await(session.client().network());
@@ -65,16 +70,34 @@ public final class StatusCommand implements Callable<Integer> {
                                 processes.stream()
                                         .filter(process -> process.kind() == Kind.PROJECT)
                                         .count());
-                session.await(session.client().committee())
-                        .state()
-                        .certification()
+                CommitteeState shown =
+                        session.await(session.client().committee()).state();
+                shown.certification()
                         .last()
                         .ifPresent(last -> report.with(
                                         "certificate", last.certificate().number())
                                 .with("certified until", Instant.ofEpochMilli(last.atMillis())));
+                Optional<CommitteeState> proved = provedValidators(session);
+                report.with("verified", proved.isPresent());
+                StakeHolders.addTo(
+                        report,
+                        proved.orElse(shown),
+                        session.await(session.client().genesis()));
             }
             output.print(report);
             return serves ? 0 : CliException.OURS;
+        }
+    }
+
+    /** This command diagnoses, so a missing proof is a warning. */
+    private Optional<CommitteeState> provedValidators(Session session) {
+        try {
+            return session.client().verifies()
+                    ? session.await(session.client().checkpoint()).map(VerifiedCheckpoint::validators)
+                    : Optional.empty();
+        } catch (RefusedException e) {
+            output.progress("warning: " + e.getMessage());
+            return Optional.empty();
         }
     }
 

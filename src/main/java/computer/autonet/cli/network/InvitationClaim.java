@@ -5,8 +5,6 @@ import computer.autonet.base.HostPort;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.RefusedException;
-import computer.autonet.client.Timer;
-import computer.autonet.codec.Ids;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.KeyUse;
@@ -14,14 +12,13 @@ import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.Connector;
 import computer.autonet.terminal.GatewayAddress;
-import computer.autonet.terminal.GrpcConnector;
 import computer.autonet.terminal.Session;
 import computer.autonet.v1.GetNetworkRequest;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 
 /** The network's side of joining: checks an invitation against the inviter's account, and claims its grant. Each step can be repeated. */
 record InvitationClaim(Session session, HostPort gateway, NetworkInvitation invitation, Duration timeout)
@@ -30,11 +27,13 @@ record InvitationClaim(Session session, HostPort gateway, NetworkInvitation invi
     private static final String ASK_AGAIN = "ask the inviter for a new one";
 
     /** Connects to the first gateway that serves the invitation's network. If none does, the first failure that is not silence counts. */
-    static InvitationClaim connect(NetworkInvitation invitation, GatewayAddress place, Duration timeout) {
+    static InvitationClaim connect(
+            Connector connector, NetworkInvitation invitation, GatewayAddress place, Duration timeout) {
+        place.boundClock();
         CliException failure = null;
         do {
             try {
-                Session session = verified(invitation, place, timeout);
+                Session session = verified(connector, invitation, place, timeout);
                 return new InvitationClaim(session, place.address(), invitation, timeout);
             } catch (CliException e) {
                 failure = failure == null || failure.isUnanswered() ? e : failure;
@@ -43,12 +42,14 @@ record InvitationClaim(Session session, HostPort gateway, NetworkInvitation invi
         throw failure;
     }
 
-    private static Session verified(NetworkInvitation invitation, GatewayAddress place, Duration timeout) {
+    private static Session verified(
+            Connector connector, NetworkInvitation invitation, GatewayAddress place, Duration timeout) {
         Session session = null;
         try {
-            session = new GrpcConnector().connect(place, timeout);
-            Hash served = Ids.hash(session.await(session.gateway().getNetwork(GetNetworkRequest.getDefaultInstance()))
-                    .getNetworkId());
+            session = connector.connect(place, timeout);
+            // The first question has no retries. The client signs for the network that the second one names.
+            var unused = gatewayMillis(session);
+            Hash served = session.await(session.client().network()).id();
             if (!served.equals(invitation.network())) {
                 throw foreign(invitation, place.address() + " serves network " + served.brief());
             }
@@ -59,6 +60,11 @@ record InvitationClaim(Session session, HostPort gateway, NetworkInvitation invi
             }
             throw e instanceof CliException known ? explained(known, invitation, place) : e;
         }
+    }
+
+    private static long gatewayMillis(Session session) {
+        return session.await(session.gateway().getNetwork(GetNetworkRequest.getDefaultInstance()))
+                .getNowMillis();
     }
 
     /** SELL-01: the court that the invitation names through its network's id, if that network has one. */
@@ -102,7 +108,7 @@ record InvitationClaim(Session session, HostPort gateway, NetworkInvitation invi
 
     /** INVITE-04: why nobody can claim this grant any more; empty if it is open. */
     Optional<CliException> refusal(InvitationGrant grant) {
-        return switch (grant.status(session.nowMillis())) {
+        return switch (grant.status(gatewayMillis(session))) {
             case OPEN -> Optional.empty();
             case CLAIMED ->
                 Optional.of(CliException.users(
@@ -158,14 +164,13 @@ record InvitationClaim(Session session, HostPort gateway, NetworkInvitation invi
 
     /** Waits for the grant to arrive, and registers the encryption key by which owners can name this identity as a member. */
     void register(SigningKey key) {
-        long deadline = System.nanoTime() + timeout.toNanos();
+        long deadline = session.client().timer().millis() + timeout.toMillis();
         AccountState account = account(key.identity());
         while (account.owner().isEmpty()) {
-            if (System.nanoTime() - deadline > 0) {
+            if (session.client().timer().millis() > deadline) {
                 throw unfinished("the grant is claimed, but has not yet reached your account");
             }
-            CompletableFuture.runAsync(() -> {}, Timer.MACHINE.after(POLL_MILLIS))
-                    .join();
+            session.pause(POLL_MILLIS);
             account = account(key.identity());
         }
         if (account.keys(KeyUse.ENCRYPTION).changes().isEmpty()) {

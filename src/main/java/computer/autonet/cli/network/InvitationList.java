@@ -7,8 +7,8 @@ import computer.autonet.port.file.Folders;
 import computer.autonet.port.file.WholeFile;
 import computer.autonet.protocol.account.Mandate;
 import computer.autonet.terminal.AddressFile;
+import computer.autonet.terminal.Connector;
 import computer.autonet.terminal.GatewayOptions;
-import computer.autonet.terminal.GrpcConnector;
 import computer.autonet.terminal.ProfileStore;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
@@ -36,11 +36,12 @@ record InvitationList(GatewayOptions gateway) {
     }
 
     /** @param addresses a file to which the claimants are written */
-    Report report(Identity inviter, Optional<Path> addresses) throws IOException {
+    Report report(Connector connector, Identity inviter, Optional<Path> addresses) throws IOException {
         List<Report> rows = new ArrayList<>();
         Map<Identity, String> claimants = new LinkedHashMap<>();
-        try (Session session = gateway.open(new GrpcConnector())) {
+        try (Session session = gateway.open(connector)) {
             long now = session.nowMillis();
+            // The claimants become members, who read private data, so the log is verified.
             for (InvitationGrant grant : InvitationGrant.readAll(session, inviter, 0)) {
                 Optional<String> name = name(grant.mandate());
                 grant.claimant().ifPresent(who -> claimants.put(who, name.orElse("mandate " + grant.number())));

@@ -1,7 +1,8 @@
 package computer.autonet.cli.network;
 
-import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.base.Identity;
+import computer.autonet.cli.pipe.StandardContext;
+import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.SignerOptions;
@@ -34,10 +35,20 @@ public final class InvitationsCommand implements Callable<Integer> {
     @Nullable
     Path out;
 
+    private final CliContext context;
+
+    public InvitationsCommand() {
+        this(StandardContext.create());
+    }
+
+    public InvitationsCommand(CliContext context) {
+        this.context = context;
+    }
+
     @Override
     public Integer call() throws IOException {
-        Identity inviter = signer.key(new Pkcs12KeyFiles()).identity();
-        output.print(new InvitationList(gateway).report(inviter, Optional.ofNullable(out)));
+        Identity inviter = signer.key(context.keyFiles()).identity();
+        output.print(new InvitationList(gateway).report(context.connector(), inviter, Optional.ofNullable(out)));
         return 0;
     }
 }

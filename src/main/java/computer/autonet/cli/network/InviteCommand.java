@@ -1,12 +1,15 @@
 package computer.autonet.cli.network;
 
-import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
+import computer.autonet.cli.pipe.StandardContext;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.Observed;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
 import computer.autonet.client.UnreachableException;
+import computer.autonet.client.VerifiedCheckpoint;
 import computer.autonet.codec.Ids;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.protocol.account.AccountCommand;
@@ -18,13 +21,14 @@ import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.support.net.CaBundle;
+import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.GivenFlags;
-import computer.autonet.terminal.GrpcConnector;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Parse;
+import computer.autonet.terminal.ProfilePins;
 import computer.autonet.terminal.Program;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
@@ -107,6 +111,16 @@ public final class InviteCommand implements Callable<Integer> {
     @Nullable
     String address;
 
+    private final CliContext context;
+
+    public InviteCommand() {
+        this(StandardContext.create());
+    }
+
+    public InviteCommand(CliContext context) {
+        this.context = context;
+    }
+
     @Override
     public Integer call() throws IOException {
         var given = new GivenFlags(output.command);
@@ -117,7 +131,7 @@ public final class InviteCommand implements Callable<Integer> {
             }
             Optional<Path> addresses = given.has("--out") ? Optional.of(out) : Optional.empty();
             output.print(new InvitationList(gateway)
-                    .report(signer.key(new Pkcs12KeyFiles()).identity(), addresses));
+                    .report(context.connector(), signer.key(context.keyFiles()).identity(), addresses));
         } else if (given.has("--out")) {
             invite();
         } else {
@@ -142,26 +156,32 @@ public final class InviteCommand implements Callable<Integer> {
                     "the gateways are too many or too long for an invitation",
                     "name up to " + NetworkInvitation.MAX_GATEWAYS + " with --address");
         }
-        SigningKey key = signer.key(new Pkcs12KeyFiles());
-        try (Session session = gateway.open(new GrpcConnector())) {
+        SigningKey key = signer.key(context.keyFiles());
+        try (Session session = gateway.open(context.connector())) {
             long now = session.nowMillis();
+            Session live = session.live().accept(Risk.RECEIPT);
+            Optional<Hash> proved = (session.client().verifies()
+                            ? session.await(session.client().checkpoint())
+                            : session.recentCheckpoint())
+                    .map(VerifiedCheckpoint::id);
             Observed<AccountState> account =
-                    session.await(session.client().account(key.identity().address()));
+                    session.await(live.client().account(key.identity().address()));
             checkFunds(amount, account.state(), session.await(session.client().law()), now);
             var invitation = new NetworkInvitation(
                     session.await(session.client().network()).id(),
                     gateways,
                     authority(),
-                    session.await(session.client().committee())
+                    proved.or(() -> session.await(session.client().committee())
                             .state()
                             .certification()
                             .last()
-                            .map(last -> last.certificate().id()),
+                            .map(last -> last.certificate().id())),
                     key.identity(),
                     account.nextSlot(),
                     amount,
                     now + life.toMillis(),
-                    Secrets.random());
+                    Secrets.random(),
+                    proved.isPresent() && session.pins().proofs() != ProfilePins.ProofMode.OFF);
             removeFinished(session, key, account.state(), now);
             // Before the grant, so that no mandate is granted for a file that cannot be written.
             InvitationFile.write(out, invitation);
@@ -173,7 +193,7 @@ public final class InviteCommand implements Callable<Integer> {
             }
             remember(invitation);
             warnOfAccess(invitation);
-            report(invitation, InvitationGrant.of(session, invitation).map(InvitationGrant::number));
+            report(invitation, InvitationGrant.of(live, invitation).map(InvitationGrant::number));
         }
     }
 
@@ -246,12 +266,24 @@ public final class InviteCommand implements Callable<Integer> {
         return Optional.of(pem.toString());
     }
 
+    private static Stream<Long> finished(AccountState account, long now) {
+        return account.mandates().entrySet().stream()
+                .filter(other -> NetworkInvitation.isGrant(other.getValue().mandate()) && isOver(other.getValue(), now))
+                .map(Map.Entry::getKey);
+    }
+
     /** An account holds few mandates (ACC-12), so each new invitation removes the oldest finished one. */
     private static void removeFinished(Session session, SigningKey key, AccountState account, long now) {
-        Optional<Long> finished = account.mandates().entrySet().stream()
-                .filter(other -> NetworkInvitation.isGrant(other.getValue().mandate()) && isOver(other.getValue(), now))
-                .map(Map.Entry::getKey)
-                .findFirst();
+        Optional<Long> finished = finished(account, now).findFirst();
+        if (finished.isPresent() && session.client().verifies()) {
+            AccountState certified = session.await(session.client()
+                            .at(Freshness.RECENT)
+                            .account(key.identity().address()))
+                    .state();
+            finished = finished(certified, now)
+                    .filter(number -> account.mandates().containsKey(number))
+                    .findFirst();
+        }
         try {
             finished.ifPresent(number -> session.submit(key, new AccountCommand.RevokeMandate(number)));
         } catch (RefusedException e) {
@@ -278,7 +310,7 @@ public final class InviteCommand implements Callable<Integer> {
                     + " for network join --client-certificate");
         }
         if (invitation.checkpoint().isEmpty()) {
-            output.progress("note: the network has no checkpoint yet; the worker will trust the first that it sees");
+            output.progress("note: the network has no checkpoint yet; the newcomer will trust the first that it sees");
         }
     }
 
@@ -291,7 +323,7 @@ public final class InviteCommand implements Callable<Integer> {
 
     private void probe(HostPort each, Hash network) {
         var place = GatewayAddress.of(List.of(each), pinnedFile(), gateway.gateway.certificateFolder());
-        try (Session session = new GrpcConnector().connect(place, PROBE_TIMEOUT)) {
+        try (Session session = context.connector().connect(place, PROBE_TIMEOUT)) {
             var answer = session.await(session.gateway().getNetwork(GetNetworkRequest.getDefaultInstance()));
             if (!Ids.hash(answer.getNetworkId()).equals(network)) {
                 output.progress("warning: --address " + each + " serves another network");

@@ -5,10 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.cli.pipe.StandardContext;
+import computer.autonet.client.RefusedException;
 import computer.autonet.port.file.Folders;
 import computer.autonet.port.file.OwnedFile;
 import computer.autonet.port.file.PrivateFolder;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.KeystoreOptions;
@@ -80,6 +83,16 @@ public final class JoinCommand implements Callable<Integer> {
     @Nullable
     Path passwordFile;
 
+    private final CliContext context;
+
+    public JoinCommand() {
+        this(StandardContext.create());
+    }
+
+    public JoinCommand(CliContext context) {
+        this.context = context;
+    }
+
     @Override
     public Integer call() throws IOException {
         NetworkInvitation invitation = InvitationFile.read(file);
@@ -119,7 +132,18 @@ public final class JoinCommand implements Callable<Integer> {
                 report(invitation, folder.finish(ordered, certificate, court), key.identity());
             }
         }
+        verifyCheckpoint(GatewayAddress.of(store, store.read(folder.name())));
         return 0;
+    }
+
+    /** The first connection verifies and saves the newest checkpoint, or says why it cannot. The join is complete either way. */
+    private void verifyCheckpoint(GatewayAddress place) {
+        place.sendNotesTo(output::progress);
+        try {
+            context.connector().connect(place, TIMEOUT).close();
+        } catch (CliException | RefusedException e) {
+            output.progress("warning: " + e.getMessage());
+        }
     }
 
     /** {@code --gateway} changes the address, and never turns off the invitation's TLS. */
@@ -145,17 +169,23 @@ public final class JoinCommand implements Callable<Integer> {
         return ProfileStore.isName(stem) ? stem : "default";
     }
 
-    private static InvitationClaim connect(
-            NetworkInvitation invitation, List<HostPort> gateways, Optional<Path> certificate) throws IOException {
+    private InvitationClaim connect(NetworkInvitation invitation, List<HostPort> gateways, Optional<Path> certificate)
+            throws IOException {
         if (invitation.authority().isEmpty()) {
             return InvitationClaim.connect(
-                    invitation, GatewayAddress.of(gateways, Optional.empty(), certificate), TIMEOUT);
+                    context.connector(),
+                    invitation,
+                    GatewayAddress.of(gateways, Optional.empty(), certificate),
+                    TIMEOUT);
         }
         try (var scratch = PrivateFolder.temporary()) {
             Path authority = Files.writeString(
                     scratch.path().resolve("ca.crt"), invitation.authority().get(), UTF_8);
             return InvitationClaim.connect(
-                    invitation, GatewayAddress.of(gateways, Optional.of(authority), certificate), TIMEOUT);
+                    context.connector(),
+                    invitation,
+                    GatewayAddress.of(gateways, Optional.of(authority), certificate),
+                    TIMEOUT);
         }
     }
 

@@ -13,6 +13,7 @@ import computer.autonet.terminal.KeystoreOptions;
 import computer.autonet.terminal.Password;
 import computer.autonet.terminal.Profile;
 import computer.autonet.terminal.ProfileOption;
+import computer.autonet.terminal.ProfilePins;
 import computer.autonet.terminal.ProfileStore;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -131,6 +132,7 @@ record JoinFolder(ProfileStore store, String name, NetworkInvitation invitation,
                 Optional.of(path().resolve("worker-" + invitation.network().brief())),
                 court);
         removeOtherMarkers();
+        ProfilePins.of(store, name).reset(invitation.network(), invitation.proofs());
         store.write(profile);
         store.use(name);
         end();

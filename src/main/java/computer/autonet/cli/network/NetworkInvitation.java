@@ -3,6 +3,7 @@ package computer.autonet.cli.network;
 import static computer.autonet.support.JsonMappers.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  * @param checkpoint empty if the network had none yet
  * @param fromSlot the mandate is in this entry of the inviter's log or a later one
  * @param secret random, so that nobody else can derive the key
+ * @param proofs whether the newcomer must require proofs; the key does not cover it, so that earlier releases can join
  */
 record NetworkInvitation(
         Hash network,
@@ -34,7 +36,8 @@ record NetworkInvitation(
         long fromSlot,
         Amount grant,
         long expiresMillis,
-        Hash secret) {
+        Hash secret,
+        boolean proofs) {
     static final int VERSION = 1;
 
     /** A newcomer may wait for each gateway in turn. */
@@ -50,9 +53,10 @@ record NetworkInvitation(
         gateways = List.copyOf(gateways);
     }
 
-    /** INVITE-02: derived from every field, so that an altered invitation holds no mandate. */
+    /** INVITE-02: derived from the fields of version 1, so that an altered invitation holds no mandate. */
     Ed25519Key key() {
-        return Ed25519Key.ofSeed(Hash.digest("autonet/invitation/1" + toJson()).toArray());
+        return Ed25519Key.ofSeed(
+                Hash.digest("autonet/invitation/1" + keyFields()).toArray());
     }
 
     boolean hasTls() {
@@ -75,8 +79,12 @@ record NetworkInvitation(
         return mandate.fromMillis() == VALID_FROM_MILLIS && mandate.rights().equals(List.of(Right.TRANSFER));
     }
 
-    /** The key depends on these exact bytes, so another form needs another version. */
     String toJson() {
+        return (proofs ? keyFields().put("proofs", true) : keyFields()).toString();
+    }
+
+    /** The key depends on their exact text, so another form needs another version. */
+    private ObjectNode keyFields() {
         return JSON.createObjectNode()
                 .put("version", VERSION)
                 .put("network", network.toHex())
@@ -87,8 +95,7 @@ record NetworkInvitation(
                 .put("fromSlot", fromSlot)
                 .put("grant", grant.toString())
                 .put("expiresMillis", expiresMillis)
-                .put("secret", secret.toHex())
-                .toString();
+                .put("secret", secret.toHex());
     }
 
     /** @throws IllegalArgumentException if a field is missing or invalid */
@@ -106,7 +113,8 @@ record NetworkInvitation(
                 fromSlot,
                 Amount.parseTokens(json.required("grant").asText()),
                 json.required("expiresMillis").asLong(),
-                Hash.ofHex(json.required("secret").asText()));
+                Hash.ofHex(json.required("secret").asText()),
+                json.path("proofs").asBoolean() && optional(json, "checkpoint").isPresent());
     }
 
     /** INVITE-03: whether an invitation can hold these comma-separated gateways. */

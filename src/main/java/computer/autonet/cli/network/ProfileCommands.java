@@ -1,5 +1,6 @@
 package computer.autonet.cli.network;
 
+import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.port.file.OwnedFile;
 import computer.autonet.terminal.CliException;
@@ -8,6 +9,8 @@ import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Profile;
 import computer.autonet.terminal.ProfileOption;
+import computer.autonet.terminal.ProfilePins;
+import computer.autonet.terminal.ProfilePins.ProofMode;
 import computer.autonet.terminal.ProfileStore;
 import computer.autonet.terminal.Report;
 import java.io.IOException;
@@ -15,6 +18,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -81,7 +86,60 @@ public final class ProfileCommands implements Runnable {
         @Nullable
         String court;
 
-        Profile appliedTo(String name, Optional<Profile> old) {
+        @Option(names = "--checkpoint", paramLabel = "ID", description = "A trusted checkpoint, from committee show.")
+        @Nullable
+        String checkpoint;
+
+        @Option(
+                names = "--proofs",
+                paramLabel = "MODE",
+                description =
+                        "required, off, or auto: required once the network gives them (default for a new profile).")
+        @Nullable
+        ProofMode proofs;
+
+        @Option(
+                names = "--unpin",
+                paramLabel = "KEY",
+                description = "Forget the pin that an error names; network forgets all, and the checkpoint.")
+        List<String> unpin = new ArrayList<>();
+
+        /** A script that saves its whole profile again may have recreated the network, so what a gateway once said does not bind it. */
+        boolean startsAfresh(ProfilePins pins) {
+            return unpin.contains(ProfilePins.NETWORK)
+                    || (gateway != null && keystore != null && pins.isFromFirstUse());
+        }
+
+        void check(Profile profile, ProfilePins pins) {
+            if (proofs == ProofMode.REQUIRED && profile.checkpoint().isEmpty()) {
+                throw CliException.users("FLAG_INVALID", "--proofs required needs a checkpoint", "add --checkpoint ID");
+            }
+            for (String key : unpin) {
+                if (!key.equals(ProfilePins.NETWORK) && pins.get(key).isEmpty()) {
+                    throw CliException.users(
+                            "FLAG_INVALID", "the profile has no pin '" + key + "'", "give a key of its pins.json");
+                }
+            }
+        }
+
+        void applyTo(Map<String, String> pins) {
+            unpin.forEach(pins::remove);
+            if (proofs != null) {
+                pins.put(ProfilePins.PROOFS, proofs.toString());
+            }
+        }
+
+        private Optional<Hash> checkpoint() {
+            if (checkpoint != null && !checkpoint.matches("\\p{XDigit}{64}")) {
+                throw CliException.users(
+                        "CERTIFICATE_INVALID",
+                        "--checkpoint '" + checkpoint + "' is not a checkpoint id",
+                        "use the 64-digit id from committee show on a trusted node");
+            }
+            return Optional.ofNullable(checkpoint).map(id -> Hash.ofHex(id.toLowerCase(Locale.ROOT)));
+        }
+
+        Profile appliedTo(String name, Optional<Profile> old, boolean afresh) {
             List<HostPort> gateways = gateway != null
                     ? GatewayAddress.parse(gateway, "")
                     : old.map(Profile::gateways).orElseGet(new GatewayAddress()::addresses);
@@ -97,7 +155,7 @@ public final class ProfileCommands implements Runnable {
                     keys,
                     file("--password-file", passwordFile).or(() -> sameKeys.flatMap(Profile::passwordFile)),
                     Optional.ofNullable(identity).or(() -> sameKeys.flatMap(Profile::identity)),
-                    old.flatMap(Profile::checkpoint),
+                    checkpoint().or(() -> old.filter(saved -> !afresh).flatMap(Profile::checkpoint)),
                     old.flatMap(Profile::workDir),
                     court == null ? old.flatMap(Profile::court) : CourtChoice.trusted(court));
         }
@@ -132,10 +190,21 @@ public final class ProfileCommands implements Runnable {
             throws IOException {
         ProfileStore store = ProfileStore.ofUser();
         try (OwnedFile unused = store.lock()) {
-            Profile profile = flags.appliedTo(name, store.has(name) ? Optional.of(store.read(name)) : Optional.empty());
+            Optional<Profile> old = store.has(name) ? Optional.of(store.read(name)) : Optional.empty();
+            ProfilePins pins = ProfilePins.of(store, name);
+            boolean afresh = old.isEmpty() || flags.startsAfresh(pins);
+            Profile profile = flags.appliedTo(name, old, afresh);
+            flags.check(profile, pins);
             var unusedContext = GatewayAddress.of(profile.gateways(), profile.authority(), profile.clientCertificate())
                     .tls();
+            if (afresh) {
+                store.unpin(name);
+            }
             store.write(profile);
+            pins.edit(flags::applyTo);
+            if (afresh && old.isPresent()) {
+                output.progress("note: the profile has forgotten its pins, and trusts the next answers of its gateway");
+            }
             if (flags.gateway != null && flags.court == null && profile.court().isPresent()) {
                 output.progress("note: the profile keeps its court; for another network, give --court ID or none");
             }

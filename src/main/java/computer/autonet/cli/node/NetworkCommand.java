@@ -5,9 +5,11 @@ import computer.autonet.cli.network.InvitationsCommand;
 import computer.autonet.cli.network.InviteCommand;
 import computer.autonet.cli.network.JoinCommand;
 import computer.autonet.cli.network.ProfileCommands;
+import computer.autonet.cli.network.ProxyCommand;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.service.migrate.EarlierRelease;
 import computer.autonet.support.UserError;
+import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
 import java.io.IOException;
@@ -16,7 +18,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -31,6 +35,7 @@ import picocli.CommandLine.Option;
             InvitationsCommand.class,
             JoinCommand.class,
             ProfileCommands.class,
+            ProxyCommand.class,
             RenewCommand.class
         },
         subcommandsRepeatable = false)
@@ -52,7 +57,8 @@ public final class NetworkCommand {
     @Command(
             name = "certify",
             mixinStandardHelpOptions = true,
-            description = "Issue a new TLS key and certificate for a node. A running node reloads them automatically.",
+            description =
+                    "Issue a new TLS key and certificate for a node or provider, which reloads them automatically.",
             footer = "Example: autonet network certify --network deploy/local/network --node d --host d.example")
     int certify(
             @Mixin OutputOptions output,
@@ -62,18 +68,38 @@ public final class NetworkCommand {
                             paramLabel = "DIR",
                             description = "Output folder of network create, which holds the certificate authority.")
                     Path network,
-            @Option(names = "--node", required = true, paramLabel = "NAME", description = "The node's name.")
+            @Option(
+                            names = "--node",
+                            paramLabel = "NAME",
+                            description = "The node's name. Required without --provider.")
+                    @Nullable
                     String node,
+            @Option(
+                            names = "--provider",
+                            paramLabel = "NAME",
+                            description = "A provider's name. Its certificate does not admit it to the cluster.")
+                    @Nullable
+                    String provider,
             @Option(
                             names = "--host",
                             paramLabel = "HOST",
                             split = ",",
                             defaultValue = "localhost,127.0.0.1",
                             description = "Names and addresses at which clients reach its gateway (default: "
-                                    + "${DEFAULT-VALUE}).")
+                                    + "${DEFAULT-VALUE}; for a provider none).")
                     List<String> hosts)
             throws IOException {
-        requireNames(List.of(node));
+        String name = node != null ? node : provider;
+        if (name == null) {
+            throw new MissingParameterException(
+                    output.command.commandLine(),
+                    output.command.findOption("--node"),
+                    "Missing required option: '--node=NAME'");
+        }
+        if (node != null && provider != null) {
+            throw new UserError("FLAG_INVALID", "--node with --provider", "give one of them");
+        }
+        requireNames(List.of(name));
         for (String host : hosts) {
             if (!TlsAuthority.isHost(host)) {
                 throw new UserError(
@@ -85,10 +111,18 @@ public final class NetworkCommand {
         EarlierRelease.refuseGenesis(network.resolve("genesis.json"));
         TlsAuthority authority = RenewCommand.authority(network);
         Genesis genesis = NodeCommand.genesis(network.resolve("genesis.json").toString());
-        certify(authority, network, genesis, node, hosts);
+        Path folder = network.resolve(name + (provider == null ? ".tls" : ".provider.tls"));
+        if (provider == null) {
+            certify(authority, network, genesis, name, hosts);
+        } else {
+            // With the default hosts or its own name, a provider could pose as a gateway.
+            List<String> names = new ArrayList<>(new GivenFlags(output.command).has("--host") ? hosts : List.of());
+            names.add(TlsAuthority.common(genesis.networkId()));
+            authority.issueToProvider(folder, name, names, CERTIFICATE_LIFE);
+        }
         output.print(new Report()
-                .with("node", node)
-                .with("certificate", network.resolve(node + ".tls").resolve("tls.crt"))
+                .with(provider == null ? "node" : "provider", name)
+                .with("certificate", folder.resolve("tls.crt"))
                 .with("valid for", CERTIFICATE_LIFE.toDays() + " days"));
         return 0;
     }

@@ -8,6 +8,7 @@ import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Profile;
+import computer.autonet.terminal.ProfilePins;
 import computer.autonet.terminal.ProfileStore;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -43,6 +44,7 @@ record OwnerProfile(ProfileStore store, String name) {
             Path folder = store.createFolder(name);
             // INVITE-07: a deleted profile of this name may have left another network's key here.
             String stem = "owner-" + genesis.networkId().brief();
+            ProfilePins.of(store, name).reset(genesis.networkId(), false);
             store.write(new Profile(
                     name,
                     gateways,

@@ -26,11 +26,13 @@ final class ProfileCheckpoint implements Consumer<Hash> {
     private final LongSupplier clock;
     private long dueMillis = Long.MIN_VALUE;
 
-    /** A gateway that is not the profile's may serve another network, so its checkpoints are not saved. */
+    /** A gateway that is not the profile's may serve another network, so its checkpoints are not saved. A verifying client saves its own. */
     ProfileCheckpoint(GatewayAddress gateway) {
         this(
                 ProfileStore.ofUser(),
-                gateway.profile().filter(profile -> profile.gateways().containsAll(gateway.addresses())),
+                gateway.profile()
+                        .filter(profile ->
+                                profile.gateways().containsAll(gateway.addresses()) && !gateway.requiresProofs()),
                 Timer.MACHINE::millis);
     }
 
@@ -47,7 +49,7 @@ final class ProfileCheckpoint implements Consumer<Hash> {
             return;
         }
         try {
-            OwnedFile lock = store.lock();
+            OwnedFile lock = store.lockNow();
             try (lock) {
                 Profile saved = store.read(used.get().name());
                 if (saved.gateways().equals(used.get().gateways())) {

@@ -3,7 +3,7 @@ package computer.autonet.cli.node;
 import com.typesafe.config.Config;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.client.NetworkClient;
-import computer.autonet.client.RemoteGateway;
+import computer.autonet.client.Witness;
 import computer.autonet.engine.stake.ProviderRenewal;
 import computer.autonet.engine.stake.RenewalListener;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -17,12 +17,10 @@ import computer.autonet.service.work.Console;
 import computer.autonet.support.OperatingSystem;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.GivenFlags;
-import computer.autonet.terminal.GrpcConnector;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.SignerOptions;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.slf4j.LoggerFactory;
@@ -41,9 +39,6 @@ import picocli.CommandLine.Option;
         },
         footer = "Example: autonet provider run --gateway node-a:9090 --as storer")
 public final class ProvideCommand implements Callable<Integer> {
-    /** For one answer. */
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
-
     @Mixin
     OutputOptions output = new OutputOptions();
 
@@ -78,8 +73,9 @@ public final class ProvideCommand implements Callable<Integer> {
         SettingsCheck.ofProvider(config).forEach(LoggerFactory.getLogger(ProvideCommand.class)::warn);
         SigningKey key = signer.open(new Pkcs12KeyFiles()).signer(signer.name());
         var console = new Console(output);
-        try (RemoteGateway remote = GrpcConnector.open(gateway, PATIENCE)) {
-            var provider = new RenewingProvider(() -> Provider.start(config, key, remote, gateway.address()));
+        try (var node = RemoteNode.connect(gateway, Witness.NONE)) {
+            NetworkClient client = node.client();
+            var provider = new RenewingProvider(() -> Provider.start(config, key, client, gateway.address()));
             Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(provider, console), "autonet-stop"));
             Runnable announce = () -> console.say(
                     "provider",
@@ -88,8 +84,6 @@ public final class ProvideCommand implements Callable<Integer> {
             announce.run();
             var listener =
                     RenewalListener.printing(line -> console.say("stake", line, event -> event.with("what", line)));
-            var client = new NetworkClient(remote);
-            gateway.checkpoint().ifPresent(client::trustCheckpoint);
             provider.run(new ProviderRenewal(client, key, listener), announce);
         }
         return 0;

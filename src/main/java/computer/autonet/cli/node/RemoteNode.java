@@ -1,14 +1,16 @@
 package computer.autonet.cli.node;
 
+import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.client.NetworkClient;
-import computer.autonet.client.RemoteGateway;
 import computer.autonet.client.Witness;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.GrpcConnector;
+import computer.autonet.terminal.Session;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -35,7 +37,10 @@ final class RemoteNode implements AutoCloseable {
     /** A node that starts with the worker's key is noticed after so long. */
     private static final Duration KEY_LOOK = Duration.ofSeconds(5);
 
-    private final RemoteGateway gateway;
+    /** An idle worker asks for no proof, and its profile's checkpoint must not age meanwhile. */
+    private static final long CHECKPOINT_MINUTES = 10;
+
+    private final Session session;
     private final NetworkClient client;
     private final ScheduledExecutorService looks =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-health"));
@@ -43,9 +48,16 @@ final class RemoteNode implements AutoCloseable {
     private final AtomicLong looksSinceWanted = new AtomicLong(WANTED_LOOKS);
     private volatile boolean serving;
 
-    private RemoteNode(RemoteGateway gateway, Witness witness) {
-        this.gateway = gateway;
-        this.client = new NetworkClient(gateway, witness);
+    private RemoteNode(Session session) {
+        this.session = session;
+        this.client = session.client();
+        if (client.verifies()) {
+            var unusedRefresh = looks.scheduleWithFixedDelay(
+                    () -> client.checkpoint().exceptionally(failure -> Optional.empty()),
+                    CHECKPOINT_MINUTES,
+                    CHECKPOINT_MINUTES,
+                    TimeUnit.MINUTES);
+        }
         var unused = looks.scheduleWithFixedDelay(this::look, 0, LOOK.toMillis(), TimeUnit.MILLISECONDS);
     }
 
@@ -59,9 +71,12 @@ final class RemoteNode implements AutoCloseable {
      * @throws computer.autonet.terminal.CliException if nothing listens there
      */
     static RemoteNode connect(GatewayAddress place, Witness witness) {
-        var node = new RemoteNode(GrpcConnector.open(place, ANSWER), witness);
-        place.checkpoint().ifPresent(node.client::trustCheckpoint);
-        return node;
+        return connect(place, witness, Optional.empty());
+    }
+
+    /** @param checkpoint replaces the profile's */
+    static RemoteNode connect(GatewayAddress place, Witness witness, Optional<Hash> checkpoint) {
+        return new RemoteNode(new GrpcConnector().connect(place, ANSWER, witness, checkpoint));
     }
 
     /** One at a time: a node that does not answer is not asked ever more often. */
@@ -71,7 +86,8 @@ final class RemoteNode implements AutoCloseable {
         if (skips || !looking.compareAndSet(false, true)) {
             return;
         }
-        var unused = gateway.serves()
+        var unused = session.gateway()
+                .serves()
                 .toCompletableFuture()
                 .orTimeout(HEALTH.toMillis(), TimeUnit.MILLISECONDS)
                 .whenComplete((answer, failure) -> {
@@ -114,6 +130,6 @@ final class RemoteNode implements AutoCloseable {
     @Override
     public void close() {
         looks.shutdownNow();
-        gateway.close();
+        session.close();
     }
 }

@@ -14,6 +14,7 @@ import computer.autonet.cli.train.TrainCommand;
 import computer.autonet.support.JsonMappers;
 import computer.autonet.support.ProgressScope;
 import computer.autonet.terminal.KeystoreOptions;
+import computer.autonet.terminal.ProfileOption;
 import java.io.PrintWriter;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
@@ -66,6 +67,7 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
         if (!ClientCommands.prepare(parsed)) {
             return 0;
         }
+        ProfileOption.sendNotesTo(line.getCommandSpec(), note -> call.report(new Progress.Info(note)));
         try (var scope = ProgressScope.open(activity -> call.report(new Progress.Status(activity.text())))) {
             if (line.getCommand() instanceof TrainCommand train) {
                 models.makeRoomForTraining();

@@ -28,7 +28,13 @@ public final class TrainingScreen {
                     return "stopped; run the same command to continue" + advice;
                 })) {
             try {
-                String json = training.apply(screen::show);
+                String json = training.apply(event -> {
+                    if (event instanceof Progress.Funded) {
+                        output.printNotes();
+                    }
+                    screen.show(event);
+                });
+                output.printNotes();
                 if (output.json()) {
                     output.raw(json + System.lineSeparator());
                 }

@@ -9,6 +9,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Observed;
+import computer.autonet.client.Risk;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.engine.survival.PaidKeeping;
 import computer.autonet.gateway.TransportSettings;
@@ -77,20 +78,22 @@ public final class Provider implements AutoCloseable {
      *
      * @param config as of a node
      * @param signer by whose key others know it, and whose account earns
-     * @param gateway of the network
-     * @param at where that answers
+     * @param client of the network
+     * @param at where its gateway answers
      * @throws UserError if nothing is locked for it, or a folder or port is in use
      */
-    public static Provider start(Config config, SigningKey signer, GatewayApi gateway, HostPort at) {
+    public static Provider start(Config config, SigningKey signer, NetworkClient client, HostPort at) {
         if (!(signer instanceof Ed25519Key key)) {
             throw new UserError(
                     "KEY_UNSUPPORTED",
                     "the key signs with " + signer.scheme(),
                     "make one with " + Program.called() + " key create NAME, without --type");
         }
-        var client = new NetworkClient(gateway);
         Hash network = client.network().toCompletableFuture().join().id();
-        Accounts accounts = owner -> client.account(owner).thenApply(Observed::state);
+        // A neighbour's request cannot wait for a checkpoint. False accounts only let nodes and files in or keep them
+        // out.
+        NetworkClient live = client.live().accept(Risk.OMISSION);
+        Accounts accounts = owner -> live.account(owner).thenApply(Observed::state);
         Hash beacon = beacon(accounts, key.identity(), network);
         NodeFiles files = NodeFiles.of(config);
         LogFile log = LogFile.open(files.data(), LogOptions.of(config));
@@ -113,7 +116,7 @@ public final class Provider implements AutoCloseable {
             part.overlay().reachableAt(NodeStorage.reachable(config, binding.address()));
             system.scheduler()
                     .scheduleWithFixedDelay(
-                            Duration.ZERO, LOOK, () -> meet(part, gateway, at), system.executionContext());
+                            Duration.ZERO, LOOK, () -> meet(part, live.gateway(), at), system.executionContext());
             var keeping = new PaidKeeping(
                     client,
                     key,
@@ -152,7 +155,7 @@ public final class Provider implements AutoCloseable {
         }
     }
 
-    /** The gateway's word for who is in its cluster is as good as the gateway, which this one has to trust in any case. */
+    /** The gateway's word for who is in its cluster is unverified. */
     private static void meet(NodeStorage.Part part, GatewayApi gateway, HostPort at) {
         gateway.getOverlay(GetOverlayRequest.getDefaultInstance()).thenAccept(overlay -> {
             Set<HostPort> contacts = new HashSet<>(Set.of(new HostPort(at.host(), at.port())));

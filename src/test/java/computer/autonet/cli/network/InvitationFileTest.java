@@ -30,7 +30,8 @@ class InvitationFileTest {
             7,
             Amount.parseTokens("600.000000000000000001"),
             1_900_000_000_000L,
-            Hash.digest("secret"));
+            Hash.digest("secret"),
+            true);
 
     private static final String TEXT = InvitationFile.encode(INVITATION.toJson().getBytes(UTF_8));
 

@@ -15,6 +15,7 @@ import computer.autonet.client.RemoteGateway;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.terminal.AddressFile;
 import computer.autonet.terminal.GatewayAddress;
+import computer.autonet.terminal.GrpcConnector;
 import computer.autonet.terminal.ProfileStore;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,6 +70,7 @@ class InvitationTest {
     private InvitationClaim connect() throws IOException {
         NetworkInvitation invitation = InvitationFile.read(file);
         return InvitationClaim.connect(
+                new GrpcConnector(),
                 invitation,
                 GatewayAddress.of(invitation.gateways(), Optional.empty(), Optional.empty()),
                 Duration.ofMinutes(1));

@@ -126,7 +126,8 @@ class JoinProcessesTest {
             finished(0, List.of(), "network", "join", invitation);
             var store = new ProfileStore(bobsProfiles());
             Hash checkpoint = Hash.ofHex(invited.get("checkpoint").asText());
-            assertThat(store.read("bob").checkpoint()).contains(checkpoint);
+            assertThat(InvitationFile.read(invitation).checkpoint()).contains(checkpoint);
+            assertThat(ok(bobsProfiles(), "status").get("verified").asBoolean()).isTrue();
             try (Forked worker = asBob(List.of(), "worker", "--auto")) {
                 worker.await("auto", 60);
                 // The node has three solvers. This budget raises the stake to the most that train asks for.
@@ -192,14 +193,15 @@ class JoinProcessesTest {
                         own.fromSlot(),
                         own.grant(),
                         own.expiresMillis(),
-                        own.secret()));
+                        own.secret(),
+                        own.proofs()));
         return file;
     }
 
     @Test
     void invite06AJoinThatIsKilledAfterItsClaimFinishesWhenRepeated() throws Exception {
         try (var network = new ServedNetwork(folder.resolve("network"))) {
-            network.invite(invitation, "--expires=1h");
+            network.invite(invitation, "--expires=3m");
             var joining = new CompletableFuture<Forked>();
             network.shell.network.onEntry(
                     () -> ProcessHandle.of(joining.join().pid()).ifPresent(ProcessHandle::destroyForcibly));
@@ -211,7 +213,7 @@ class JoinProcessesTest {
             assertThat(network.balanceOfAlice()).isEqualTo(Amount.ofTokens(9_400));
             assertThat(ok(bobsProfiles(), "network", "profile", "list").get("profiles"))
                     .isEmpty();
-            network.shell.network.pass(Duration.ofHours(2).toMillis());
+            network.shell.network.pass(Duration.ofMinutes(4).toMillis());
 
             JsonNode joined = ok(bobsProfiles(), "network", "join", Files.move(invitation, folder.resolve("renamed")));
 
@@ -239,11 +241,11 @@ class JoinProcessesTest {
             assertThat(finished(0, List.of("AUTONET_PROFILE=other"), show)).contains("10000 ATN");
             List<String> elsewhere = List.of("AUTONET_GATEWAY=" + other.gateway);
             assertThat(finished(0, elsewhere, show)).contains("10000 ATN", "profile 'bob' is not used");
-            assertThat(finished(0, elsewhere, show, "--profile=bob"))
+            assertThat(finished(0, elsewhere, show, "--profile=bob", "--trust-gateway"))
                     .contains("10000 ATN", "replaces the gateways of profile 'bob'");
             assertThat(finished(0, elsewhere, show, "--gateway", network.gateway))
                     .contains("9400 ATN")
-                    .doesNotContain("note:");
+                    .doesNotContain("profile 'bob'");
             for (String variable : List.of("AUTONET_PROFILE=other", "AUTONET_GATEWAY=")) {
                 assertThat(finished(2, List.of(variable), "train", "rows.csv", "--budget=5", "--publish-data"))
                         .contains("--budget needs a network");

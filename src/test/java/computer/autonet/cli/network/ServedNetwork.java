@@ -13,6 +13,7 @@ import computer.autonet.cli.Shell;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.v1.GatewayService;
 import computer.autonet.v1.GatewayServiceHandlerFactory;
+import computer.autonet.v1.GetNetworkRequest;
 import computer.autonet.v1.SubmitRequest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -37,6 +38,13 @@ final class ServedNetwork implements AutoCloseable {
     ServedNetwork(Path folder, String... guardians) throws IOException {
         this.folder = Files.createDirectories(folder);
         shell = new Shell(folder, List.of(guardians));
+        // A profile's commands refuse a clock that is far from this machine's.
+        shell.network.pass(System.currentTimeMillis()
+                - shell.network
+                        .getNetwork(GetNetworkRequest.getDefaultInstance())
+                        .toCompletableFuture()
+                        .join()
+                        .getNowMillis());
         gateway = "127.0.0.1:"
                 + Http.get(shell.system)
                         .newServerAt("127.0.0.1", 0)
