@@ -83,6 +83,15 @@ final class BlobCalls {
                         : CompletableFuture.failedFuture(failure));
     }
 
+    /** The download is repeated, because another copy may be intact. */
+    static final class MismatchException extends IllegalStateException {
+        private static final long serialVersionUID = 1;
+
+        MismatchException(BlobId id) {
+            super("the node sent bytes that do not match blob " + id);
+        }
+    }
+
     /** Completes with the size that the first message tells, and takes no more. */
     private static final class Begun implements Flow.Subscriber<GetBlobResponse> {
         private final CompletableFuture<Long> begun = new CompletableFuture<>();
@@ -173,7 +182,7 @@ final class BlobCalls {
                 all -> {
                     byte[] content = all.toByteArray();
                     if (!BlobId.of(content).equals(id)) {
-                        throw new IllegalStateException("the node sent bytes that do not match blob " + id);
+                        throw new MismatchException(id);
                     }
                     return content;
                 });

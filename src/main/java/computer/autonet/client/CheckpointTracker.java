@@ -143,6 +143,10 @@ final class CheckpointTracker {
         Certificate shown = proof.signed().certificate();
         long maxBytes = BatchCodec.mostBytes((int) Math.min(MAX_BATCH_LOGS, shown.entries()));
         return verification.evidence("the batch of checkpoint " + shown.number(), live.getBlob(shown.batch(), maxBytes))
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                        Causes.of(failure).getCause() instanceof BlobCalls.MismatchException
+                                ? verification.lie("sent a false batch for checkpoint " + shown.number())
+                                : failure))
                 .thenApply(bytes -> Optional.of(advance(proof, verification.check("batch", () -> BatchCodec.decodeHeader(bytes)))));
     }
 

@@ -268,10 +268,19 @@ final class VerifyingGateway extends UnprovedCalls {
                 .thenCompose(recent -> {
                     F proved = fact.apply(recent.domain());
                     Message claimed = claim.state();
-                    return claimed == null || recent.head().getNextSlot() >= claim.head().getNextSlot() || proved.equals(fact.apply(claimed))
+                    return claimed == null || recent.head().getNextSlot() >= claim.head().getNextSlot() || agrees(proved, () -> fact.apply(claimed))
                             ? CompletableFuture.completedFuture(proved)
                             : existing(query, claim, Freshness.NEXT).thenApply(next -> fact.apply(next.domain()));
                 }));
+    }
+
+    private static <F> boolean agrees(F proved, Supplier<F> claimed) {
+        try {
+            return proved.equals(claimed.get());
+        } catch (RuntimeException e) {
+            // A forged state may break any code. The next checkpoint decides.
+            return false;
+        }
     }
 
     /** A certified head for a read that ends at this slot, or with the log. */

@@ -81,7 +81,7 @@ public final class Certifier implements AutoCloseable {
     /** Between two turns of a machine that only serves states. */
     private static final long SERVING_PAUSE_MILLIS = 10_000;
 
-    /** An idle network has no scans, and a saved cursor expires after some days. */
+    /** An idle network may have no scans, and a saved cursor expires after some days. */
     private static final long CURSOR_PAUSE_MILLIS = 3_600_000;
 
     /** The parts that are replaced together when the logs start again from a snapshot. */

@@ -26,7 +26,7 @@ import java.util.concurrent.CompletionStage;
 
 /** Follows the validators' log with a {@link LightClient}, from a trusted checkpoint to one that covers an entry (WORK-01). */
 public final class CoveringCheckpoint implements CheckpointVerifier {
-    /** An idle network notices an entry after up to a minute, and a busy one may need as long to certify it. */
+    /** An idle network of an earlier release notices an entry after up to a minute, and a busy one may need as long to certify it. */
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private static final long POLL_MILLIS = 1_000;
