@@ -24,6 +24,9 @@ record CampaignBenchmark(String name, List<String> arguments) implements Benchma
     /** The time of tree explanations beside LightGBM's. */
     static final CampaignBenchmark EXPLAIN = new CampaignBenchmark("explain", List.of());
 
+    /** What bounties pay honest holders and cheats, and how good their models are. */
+    static final CampaignBenchmark BOUNTY = new CampaignBenchmark("bounty", List.of());
+
     @Override
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException, InterruptedException {
         Path home = Path.of(System.getProperty("autonet.home", ""));

@@ -70,7 +70,7 @@ public record BountyEvaluator(
                 .filter(solver -> Tables.at(updates, solver).isTrainable())
                 .toList();
         List<Parameters> models = Stream.concat(
-                        Stream.of(base), solvers.stream().map(updates::get))
+                        Stream.of(base), solvers.stream().map(solver -> Tables.at(updates, solver)))
                 .toList();
         return Sequentially.each(models, this::outputs)
                 .thenCompose(outputs -> measure(base)
@@ -91,7 +91,7 @@ public record BountyEvaluator(
                 base.loss(),
                 base.values(),
                 updates.stream().map(RawOutputs::values).toList(),
-                law.get(Parameter.SCORE_ERRORS));
+                (double) law.get(Parameter.SCORE_ERRORS));
     }
 
     /** Those of {@code values} whose solver has a positive weight. */

@@ -1,5 +1,6 @@
 package computer.autonet.engine.work.training;
 
+import java.util.function.Supplier;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
@@ -161,12 +162,15 @@ public class SolverDuty implements Duty {
                 return CompletableFuture.failedFuture(new IllegalStateException("the update of round " + terms.round()
                         + " is not the one that was committed to:" + " restore the work folder of this participant"));
             }
-            return TrainingSource.of(terms)
-                    .isWorthRevealing(context, evidence, () -> plaintext(terms, update))
+            return isWorthRevealing(evidence, () -> plaintext(terms, update))
                     .thenCompose(worth -> worth
                             ? disclose(task, terms, update)
                             : Duty.done(context.submit(task, new TaskCommand.WithholdSolution())));
         });
+    }
+
+    protected CompletionStage<Boolean> isWorthRevealing(TaskState.Evidence evidence, Supplier<byte[]> update) {
+        return TrainingSource.of(evidence.terms()).isWorthRevealing(context, evidence, update);
     }
 
     private byte[] plaintext(TaskTerms terms, EncryptedUpdate update) {

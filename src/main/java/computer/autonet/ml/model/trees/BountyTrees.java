@@ -1,5 +1,6 @@
 package computer.autonet.ml.model.trees;
 
+import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.ml.model.ClassWeights;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily;
@@ -39,8 +40,17 @@ public final class BountyTrees {
         return new SavedModel(manifest, created.frozen(), created.preprocessing(), Parameters.of(parameters));
     }
 
-    /** The best constant outputs for rows whose numeric label is centred. Two classes have one score, the second's log odds. */
+    /** The best constant outputs for these rows. Two classes have one score, the second's log odds. */
     public static float[] constantScores(ModelManifest manifest, EncodedExamples rows) {
+        if (rows.schema().target() instanceof ExampleSchema.Regression && !rows.schema().hasLogLink()) {
+            double sum = 0;
+            double weight = Double.MIN_NORMAL;
+            for (int row = 0; row < rows.count(); row++) {
+                sum += (double) rows.weight(row) * rows.target(row);
+                weight += rows.weight(row);
+            }
+            return new float[] {(float) (sum / weight)};
+        }
         return new BoostingLoss(rows, ClassWeights.of(manifest)).priors();
     }
 
