@@ -31,12 +31,13 @@ final class ModeRules {
                     "safeguards",
                     "challenges",
                     "isConsortium",
+                    "bounty",
                     "privateWeight",
                     "escapeProbability"),
             "TaskTerms",
-            Set.of("data", "assignment", "hasOwnerData", "isPublic", "samples", "isSampled", "safeguards"),
+            Set.of("data", "assignment", "hasOwnerData", "isPublic", "samples", "isSampled", "safeguards", "bounty"),
             "Safeguards",
-            Set.of("forcedErrors", "challenges", "openData", "consortium", "equals"),
+            Set.of("forcedErrors", "challenges", "openData", "consortium", "bounty", "equals"),
             "ChallengeTerms",
             Set.of("openData"),
             "OwnerData",
@@ -65,6 +66,7 @@ final class ModeRules {
             Set.of(FACTORY, "ProjectTermsValidator"),
             "implements part of one policy, and reads its parameters",
             Set.of(
+                    "BountyStatus",
                     "HeadStart",
                     "OwnerData",
                     "OwnerDataset",
@@ -80,7 +82,7 @@ final class ModeRules {
                     "TaskTerms.shardOf",
                     "TrainingReplay"),
             "matches a worker's configuration and consent to a project",
-            Set.of("AutoJoiner", "ParticipantStarter", "ProjectWork"),
+            Set.of("AutoJoiner", "ParticipantStarter", "PrivateSolver", "ProjectWork", "SolverBriefing"),
             "fakes a vote without the engine",
             Set.of("LazyCoordinator"),
             "writes terms from flags",
@@ -89,6 +91,8 @@ final class ModeRules {
             Set.of("ModelDelivery.fetchValidation"),
             "describes terms to a user",
             Set.of(
+                    "BountyPreview",
+                    "BountyProposer",
                     "Oversight",
                     "ProjectReport",
                     "ProjectStatus",
@@ -97,7 +101,13 @@ final class ModeRules {
                     "TrainingResult",
                     "TrainWorkflow"),
             "checks that a command or flag applies to a project",
-            Set.of("AccountCommands", "ChallengeCommand", "EngineOption", "RepeatCommand", "WatchdogCommand"));
+            Set.of(
+                    "AccountCommands",
+                    "ChallengeCommand",
+                    "EngineOption",
+                    "RepeatCommand",
+                    "TrainingRun",
+                    "WatchdogCommand"));
 
     private static final Map<String, Set<String>> VERSION_READERS = Map.of(
             "selects a version's logic",

@@ -125,8 +125,9 @@ class CommittedLogsTest {
                         "ProjectCommand.Keep",
                         "ProjectCommand.Unpublished",
                         "TaskCommand.Plead",
-                        // These need terms of version 2.
+                        // These need terms of version 2 or later.
                         "TaskCommand.OpenWitnesses",
+                        "TaskCommand.WithholdSolution",
                         "ProjectCommand.AnswerCheck",
                         "ProjectCommand.Late",
                         "ProjectCommand.ErrorsMissed",

@@ -43,6 +43,7 @@ import computer.autonet.protocol.process.Receipts;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.TimeMark;
 import computer.autonet.protocol.program.ProgramEvent;
+import computer.autonet.protocol.project.BountyLedger;
 import computer.autonet.protocol.project.DeclaredModel;
 import computer.autonet.protocol.project.Lineup;
 import computer.autonet.protocol.project.OwnerData;
@@ -51,6 +52,8 @@ import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.TaskProposers;
 import computer.autonet.protocol.proposal.ProposalReview;
 import computer.autonet.protocol.task.BestRound;
+import computer.autonet.protocol.task.BountyFit;
+import computer.autonet.protocol.task.BountyTerms;
 import computer.autonet.protocol.task.DataAssignment;
 import computer.autonet.protocol.task.Quorum;
 import computer.autonet.protocol.task.RoundReport;
@@ -105,6 +108,9 @@ class GoldenJournalTest {
             IdLinks.class,
             ProjectAccess.class,
             TaskProposers.class,
+            BountyTerms.class,
+            BountyFit.class,
+            BountyLedger.class,
             ProgramEvent.Spawned.class);
 
     private static final Map<String, Object> WITH_HEAD_START =
@@ -408,7 +414,11 @@ class GoldenJournalTest {
                 boolean holdsProposers = hasProposers()
                         && List.<Type>of(OwnerData.class, DataAssignment.class, RoundReport.class)
                                 .contains(arguments[0]);
+                boolean holdsBounty = (arguments[0] == Safeguards.class
+                                && extension.equals(Optional.of(BountyTerms.class)))
+                        || (arguments[0] == RoundReport.class && extension.equals(Optional.of(BountyFit.class)));
                 return EXTENSIONS.contains(arguments[0])
+                                && !holdsBounty
                                 && !holdsProposers
                                 && !holdsRanking
                                 && !((hasJoiningTime() || hasHeadStart()) && arguments[0] == ScalingTerms.class)

@@ -261,7 +261,8 @@ final class AttemptFinisher {
 
     /** What was not paid is free in the escrow again. */
     void releaseReward() {
-        RoundPolicies.pay(progress.state().terms()).release(progress, progress.state().escrow().lock());
+        RoundPolicies.pay(progress.state().terms())
+                .release(progress, progress.state().escrow().lock());
     }
 
     private void end(RoundSummary summary, List<Earning> earnings) {

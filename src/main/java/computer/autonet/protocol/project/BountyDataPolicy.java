@@ -1,10 +1,10 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.task.BountyTerms;
+import computer.autonet.protocol.task.ScalingTerms;
 import java.time.Duration;
 import java.util.Optional;
-import computer.autonet.protocol.process.Refusal;
-import computer.autonet.protocol.task.ScalingTerms;
 
 /** Any holder of private data may solve, and the owner supplies the test rows (BOUNTY-02). */
 final class BountyDataPolicy extends SolverDataPolicy {

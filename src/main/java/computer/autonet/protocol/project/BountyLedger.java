@@ -17,6 +17,7 @@ public record BountyLedger(boolean locked, List<BountyRound> rounds) {
     }
 
     BountyLedger with(BountyRound round) {
-        return new BountyLedger(locked, Stream.concat(rounds.stream(), Stream.of(round)).toList());
+        return new BountyLedger(
+                locked, Stream.concat(rounds.stream(), Stream.of(round)).toList());
     }
 }

@@ -1,12 +1,12 @@
 package computer.autonet.protocol.project;
 
 import computer.autonet.base.Amount;
-import computer.autonet.protocol.task.BountyFit;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.law.Law;
-import java.util.List;
+import computer.autonet.protocol.task.BountyFit;
 import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.protocol.task.TaskResult;
+import java.util.List;
 
 /**
  * What a published round of a bounty awards (BOUNTY-08). The awards lapse if the round is withdrawn.
@@ -25,10 +25,17 @@ public record BountyRound(int round, Amount offered, long removedMicros, List<Ho
         BountyFit fit = result.report().flatMap(RoundReport::bounty).orElseThrow();
         Amount offered = BountyStatus.of(project).orElseThrow().remainder();
         Amount pool = offered.share(fit.removedMicros(), Law.WHOLE);
-        return new BountyRound(project.round(), offered, fit.removedMicros(), drawn.stream()
-                .map(holder -> new HolderPay(holder, HolderOutcome.of(holder, result, fit), fit.weights().getOrDefault(holder, 0L),
-                        pool.share(fit.shares().getOrDefault(holder, 0L), Law.WHOLE)))
-                .toList());
+        return new BountyRound(
+                project.round(),
+                offered,
+                fit.removedMicros(),
+                drawn.stream()
+                        .map(holder -> new HolderPay(
+                                holder,
+                                HolderOutcome.of(holder, result, fit),
+                                fit.weights().getOrDefault(holder, 0L),
+                                pool.share(fit.shares().getOrDefault(holder, 0L), Law.WHOLE)))
+                        .toList());
     }
 
     /** The sum of the holders' pay. */

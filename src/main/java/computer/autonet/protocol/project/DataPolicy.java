@@ -1,6 +1,5 @@
 package computer.autonet.protocol.project;
 
-import java.time.Duration;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -13,6 +12,7 @@ import computer.autonet.protocol.task.DataAssignment;
 import computer.autonet.protocol.task.Safeguards;
 import computer.autonet.protocol.task.TaskTerms;
 import computer.autonet.protocol.task.TruthSeal;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;

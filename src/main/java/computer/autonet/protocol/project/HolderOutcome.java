@@ -1,8 +1,8 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.task.BountyFit;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.BountyFit;
 import computer.autonet.protocol.task.TaskResult;
 
 /** Why a holder was or was not paid in a round of a bounty (BOUNTY-08). */

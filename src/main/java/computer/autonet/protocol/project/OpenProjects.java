@@ -32,10 +32,9 @@ public final class OpenProjects {
             return Optional.of("it is paused");
         }
         PayPolicy pay = RoundPolicies.pay(terms);
-Amount price = pay.workerPay(terms, law);
-if (terms.reward().isZero() || !price.covers(minPay)) {
-            return Optional.of(
-                    "it pays " + price.toTokens(4) + " ATN per update, and --min-pay is " + minPay);
+        Amount price = pay.workerPay(terms, law);
+        if (terms.reward().isZero() || !price.covers(minPay)) {
+            return Optional.of("it pays " + price.toTokens(4) + " ATN per update, and --min-pay is " + minPay);
         }
         // A search funds its trials a few rounds at a time.
         boolean continues = isRunning(project) && project.countedRounds() + 1 < terms.rounds();

@@ -1,21 +1,21 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.account.AccountCommand;
-import computer.autonet.protocol.task.BountyTerms;
-import java.util.Optional;
-import computer.autonet.protocol.law.Parameter;
-import computer.autonet.protocol.role.Role;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
+import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.rewards.Payout;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.BountyTerms;
 import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.protocol.task.TaskResult;
 import computer.autonet.protocol.task.Update;
 import computer.autonet.protocol.task.VoidReason;
 import computer.autonet.protocol.yuma.Fixed;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -27,7 +27,12 @@ sealed interface PayPolicy {
      * @param drawn the solvers of the task
      * @param dividends the shares of the coordinators that are paid
      */
-    Payout payout(ProjectTransition progress, Law law, TaskResult result, List<Identity> drawn, SortedMap<Identity, Long> dividends);
+    Payout payout(
+            ProjectTransition progress,
+            Law law,
+            TaskResult result,
+            List<Identity> drawn,
+            SortedMap<Identity, Long> dividends);
 
     /** What the escrow pays each compensated solver of a void attempt. */
     default Amount compensation(VoidReason reason, Law law) {
@@ -78,7 +83,12 @@ sealed interface PayPolicy {
     /** BOUNTY-05: holders earn the share of the remaining bounty that equals the share of the loss that they remove. */
     record Bounty(BountyTerms bounty) implements PayPolicy {
         @Override
-        public Payout payout(ProjectTransition progress, Law law, TaskResult result, List<Identity> drawn, SortedMap<Identity, Long> dividends) {
+        public Payout payout(
+                ProjectTransition progress,
+                Law law,
+                TaskResult result,
+                List<Identity> drawn,
+                SortedMap<Identity, Long> dividends) {
             BountyRound round = BountyRound.of(progress.state(), drawn, result);
             progress.record(new ProjectEvent.BountyAwarded(round));
             var holders = new TreeMap<Identity, Amount>();
@@ -137,14 +147,20 @@ sealed interface PayPolicy {
         /** BOUNTY-10: the loss is back, and the round that removes it again is paid for it. */
         @Override
         public PendingRound afterWithdrawal(PendingRound round) {
-            return round.withoutPayOf(MemberKey.all(Role.SOLVER, round.liability().solvers()));
+            return round.withoutPayOf(
+                    MemberKey.all(Role.SOLVER, round.liability().solvers()));
         }
     }
 
     /** OWNED-08: solvers sell computation, so every update that replays earns the same. */
     record FixedPrice(ProjectTerms terms) implements PayPolicy {
         @Override
-        public Payout payout(ProjectTransition progress, Law law, TaskResult result, List<Identity> drawn, SortedMap<Identity, Long> dividends) {
+        public Payout payout(
+                ProjectTransition progress,
+                Law law,
+                TaskResult result,
+                List<Identity> drawn,
+                SortedMap<Identity, Long> dividends) {
             return Payout.atFixedPrice(
                     law, terms.reward(), terms.updatePay(law), accepted(result), dividends, proposals(result));
         }
@@ -174,8 +190,15 @@ sealed interface PayPolicy {
     /** SCALE-03: agreeing seats did the same work, so they also get a fixed price. */
     record EqualSeats(FixedPrice prices) implements PayPolicy {
         @Override
-        public Payout payout(ProjectTransition progress, Law law, TaskResult result, List<Identity> drawn, SortedMap<Identity, Long> dividends) {
-            return prices.payout(progress, law,
+        public Payout payout(
+                ProjectTransition progress,
+                Law law,
+                TaskResult result,
+                List<Identity> drawn,
+                SortedMap<Identity, Long> dividends) {
+            return prices.payout(
+                    progress,
+                    law,
                     result,
                     drawn,
                     equally(List.copyOf(dividends.keySet()), prices.terms().coordinators()));
@@ -195,7 +218,12 @@ sealed interface PayPolicy {
     /** REWARD-07: each accepted update of a consortium earns a fixed share. */
     record EqualShares(ProjectTerms terms) implements PayPolicy {
         @Override
-        public Payout payout(ProjectTransition progress, Law law, TaskResult result, List<Identity> drawn, SortedMap<Identity, Long> dividends) {
+        public Payout payout(
+                ProjectTransition progress,
+                Law law,
+                TaskResult result,
+                List<Identity> drawn,
+                SortedMap<Identity, Long> dividends) {
             return Payout.of(
                     law,
                     terms.reward(),
@@ -210,7 +238,12 @@ sealed interface PayPolicy {
     /** REWARD-05: one part pays for replayed work, and the rest for measured usefulness. */
     record WorkAndUsefulness(ProjectTerms terms) implements PayPolicy {
         @Override
-        public Payout payout(ProjectTransition progress, Law law, TaskResult result, List<Identity> drawn, SortedMap<Identity, Long> dividends) {
+        public Payout payout(
+                ProjectTransition progress,
+                Law law,
+                TaskResult result,
+                List<Identity> drawn,
+                SortedMap<Identity, Long> dividends) {
             return scored(terms, law, result, equally(accepted(result), drawn.size()), dividends);
         }
     }
@@ -218,7 +251,12 @@ sealed interface PayPolicy {
     /** REWARD-05: work that cannot be replayed earns only by its usefulness. */
     record UsefulnessOnly(ProjectTerms terms) implements PayPolicy {
         @Override
-        public Payout payout(ProjectTransition progress, Law law, TaskResult result, List<Identity> drawn, SortedMap<Identity, Long> dividends) {
+        public Payout payout(
+                ProjectTransition progress,
+                Law law,
+                TaskResult result,
+                List<Identity> drawn,
+                SortedMap<Identity, Long> dividends) {
             return scored(terms, law, result, Tables.empty(), dividends);
         }
     }

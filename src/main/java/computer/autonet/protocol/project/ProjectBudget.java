@@ -9,7 +9,8 @@ public final class ProjectBudget {
 
     /** The rewards of all rounds and any bounty, plus any part of one rollback that a forger's bond does not cover (CHECK-10). */
     public static Amount needed(ProjectTerms terms, Law law) {
-        return RoundPolicies.pay(terms).budget(terms)
+        return RoundPolicies.pay(terms)
+                .budget(terms)
                 .plus(RoundPolicies.settlement(terms).rollbackReserve(terms, law));
     }
 

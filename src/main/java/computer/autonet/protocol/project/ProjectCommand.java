@@ -56,7 +56,8 @@ public sealed interface ProjectCommand extends Command {
 
         @Override
         public Optional<Refusal> unfit(Backing value, Context context) {
-            return terms.unfit(context.law()).or(() -> new ProjectTermsValidator(terms, context.law()).unfitCourt(context.genesis()));
+            return terms.unfit(context.law())
+                    .or(() -> new ProjectTermsValidator(terms, context.law()).unfitCourt(context.genesis()));
         }
 
         @Override

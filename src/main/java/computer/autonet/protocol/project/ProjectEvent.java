@@ -512,7 +512,11 @@ public sealed interface ProjectEvent extends Event {
         @Override
         public ProjectState evolve(ProjectState state) {
             var f = founded(state, this);
-            return f.with(f.nonFinal().withdrawing(rounds, trial).updateAll(held -> rounds.contains(held.round()) ? RoundPolicies.pay(f.terms()).afterWithdrawal(held) : held));
+            return f.with(f.nonFinal()
+                    .withdrawing(rounds, trial)
+                    .updateAll(held -> rounds.contains(held.round())
+                            ? RoundPolicies.pay(f.terms()).afterWithdrawal(held)
+                            : held));
         }
     }
 

@@ -74,9 +74,8 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
                 .map(Backing::amount)
                 .orElse(Amount.ZERO);
         acts.event(new ProjectEvent.Founded(command.owner(), command.terms(), funds));
-        long joining = command.terms()
-                .joiningTime(context.genesis().timeDivisor())
-                .toMillis();
+        long joining =
+                command.terms().joiningTime(context.genesis().timeDivisor()).toMillis();
         if (joining > 0) {
             acts.event(new ProjectEvent.JoiningOpened(context.timestampMillis() + joining));
         }
@@ -152,8 +151,8 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
     /** PROJ-25: money for an attempt that has lapsed is free again. */
     private static void rewardLocked(ProjectTransition progress, long lock) {
         if (progress.state().stage() instanceof Stage.Funding) {
-RoundPolicies.pay(progress.state().terms()).onLocked(progress);
-progress.fundFrom(lock);
+            RoundPolicies.pay(progress.state().terms()).onLocked(progress);
+            progress.fundFrom(lock);
         } else {
             progress.send(progress.escrow(), new AccountCommand.Release(lock, 0));
         }
@@ -178,7 +177,9 @@ progress.fundFrom(lock);
             if (progress.state()
                     .escrow()
                     .awaited()
-                    .covers(RoundPolicies.pay(progress.state().terms()).nextLock(progress.state()).orElseThrow())) {
+                    .covers(RoundPolicies.pay(progress.state().terms())
+                            .nextLock(progress.state())
+                            .orElseThrow())) {
                 progress.record(new ProjectEvent.FundsAwaited(context.timestampMillis() + ASK_AGAIN_MILLIS));
             } else {
                 progress.pause("the escrow cannot pay the round: " + refusal.detail());

@@ -56,7 +56,9 @@ public sealed interface ProjectState {
             List<BlobId> models,
             List<BlobId> truths,
             Optional<RoundFinality> finality,
-            Optional<ScalingState> scaling, Optional<BountyLedger> bountyLedger) implements ProjectState {
+            Optional<ScalingState> scaling,
+            Optional<BountyLedger> bountyLedger)
+            implements ProjectState {
         /** PROJ-03: what is kept of the past here; the log has all of it. One has up to 4.5 KB, and a state is sent whole. */
         public static final int MAX_SUMMARIES = 100;
 
@@ -73,10 +75,39 @@ public sealed interface ProjectState {
         }
 
         /** A project without a bounty. */
-        public Founded(Identity owner, ProjectTerms terms, Escrow escrow, SortedMap<MemberKey, Member> roster, SortedMap<MemberKey, Member> frozen,
-                List<Identity> turns, int round, int attempt, long lapsesMillis, Stage stage, List<RoundSummary> summaries, List<BlobId> models,
-                List<BlobId> truths, Optional<RoundFinality> finality, Optional<ScalingState> scaling) {
-            this(owner, terms, escrow, roster, frozen, turns, round, attempt, lapsesMillis, stage, summaries, models, truths, finality, scaling, Optional.empty());
+        public Founded(
+                Identity owner,
+                ProjectTerms terms,
+                Escrow escrow,
+                SortedMap<MemberKey, Member> roster,
+                SortedMap<MemberKey, Member> frozen,
+                List<Identity> turns,
+                int round,
+                int attempt,
+                long lapsesMillis,
+                Stage stage,
+                List<RoundSummary> summaries,
+                List<BlobId> models,
+                List<BlobId> truths,
+                Optional<RoundFinality> finality,
+                Optional<ScalingState> scaling) {
+            this(
+                    owner,
+                    terms,
+                    escrow,
+                    roster,
+                    frozen,
+                    turns,
+                    round,
+                    attempt,
+                    lapsesMillis,
+                    stage,
+                    summaries,
+                    models,
+                    truths,
+                    finality,
+                    scaling,
+                    Optional.empty());
         }
 
         /** A project without scaling terms. */

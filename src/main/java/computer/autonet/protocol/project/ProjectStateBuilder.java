@@ -22,7 +22,7 @@ final class ProjectStateBuilder {
     List<BlobId> truths;
     Optional<RoundFinality> finality;
     Optional<ScalingState> scaling;
-Optional<BountyLedger> bountyLedger;
+    Optional<BountyLedger> bountyLedger;
 
     ProjectStateBuilder(ProjectState.Founded from) {
         this.from = from;
@@ -39,7 +39,7 @@ Optional<BountyLedger> bountyLedger;
         truths = from.truths();
         finality = from.finality();
         scaling = from.scaling();
-bountyLedger = from.bountyLedger();
+        bountyLedger = from.bountyLedger();
     }
 
     ProjectState.Founded build() {
@@ -57,6 +57,8 @@ bountyLedger = from.bountyLedger();
                 summaries,
                 models,
                 truths,
-                finality, scaling, bountyLedger);
+                finality,
+                scaling,
+                bountyLedger);
     }
 }

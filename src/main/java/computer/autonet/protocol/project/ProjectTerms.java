@@ -1,8 +1,5 @@
 package computer.autonet.protocol.project;
 
-import java.time.Duration;
-import computer.autonet.protocol.learning.Aggregation;
-import computer.autonet.protocol.task.BountyTerms;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
@@ -10,13 +7,16 @@ import computer.autonet.base.Identity;
 import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.protocol.learning.AggregationRule;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.rewards.Payout;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.BountyTerms;
 import computer.autonet.protocol.task.Safeguards;
 import computer.autonet.protocol.task.ScalingTerms;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -220,9 +220,34 @@ public record ProjectTerms(
      *
      * @param solvers the most holders in one round
      */
-    public static ProjectTerms withBounty(String name, Recipe recipe, BlobId initialModel, int rounds, int solvers, int coordinators,
-            int attempts, PhaseTimes phases, Aggregation aggregation, Optional<ChallengeTerms> challenges, BountyTerms bounty) {
-        return new ProjectTerms(name, recipe, initialModel, rounds, bounty.maxFee(Math.max(1, rounds)), solvers, coordinators, 1, List.of(), attempts, phases, true, 0, 0, Law.WHOLE)
+    public static ProjectTerms withBounty(
+            String name,
+            Recipe recipe,
+            BlobId initialModel,
+            int rounds,
+            int solvers,
+            int coordinators,
+            int attempts,
+            PhaseTimes phases,
+            Aggregation aggregation,
+            Optional<ChallengeTerms> challenges,
+            BountyTerms bounty) {
+        return new ProjectTerms(
+                        name,
+                        recipe,
+                        initialModel,
+                        rounds,
+                        bounty.maxFee(Math.max(1, rounds)),
+                        solvers,
+                        coordinators,
+                        1,
+                        List.of(),
+                        attempts,
+                        phases,
+                        true,
+                        0,
+                        0,
+                        Law.WHOLE)
                 .with(new Safeguards(false, aggregation, challenges, List.of(), Optional.of(bounty)));
     }
 

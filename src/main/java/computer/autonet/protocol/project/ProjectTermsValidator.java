@@ -1,14 +1,13 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.genesis.Genesis;
-import computer.autonet.protocol.court.NetworkCourt;
-import computer.autonet.base.ProcessId;
-import computer.autonet.protocol.task.BountyTerms;
 import static computer.autonet.protocol.project.ProjectTerms.no;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.challenge.ChallengeTerms;
+import computer.autonet.protocol.court.NetworkCourt;
+import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.law.Unit;
@@ -17,6 +16,7 @@ import computer.autonet.protocol.process.DistinctEntries;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.task.BestRound;
+import computer.autonet.protocol.task.BountyTerms;
 import computer.autonet.protocol.task.Quorum;
 import computer.autonet.protocol.task.Safeguards;
 import computer.autonet.protocol.task.ScalingTerms;
@@ -298,7 +298,8 @@ public record ProjectTermsValidator(ProjectTerms terms, Law law) {
     /** CHAL-01. */
     public Optional<Refusal> unfitSafeguards(Safeguards chosen) {
         return RulesFeature.SAFEGUARDS
-                .unlessEnacted(law).or(() -> chosen.bounty().flatMap(bounty -> unfitBounty(chosen, bounty)))
+                .unlessEnacted(law)
+                .or(() -> chosen.bounty().flatMap(bounty -> unfitBounty(chosen, bounty)))
                 .or(() -> chosen.aggregation().appendsTrees()
                         ? RulesFeature.BOOSTED_TREES.unlessEnacted(law).or(this::unfitForTrees)
                         : Optional.empty())
@@ -318,7 +319,8 @@ public record ProjectTermsValidator(ProjectTerms terms, Law law) {
 
     /** BOUNTY-01. */
     private Optional<Refusal> unfitBounty(Safeguards chosen, BountyTerms bounty) {
-        return RulesFeature.NETWORK_COURT.unlessEnacted(law, "a bounty")
+        return RulesFeature.BOUNTIES
+                .unlessEnacted(law)
                 .or(() -> unfitForBounty(chosen))
                 .or(() -> unfitReward(bounty.amount()))
                 .or(() -> unfitOffer(bounty))
@@ -326,11 +328,19 @@ public record ProjectTermsValidator(ProjectTerms terms, Law law) {
     }
 
     private Optional<Refusal> unfitForBounty(Safeguards chosen) {
-        if (!terms.privateData() || terms.privateWeight() != Law.WHOLE || terms.truths() != 1 || terms.recipe().manifest().isEmpty()) {
-            return no("a bounty needs a model manifest, private data at full weight and one held-out set per round", "create the project with train --bounty");
+        if (!terms.privateData()
+                || terms.privateWeight() != Law.WHOLE
+                || terms.truths() != 1
+                || terms.recipe().manifest().isEmpty()) {
+            return no(
+                    "a bounty needs a model manifest, private data at full weight and one held-out set per round",
+                    "create the project with train --bounty");
         }
-        if (!terms.proposers().isEmpty() || !chosen.consortium().isEmpty() || chosen.aggregation().comparesUpdates()) {
-            return no("a bounty is combined with named proposers, a consortium or robust aggregation", "leave those out");
+        if (!terms.proposers().isEmpty()
+                || !chosen.consortium().isEmpty()
+                || chosen.aggregation().comparesUpdates()) {
+            return no(
+                    "a bounty is combined with named proposers, a consortium or robust aggregation", "leave those out");
         }
         return terms.rounds() > BountyTerms.MAX_ROUNDS
                 ? no("a bounty of " + terms.rounds() + " rounds", "ask for 1 to " + BountyTerms.MAX_ROUNDS)
@@ -340,20 +350,26 @@ public record ProjectTermsValidator(ProjectTerms terms, Law law) {
     private Optional<Refusal> unfitOffer(BountyTerms bounty) {
         Amount maxFee = bounty.maxFee(terms.rounds());
         if (!maxFee.covers(terms.reward())) {
-            return no("the fees exceed a tenth of the bounty", "raise the bounty, or lower a round's fee to " + maxFee + " ATN");
+            return no(
+                    "the fees exceed a tenth of the bounty",
+                    "raise the bounty, or lower a round's fee to " + maxFee + " ATN");
         }
         if (bounty.minHolders() < 1 || bounty.minHolders() > terms.solvers()) {
             return no("the bounty waits for " + bounty.minHolders() + " holders", "ask for 1 to " + terms.solvers());
         }
-        return bounty.columns().size() > BountyTerms.MAX_COLUMNS || bounty.label().length() > BountyTerms.MAX_NAME
+        return bounty.columns().size() > BountyTerms.MAX_COLUMNS
+                        || bounty.label().length() > BountyTerms.MAX_NAME
                         || bounty.columns().stream().anyMatch(name -> name.length() > BountyTerms.MAX_NAME)
-                ? no("the bounty's list of columns is too long", "list at most " + BountyTerms.MAX_COLUMNS + " names of " + BountyTerms.MAX_NAME + " characters")
+                ? no(
+                        "the bounty's list of columns is too long",
+                        "list at most " + BountyTerms.MAX_COLUMNS + " names of " + BountyTerms.MAX_NAME + " characters")
                 : Optional.empty();
     }
 
     /** LEARN-14: scoring, momentum and rounding treat parameters as coordinates, and a sampled point could hold malformed trees. */
     private Optional<Refusal> unfitForTrees() {
-        if ((terms.ownerData().isEmpty() && terms.bounty().isEmpty()) || terms.recipe().manifest().isEmpty()) {
+        if ((terms.ownerData().isEmpty() && terms.bounty().isEmpty())
+                || terms.recipe().manifest().isEmpty()) {
             return no(
                     "appending trees needs a model manifest and owner-supplied data",
                     "create the project with train --model trees");

@@ -199,7 +199,10 @@ final class ProjectTransition {
             fundFrom(state.escrow().lock());
             return;
         }
-        ask(escrow(), new AccountCommand.Lock(context.self(), "reward", Asset.ATN, needed.get(), Long.MAX_VALUE, Optional.empty()));
+        ask(
+                escrow(),
+                new AccountCommand.Lock(
+                        context.self(), "reward", Asset.ATN, needed.get(), Long.MAX_VALUE, Optional.empty()));
     }
 
     /** Ends the funding stage: this lock of the escrow pays the attempt. */
@@ -305,7 +308,7 @@ final class ProjectTransition {
     }
 
     void sweep() {
-RoundPolicies.pay(state.terms()).beforeSweep(this);
+        RoundPolicies.pay(state.terms()).beforeSweep(this);
         send(escrow(), new AccountCommand.Sweep(state.owner().address()));
     }
 }

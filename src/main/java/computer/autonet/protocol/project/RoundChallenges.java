@@ -4,7 +4,6 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
-import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.challenge.ChallengeOutcome;
 import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.challenge.ChallengeVerdict;

@@ -27,7 +27,9 @@ public final class RoundPolicies {
                 terms,
                 () -> new OwnerDataPolicy(terms, terms.ownerData().orElseThrow()),
                 () -> new PledgedDataPolicy(terms),
-                () -> terms.bounty().isPresent() ? new BountyDataPolicy(terms, terms.bounty().orElseThrow()) : new PrivateDataPolicy(terms, terms.safeguardsOrNone().consortium()));
+                () -> terms.bounty().isPresent()
+                        ? new BountyDataPolicy(terms, terms.bounty().orElseThrow())
+                        : new PrivateDataPolicy(terms, terms.safeguardsOrNone().consortium()));
     }
 
     static PayPolicy pay(ProjectTerms terms) {
@@ -37,7 +39,11 @@ public final class RoundPolicies {
                         ? new PayPolicy.EqualSeats(new PayPolicy.FixedPrice(terms))
                         : new PayPolicy.FixedPrice(terms),
                 () -> new PayPolicy.WorkAndUsefulness(terms),
-                () -> terms.bounty().<PayPolicy>map(PayPolicy.Bounty::new).orElseGet(() -> terms.isConsortium() ? new PayPolicy.EqualShares(terms) : new PayPolicy.UsefulnessOnly(terms)));
+                () -> terms.bounty()
+                        .<PayPolicy>map(PayPolicy.Bounty::new)
+                        .orElseGet(() -> terms.isConsortium()
+                                ? new PayPolicy.EqualShares(terms)
+                                : new PayPolicy.UsefulnessOnly(terms)));
     }
 
     public static VerificationPolicy verification(ProjectTerms terms) {

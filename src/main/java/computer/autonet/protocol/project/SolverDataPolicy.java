@@ -16,7 +16,8 @@ import java.util.SortedMap;
 import java.util.stream.IntStream;
 
 /** Solvers bring their own data, and proposers take turns to supply the held-out sets that score it. */
-abstract sealed class SolverDataPolicy extends DataPolicy permits BountyDataPolicy, PledgedDataPolicy, PrivateDataPolicy {
+abstract sealed class SolverDataPolicy extends DataPolicy
+        permits BountyDataPolicy, PledgedDataPolicy, PrivateDataPolicy {
     SolverDataPolicy(ProjectTerms terms) {
         super(terms);
     }

@@ -3,10 +3,10 @@ package computer.autonet.protocol.task;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.base.Tables;
 import computer.autonet.protocol.law.Law;
 import java.util.List;
 import java.util.SortedMap;
-import computer.autonet.base.Tables;
 
 /**
  * How a bounty's round combines and pays its updates (BOUNTY-04). All numbers are millionths.
@@ -17,7 +17,10 @@ import computer.autonet.base.Tables;
  * @param redundant solvers whose update passed the significance test and has no weight, ascending
  */
 public record BountyFit(
-        long removedMicros, SortedMap<Identity, Long> weights, SortedMap<Identity, Long> shares, List<Identity> redundant) {
+        long removedMicros,
+        SortedMap<Identity, Long> weights,
+        SortedMap<Identity, Long> shares,
+        List<Identity> redundant) {
     private static final long MAX_WEIGHT = 1_000L * Law.WHOLE;
 
     public BountyFit {

@@ -42,6 +42,9 @@ public final class BountyVerification extends HoldoutVerification {
                 || (vote.replayed().isEmpty() && evidence.withheld().isEmpty());
         return super.acceptsFindings(evidence, vote)
                 && vote.oddTruths().isEmpty()
-                && vote.report().flatMap(RoundReport::bounty).map(fit -> fit.matches(vote)).orElse(voids);
+                && vote.report()
+                        .flatMap(RoundReport::bounty)
+                        .map(fit -> fit.matches(vote))
+                        .orElse(voids);
     }
 }

@@ -25,7 +25,8 @@ public record RoundReport(
         long lossMicros,
         List<Identity> diverged,
         long baseLossMicros,
-        Optional<HiddenTaskReport> hiddenTasks, Optional<BountyFit> bounty) {
+        Optional<HiddenTaskReport> hiddenTasks,
+        Optional<BountyFit> bounty) {
     private static final Pattern METRIC = Pattern.compile("[a-z][a-z0-9-]{0,31}");
 
     public RoundReport {
@@ -33,7 +34,13 @@ public record RoundReport(
     }
 
     /** A report without a bounty. */
-    public RoundReport(String metric, long valueMicros, long lossMicros, List<Identity> diverged, long baseLossMicros, Optional<HiddenTaskReport> hiddenTasks) {
+    public RoundReport(
+            String metric,
+            long valueMicros,
+            long lossMicros,
+            List<Identity> diverged,
+            long baseLossMicros,
+            Optional<HiddenTaskReport> hiddenTasks) {
         this(metric, valueMicros, lossMicros, diverged, baseLossMicros, hiddenTasks, Optional.empty());
     }
 
@@ -55,7 +62,8 @@ public record RoundReport(
     /** Adds the base's loss if the task's terms ask for it. */
     public RoundReport withBaseLoss(TaskTerms terms, double loss) {
         return takesBaseLoss(terms)
-                ? new RoundReport(metric, valueMicros, lossMicros, diverged, Math.round(loss * Law.WHOLE), hiddenTasks, bounty)
+                ? new RoundReport(
+                        metric, valueMicros, lossMicros, diverged, Math.round(loss * Law.WHOLE), hiddenTasks, bounty)
                 : this;
     }
 
@@ -64,11 +72,13 @@ public record RoundReport(
     }
 
     public RoundReport withBounty(BountyFit fit) {
-        return new RoundReport(metric, valueMicros, lossMicros, diverged, baseLossMicros, hiddenTasks, Optional.of(fit));
+        return new RoundReport(
+                metric, valueMicros, lossMicros, diverged, baseLossMicros, hiddenTasks, Optional.of(fit));
     }
 
     private static boolean takesBaseLoss(TaskTerms terms) {
-        return terms.scalingOrNone().bestRound().isPresent() || terms.verification().fitsWeights();
+        return terms.scalingOrNone().bestRound().isPresent()
+                || terms.verification().fitsWeights();
     }
 
     public double value() {
@@ -83,7 +93,8 @@ public record RoundReport(
     boolean isWellFormed(TaskTerms terms, List<Identity> unaveraged) {
         return METRIC.matcher(metric).matches()
                 && valueMicros >= 0
-                && lossMicros >= 0 && bounty.isPresent() == terms.verification().fitsWeights()
+                && lossMicros >= 0
+                && bounty.isPresent() == terms.verification().fitsWeights()
                 && (baseLossMicros == 0 || (baseLossMicros > 0 && takesBaseLoss(terms)))
                 && hiddenTasks.stream()
                         .allMatch(report ->

@@ -19,7 +19,11 @@ import java.util.Optional;
  * @param bounty with private data, pay for the loss that is removed (BOUNTY-01)
  */
 public record Safeguards(
-        boolean forcedErrors, Aggregation aggregation, Optional<ChallengeTerms> challenges, List<Identity> consortium, Optional<BountyTerms> bounty) {
+        boolean forcedErrors,
+        Aggregation aggregation,
+        Optional<ChallengeTerms> challenges,
+        List<Identity> consortium,
+        Optional<BountyTerms> bounty) {
     /** How a project without these terms behaves. */
     public static final Safeguards NONE = new Safeguards(false, Aggregation.FEDAVG, Optional.empty(), List.of());
 
@@ -28,7 +32,11 @@ public record Safeguards(
     }
 
     /** Terms without a bounty. */
-    public Safeguards(boolean forcedErrors, Aggregation aggregation, Optional<ChallengeTerms> challenges, List<Identity> consortium) {
+    public Safeguards(
+            boolean forcedErrors,
+            Aggregation aggregation,
+            Optional<ChallengeTerms> challenges,
+            List<Identity> consortium) {
         this(forcedErrors, aggregation, challenges, consortium, Optional.empty());
     }
 
@@ -47,7 +55,8 @@ public record Safeguards(
 
     /** Without the lists of members and columns, which a task does not need. */
     public Safeguards forTask() {
-        return new Safeguards(forcedErrors, aggregation, challenges, List.of(), bounty.map(BountyTerms::withoutColumns));
+        return new Safeguards(
+                forcedErrors, aggregation, challenges, List.of(), bounty.map(BountyTerms::withoutColumns));
     }
 
     /** Why these cannot be part of the project's terms, if so. Kept for API users; the rules call the validator directly. */

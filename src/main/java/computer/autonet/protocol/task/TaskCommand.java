@@ -133,7 +133,7 @@ public sealed interface TaskCommand extends Command {
 
         R on(WithholdSolution command);
 
-R on(Committee command);
+        R on(Committee command);
 
         R on(ShareData command);
 

@@ -240,7 +240,8 @@ public final class TaskRules implements Rules<TaskState, TaskCommand, TaskEvent>
                 return notAuthorised(solver.brief() + " has not committed");
             }
             if (!s.evidence().terms().verification().allowsWithholding()) {
-                return Decision.refuse(Code.INVALID_ARGUMENT, "only a bounty lets a solver withhold its update", "reveal the update");
+                return Decision.refuse(
+                        Code.INVALID_ARGUMENT, "only a bounty lets a solver withhold its update", "reveal the update");
             }
             if (s.evidence().answered().contains(solver)) {
                 return done(solver.brief() + " has revealed or withheld its update");

@@ -276,7 +276,16 @@ public sealed interface TaskState {
 
         /** BOUNTY-03: the solver's commitment becomes an abstention, which nothing opens. */
         Evidence withheldBy(Identity solver) {
-            return new Evidence(terms, Tables.with(commitments, solver, Commitments.NO_DATA), truths, solutions, keys, data, beacon, missed, unopened);
+            return new Evidence(
+                    terms,
+                    Tables.with(commitments, solver, Commitments.NO_DATA),
+                    truths,
+                    solutions,
+                    keys,
+                    data,
+                    beacon,
+                    missed,
+                    unopened);
         }
 
         /** BOUNTY-03: the solvers that keep their updates secret. With any of them, a round counts even without an update. */
@@ -286,7 +295,9 @@ public sealed interface TaskState {
 
         /** The solvers that revealed or withheld an update, ascending. */
         List<Identity> answered() {
-            return Stream.concat(solutions.keySet().stream(), withheld().stream()).sorted().toList();
+            return Stream.concat(solutions.keySet().stream(), withheld().stream())
+                    .sorted()
+                    .toList();
         }
 
         /** The solvers that cannot read the owner's data (OWNED-09), or withhold their updates (BOUNTY-03). */

@@ -100,9 +100,9 @@ final class TaskTransition {
 
     /** TASK-14: the same when solvers reveal, or have revealed, already. */
     void spent(TaskState.Evidence evidence, Identity proposer) {
-if (!evidence.terms().verification().dropsSpentTruth(evidence)) {
-return;
-}
+        if (!evidence.terms().verification().dropsSpentTruth(evidence)) {
+            return;
+        }
         acts.event(new TaskEvent.TruthSpent(proposer));
         TaskState.Evidence left = evidence.without(proposer);
         if (left.truths().size() < left.terms().leastTruths()) {

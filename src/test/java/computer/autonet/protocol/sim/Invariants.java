@@ -20,6 +20,7 @@ import computer.autonet.protocol.process.Kernel;
 import computer.autonet.protocol.process.Parcel;
 import computer.autonet.protocol.process.Payload;
 import computer.autonet.protocol.process.ProcessState;
+import computer.autonet.protocol.project.BountyStatus;
 import computer.autonet.protocol.project.Earning;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectState;
@@ -202,7 +203,10 @@ final class Invariants {
                     paid = paid.add(earning.amount().units());
                 }
                 var terms = ((ProjectState.Founded) before).terms();
-                assertThat(paid).isLessThanOrEqualTo(terms.reward().units());
+                Amount bounty = BountyStatus.of((ProjectState.Founded) before)
+                        .map(BountyStatus::remainder)
+                        .orElse(Amount.ZERO);
+                assertThat(paid).isLessThanOrEqualTo(terms.reward().plus(bounty).units());
             }
         }
         if (before instanceof ProjectState.Founded a && after instanceof ProjectState.Founded b) {

@@ -64,6 +64,7 @@ class StateCommandTableTest {
             if (PLAYED.size() == SEEDS) {
                 PLAYED.addAll(debated());
                 PLAYED.add(ChallengeCourt.played());
+                PLAYED.add(SimulatedBounty.played());
                 PLAYED.add(ScriptedProject.played());
                 PLAYED.add(ForcedErrorsTest.allStamping(false, 2).world);
             }
@@ -269,9 +270,14 @@ class StateCommandTableTest {
             var scenario = new Scenario(seed);
             scenario.run();
             askAll(scenario.world(), refusing);
-            // Only the last two played networks have checkers and forced errors.
+            // Only the last three played networks have a bounty, checkers and forced errors.
             askOthers(
-                    List.of(scenario.world(), PLAYED.get(PLAYED.size() - 2), PLAYED.get(PLAYED.size() - 1)), refusing);
+                    List.of(
+                            scenario.world(),
+                            PLAYED.get(PLAYED.size() - 3),
+                            PLAYED.get(PLAYED.size() - 2),
+                            PLAYED.get(PLAYED.size() - 1)),
+                    refusing);
         }
         assertThat(refusing)
                 .as("cells that were not put to the rules: let Scenario play networks that reach them")
