@@ -335,6 +335,19 @@ public final class TrainOptions {
         return with(TrainOption.BUDGET, value);
     }
 
+    /**
+     * Offers this many ATN to holders of private data, for the loss that they remove. The data is then the test rows, which become
+     * public. Fees of up to a tenth are added.
+     */
+    public TrainOptions bounty(String value) {
+        return with(TrainOption.BOUNTY, value);
+    }
+
+    /** The least time that a bounty waits for holders before its first round. Default: 10 minutes. */
+    public TrainOptions joiningTime(Duration time) {
+        return with(TrainOption.JOINING_TIME, time);
+    }
+
     /** Uploads the data unencrypted, so that anyone on the network can read it. */
     public TrainOptions publishData(boolean value) {
         return with(TrainOption.PUBLISH_DATA, value);

@@ -21,7 +21,7 @@ record ProjectQuery(
         Optional<Hash> owner,
         Optional<Hash> member,
         Set<ProcessId> named,
-        boolean open,
+        boolean open, boolean openBounties,
         String search,
         int fromRow,
         int maxRows) {
@@ -46,7 +46,7 @@ record ProjectQuery(
                 request.getProjectsList().stream()
                         .map(project -> Queries.idOf(Kind.PROJECT, project))
                         .collect(Collectors.toSet()),
-                request.getOpen(),
+                request.getOpen(), request.getOpenBounties(),
                 request.getSearch().strip().toLowerCase(Locale.ROOT),
                 request.getFromRow(),
                 request.getMaxRows() == 0 ? DEFAULT_ROWS : Math.min(request.getMaxRows(), MAX_ROWS));
@@ -58,13 +58,13 @@ record ProjectQuery(
 
     /** Whether it has a filter other than the owner. */
     boolean isFiltered() {
-        return member.isPresent() || !named.isEmpty() || open || !search.isEmpty();
+        return member.isPresent() || !named.isEmpty() || open || openBounties || !search.isEmpty();
     }
 
     /** Applies the filters other than the owner. */
     boolean matches(ProjectRow row) {
         return (named.isEmpty() || named.contains(row.project()))
-                && (!open || row.summary().getOpen())
+                && (!open || row.summary().getOpen()) && (!openBounties || row.summary().getBounty().getOpen())
                 && member.map(row.members()::contains).orElse(true)
                 && (search.isEmpty() || matchesSearch(row));
     }

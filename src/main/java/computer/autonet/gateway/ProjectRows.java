@@ -119,7 +119,7 @@ final class ProjectRows {
 
     private Collection<ProjectRow> candidates(ProjectQuery query) {
         if (query.named().isEmpty()) {
-            return query.open() ? unfinished : newestFirst;
+            return query.open() || query.openBounties() ? unfinished : newestFirst;
         }
         return query.named().stream()
                 .flatMap(project -> find(project).stream())

@@ -18,7 +18,7 @@ final class DataOptions {
             names = "--data",
             paramLabel = "digits|fashion|PATH",
             description =
-                    "A table, a folder of images or IDX files, or a built-in set. A solver uploads its examples for each round's coordinators to read, unless the project has --private-data. A proposer's examples become public after their round.")
+                    "A table, a folder of images or IDX files, or a built-in set. A solver uploads its examples for each round's coordinators to read, except in a bounty or a project with --private-data; --keep-data-private refuses all others. A proposer's examples become public after their round.")
     @Nullable
     String set;
 

@@ -1,5 +1,9 @@
 package computer.autonet.cli.node;
 
+import computer.autonet.protocol.project.BountyRound;
+import computer.autonet.protocol.project.HolderPay;
+import computer.autonet.service.work.SolverBriefing;
+import computer.autonet.client.Witness;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.journal.SnapshotDatabase;
@@ -75,7 +79,8 @@ import picocli.CommandLine.Spec;
             "Example: autonet worker --gateway 127.0.0.1:9090 --role solver --project project:HEX \\",
             "           --keystore me.p12 --password-file me.password --as me --data digits --share 6/7",
             "         autonet worker --gateway 127.0.0.1:9090 --as bob --auto --min-pay 1 --max-stake 500",
-            "After network join: autonet worker --auto"
+            "After network join: autonet worker --auto",
+"For a bounty: autonet worker --project project:HEX --data mine.csv --keep-data-private"
         })
 public final class WorkerCommand implements Callable<Integer> {
     private static final long REPORT_SECONDS = 3;
@@ -134,6 +139,9 @@ public final class WorkerCommand implements Callable<Integer> {
             description = "Refuse a project in which examples from --data would leave this machine.")
     boolean keepDataPrivate;
 
+@Option(names = "--dry-run", description = "Only check --data against the project, and say what would be disclosed. Stakes and uploads nothing.")
+boolean dryRun;
+
     @Option(
             names = "--accept-court",
             paramLabel = "ID",
@@ -187,6 +195,9 @@ public final class WorkerCommand implements Callable<Integer> {
         ParticipantConfig job = job();
         int trainingThreads = cores.count();
         job.requireReadable();
+if (dryRun) {
+return checkData(job);
+}
         JoinPolicy policy = JoinPolicy.parse(minPay, maxStake)
                 .withApproval(
                         approvedBy.isEmpty()
@@ -295,7 +306,18 @@ public final class WorkerCommand implements Callable<Integer> {
         }
     }
 
-    private static void start(AutoJoiner joiner, @Nullable AutoMarkets markets) {
+    private int checkData(ParticipantConfig job) {
+if (auto || job.role() != Role.SOLVER) {
+throw new UserError("FLAG_INVALID", "--dry-run checks a solver's data for one project", "give --project, --data and --keep-data-private, without --auto or --role");
+}
+ProcessId id = gateway.process(Kind.PROJECT, project);
+try (var node = RemoteNode.connect(gateway, Witness.NONE)) {
+output.print(SolverBriefing.dryRun(node.client(), id, job, output::progress));
+}
+return 0;
+}
+
+private static void start(AutoJoiner joiner, @Nullable AutoMarkets markets) {
         joiner.start();
         Optional.ofNullable(markets).ifPresent(AutoMarkets::start);
     }
@@ -386,7 +408,7 @@ public final class WorkerCommand implements Callable<Integer> {
             throw new UserError(
                     "FLAG_INVALID",
                     "--auto joins only projects that supply their own data",
-                    "leave out --data, or name a --project");
+                    "leave out --data, or name a --project and add --keep-data-private");
         }
         if (!auto && !approvedBy.isEmpty()) {
             throw new UserError("FLAG_INVALID", "--approved-by applies only to --auto", "leave it out");
@@ -460,6 +482,11 @@ public final class WorkerCommand implements Callable<Integer> {
         public void discloses(ProcessId project, String identity, String what) {
             console.discloses(project, identity, what);
         }
+
+@Override
+public void awarded(ProcessId project, BountyRound round, HolderPay pay) {
+console.awarded(project, round, pay);
+}
 
         @Override
         public void moved(ProcessId holder, MemberKey member, ProjectWork.Flow flow, Amount amount) {

@@ -194,7 +194,7 @@ public final class ProjectCommands implements Runnable {
     @Command(
             name = "list",
             mixinStandardHelpOptions = true,
-            description = "List the network's projects with their stages, the newest first.",
+            description = "List the network's projects with their stages, the newest first, and the open bounties with their columns.",
             footer = "Example: autonet project list --limit 20")
     int list(
             @Mixin OutputOptions output,
@@ -233,7 +233,14 @@ public final class ProjectCommands implements Runnable {
             if (found.partial()) {
                 output.progress("the node has not read every project yet, so some may be missing");
             }
-            output.print(new Report().with("projects", rows).with("total", found.total()));
+            Report listing = new Report().with("projects", rows).with("total", found.total());
+List<Report> bounties = page > 1 ? List.of() : BountyListing.open(session, limit).stream().map(BountyListing::offer).toList();
+if (output.json()) {
+output.print(listing.with("bounties", bounties));
+} else {
+output.print(listing);
+bounties.forEach(bounty -> output.raw("\nopen bounty\n" + bounty.text().indent(2)));
+}
         }
         return 0;
     }

@@ -71,10 +71,11 @@ public final class ProjectReport {
                         state.summaries().stream()
                                 .map(summary -> round(summary).with("status", status(state, summary)))
                                 .toList());
-        return SafeguardReport.add(report, state);
+        BountyListing.of(id, state).ifPresent(bounty -> bounty.addTo(report));
+return SafeguardReport.add(report, state);
     }
 
-    private static String position(ProjectState.Founded state) {
+    static String position(ProjectState.Founded state) {
         return (state.hasRoundsLeft() ? state.round() : state.models().size()) + " of "
                 + ProjectStatus.lastRound(state);
     }

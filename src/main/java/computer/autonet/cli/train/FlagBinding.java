@@ -108,6 +108,8 @@ final class FlagBinding {
     private void bindNetwork(NetworkFlags network) {
         set("--as", network.owner, TrainOptions::as);
         set("--budget", network.budget, TrainOptions::budget);
+set("--bounty", network.bounty, TrainOptions::bounty);
+set("--joining-time", network.joiningTime, (given, time) -> given.joiningTime(Parse.time("--joining-time", time)));
         set("--publish-data", network.publishData, TrainOptions::publishData);
         set("--member", array(network.members), TrainOptions::members);
         set("--confidential", network.confidential, TrainOptions::confidential);

@@ -21,6 +21,14 @@ final class NetworkFlags {
     @Nullable
     String budget;
 
+    @Option(names = "--bounty", paramLabel = "ATN", description = "Pay holders of private data for the loss that they remove on DATA, your test rows. Fees add at most a tenth.")
+    @Nullable
+    String bounty;
+
+    @Option(names = "--joining-time", paramLabel = "TIME", description = "With --bounty: wait this long, and for --solvers holders, before round 1 (default: 10m).")
+    @Nullable
+    String joiningTime;
+
     @Option(
             names = "--publish-data",
             description = "Upload the training data unencrypted. Anyone with access to the network can read it.")
@@ -93,7 +101,7 @@ final class NetworkFlags {
             names = "--resume",
             paramLabel = "PROJECT",
             description =
-                    "Follow an existing project and save its model. Needs no data, and --as only if the project is confidential.")
+                    "Follow an existing project and save its model. Needs no data, and --as only for a confidential project or a running bounty.")
     @Nullable
     String resume;
 }

@@ -46,7 +46,8 @@ import picocli.CommandLine.Spec;
             "         autonet train photos/ --model auto --out photos-model",
             "         autonet train data.csv --label y --search 16 --estimate",
             "         autonet train rows.csv --federation study.conf --gateway HOST:PORT --as clinic",
-            "         autonet train data.csv --label y --profile alice --budget 500 --publish-data"
+            "         autonet train data.csv --label y --profile alice --budget 500 --publish-data",
+"         autonet train test.csv --label y --profile alice --bounty 1000 --publish-data"
         })
 @CommonOptions({
     "--label",
@@ -154,7 +155,8 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
 
     @Override
     public Integer call() {
-        String advice = isRemote() && !federation.isGiven() ? ". A funded project keeps running meanwhile" : "";
+        String meanwhile = network.bounty == null ? ". A funded project keeps running meanwhile" : ". A funded bounty waits for your test rows meanwhile";
+String advice = isRemote() && !federation.isGiven() ? meanwhile : "";
         return TrainingScreen.show(output, advice, this::run);
     }
 
@@ -192,7 +194,7 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
         var command = new StringBuilder(Program.called() + " train --resume " + project);
         var flags = new ArrayList<>(List.of(
                 "--profile", "--gateway", "--ca", "--client-certificate", "--test", "--probe", "--out", "--data-dir"));
-        if (network.confidential) {
+        if (network.confidential || network.bounty != null) {
             flags.addAll(List.of("--as", "--keystore", "--password-file"));
         }
         for (String flag : flags) {

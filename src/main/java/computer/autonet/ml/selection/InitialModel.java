@@ -86,6 +86,12 @@ public final class InitialModel {
     }
 
     public DataAnalysis analyze(DataImporter importer, Path data) {
+DataAnalysis analysis = analyzePlain(importer, data);
+return growsTrees() && earlier.isEmpty() ? importer.forTrees(analysis) : analysis;
+}
+
+/** The same without the ranks and label means that new trees get. */
+DataAnalysis analyzePlain(DataImporter importer, Path data) {
         if (graph.isPresent()) {
             return graph.get().analyze(importer, data);
         }
@@ -101,8 +107,7 @@ public final class InitialModel {
         if (earlier.isPresent()) {
             return importer.analyze(data, earlier.get().preprocessing());
         }
-        DataAnalysis analysis = importer.analyze(data, this::fetchPretrained, textUse);
-        return growsTrees() ? importer.forTrees(analysis) : analysis;
+        return importer.analyze(data, this::fetchPretrained, textUse);
     }
 
     /** A bare word that is not a folder is taken for a misspelled family, and is not looked up on the hub. */

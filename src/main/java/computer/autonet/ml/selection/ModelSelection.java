@@ -19,9 +19,10 @@ import java.util.function.Consumer;
 
 /** Reads data for the model that a user asks for: resolves {@code auto}, and refuses options that do not apply to the family. */
 public final class ModelSelection {
-    /** The kinds of project, of which only one can train trees. */
+    /** The kinds of project, each with the reason why it cannot train trees, if any. */
     public enum ProjectKind {
         OWNER_DATA(""),
+BOUNTY(""),
         OLDER_RULES("trees need a network with rules version 3"),
         SOLVER_DATA("trees cannot be trained on the solvers' own data");
 
@@ -81,7 +82,7 @@ public final class ModelSelection {
     }
 
     private boolean excludesTrees(DataKind kind) {
-        return kind == DataKind.TABLE && project != ProjectKind.OWNER_DATA;
+        return kind == DataKind.TABLE && !project.obstacle.isEmpty();
     }
 
     private void use(AutoModel auto) {
@@ -95,11 +96,14 @@ public final class ModelSelection {
             throw new UserError(
                     "MODEL_UNSUPPORTED",
                     project.obstacle,
-                    "use --model mlp, or supply the data yourself with train --gateway");
+                    "use --model mlp, offer a bounty with train --bounty, or supply the data yourself with train --gateway");
         }
         model.knownFamily().ifPresent(family -> FamilyOption.check(options, family));
-        DataAnalysis analysis = model.analyze(importer, data);
-        importer.noteRareCategories(analysis);
+        // The label means of the trees' encoding would publish a bounty's test labels before their round.
+DataAnalysis analysis = project == ProjectKind.BOUNTY ? model.analyzePlain(importer, data) : model.analyze(importer, data);
+        if (project != ProjectKind.BOUNTY) {
+importer.noteRareCategories(analysis);
+}
         if (model.knownFamily().isEmpty() && !options.isEmpty()) {
             FamilyOption.check(options, model.family(analysis.schema()).name());
         }

@@ -113,7 +113,7 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
         return RulesFeature.SCALING.isEnacted(law) ? JobPlanner.Scaling.ON : JobPlanner.Scaling.OFF;
     }
 
-    private static void require(RulesFeature feature, Law law, String option) {
+    static void require(RulesFeature feature, Law law, String option) {
         feature.unlessEnacted(law, option).ifPresent(refusal -> {
             throw new UserError(refusal.code().name(), refusal.detail(), refusal.remedy());
         });

@@ -71,7 +71,8 @@ record OptionRules(TrainSettings settings) {
                 "applies only to --federation",
                 "use --estimate to preview another training");
         refuse(MemberOptions.OWN, "applies only to --federation", "name a study file, or leave it out");
-        checkEngine();
+        BountyOptions.check(settings);
+checkEngine();
         boolean estimate = settings.has(TrainOption.ESTIMATE);
         if (settings.has(TrainOption.DETACH) && settings.isSearch()) {
             throw new UserError(
@@ -112,7 +113,7 @@ record OptionRules(TrainSettings settings) {
                         "--resume follows a project whose data and options are fixed",
                         "give only --gateway, --profile, --as, --out, --test and --probe with it");
             }
-        } else if (settings.isRemote() && !estimate) {
+        } else if (settings.isRemote() && !estimate && !settings.has(TrainOption.BOUNTY)) {
             checkNewProject();
         }
         if (settings.has(TrainOption.PUBLISH_DATA) && !settings.isRemote() && !estimate) {

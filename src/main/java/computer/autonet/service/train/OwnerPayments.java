@@ -1,5 +1,6 @@
 package computer.autonet.service.train;
 
+import java.util.function.Predicate;
 import computer.autonet.audit.LogSource;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
@@ -122,7 +123,12 @@ final class OwnerPayments {
         return Optional.ofNullable(projects.get(key));
     }
 
-    /** Everything sent to a project's escrow; refunds are not subtracted. */
+    /** The latest project of each matching key. */
+List<ProcessId> projects(Predicate<String> keys) {
+return projects.entrySet().stream().filter(project -> keys.test(project.getKey())).map(Map.Entry::getValue).toList();
+}
+
+/** Everything sent to a project's escrow; refunds are not subtracted. */
     Amount paid(ProcessId project) {
         return paid.getOrDefault(project.hash(), Amount.ZERO);
     }

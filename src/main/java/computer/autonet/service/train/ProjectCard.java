@@ -26,12 +26,13 @@ record ProjectCard(
         int resultRound,
         ProjectClaims claims,
         Optional<RecordedData> source,
-        RecordVersion version) {
+        RecordVersion version, Optional<BountyShares> bounty) {
     /** @param data lines that describe the training data */
     ModelCard build(List<String> data, FinalScores scores, boolean refitted, Map<String, byte[]> attachments) {
         String result = scores.headline(model.manifest().schema().metric());
         Map<String, String> settings = recipe.describe(model.manifest(), claims.oversight(), version);
-        if (refitted) {
+        bounty.map(BountyShares::facts).ifPresent(settings::putAll);
+if (refitted) {
             settings.put(
                     HtmlReport.REFIT,
                     "the saved model was trained again on all examples; the scores are those from before");

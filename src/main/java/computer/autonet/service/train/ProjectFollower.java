@@ -1,5 +1,8 @@
 package computer.autonet.service.train;
 
+import computer.autonet.protocol.project.BountyRound;
+import computer.autonet.protocol.project.BountyStatus;
+import computer.autonet.terminal.BountyText;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
@@ -49,7 +52,7 @@ final class ProjectFollower {
             List<Integer> withdrawn,
             SortedMap<MemberKey, Amount> pay,
             Optional<EncoderMonitor> encoder,
-            List<RecordedRound> recorded) {}
+            List<RecordedRound> recorded, Optional<BountyShares> bounty) {}
 
     private final Session session;
     private final ProcessId project;
@@ -122,7 +125,10 @@ final class ProjectFollower {
                     terms.reward().share(skipped, 1).twoDecimals(),
                     Report.count(skipped, "unused round"));
         }
-        warnIfWorseThanStart(run);
+        // A bounty's rounds are measured on different rows.
+if (run.bounty().isEmpty()) {
+warnIfWorseThanStart(run);
+}
         return run;
     }
 
@@ -196,8 +202,14 @@ final class ProjectFollower {
             }
         }
         HiddenTaskSummary.of(round).ifPresent(hidden -> listener.line("       %s", hidden.describe()));
-        measure.accept(round);
+        BountyStatus.of(history.state()).stream().flatMap(status -> status.rounds().stream()).filter(award -> award.round() == round.round()).forEach(this::report);
+measure.accept(round);
     }
+
+private void report(BountyRound round) {
+listener.line("       %s", BountyText.award(round));
+round.holders().forEach(pay -> listener.line("       %s earns %s", pay.holder().brief(), BountyText.pay(round, pay)));
+}
 
     /** The loss has a column already. */
     private static String metricCell(Metric metric, String text) {

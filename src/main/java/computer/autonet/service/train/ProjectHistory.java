@@ -144,6 +144,6 @@ final class ProjectHistory {
                 encoder,
                 rounds.stream()
                         .flatMap(round -> Stream.ofNullable(recorded.get(round.round())))
-                        .toList());
+                        .toList(), BountyShares.of(state(), totalPay()));
     }
 }

@@ -1,5 +1,6 @@
 package computer.autonet.service.train;
 
+import computer.autonet.port.training.SavedModel;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
@@ -72,7 +73,7 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
                     : awaitCreation(projects.get(0)).terms().ownerData().orElseThrow();
             BlobCipher cipher = modelCipher(data.access(owner.identity()));
             if (projects.isEmpty()) {
-                uploadModels(order, cipher, offer.isLocal() ? ModelCache.NONE : ModelCache.ofUser());
+                uploadModels(order.models(), cipher, offer.isLocal() ? ModelCache.NONE : ModelCache.ofUser());
             }
             for (int index = projects.size(); index < names.size(); index++) {
                 String name = new ProjectName(used, names.get(index)).stored();
@@ -104,18 +105,23 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
     }
 
     private ProcessId create(TrainingQuote quote, ProjectTerms terms) {
-        listener.status("creating and funding the project");
+        
         Amount funds = quote.order().isSearch()
                 ? terms.reward().share(quote.order().schedule().rungs().get(0).lastRound(), 1)
                 : quote.cost();
-        var founding = new ProjectCommand.Found(owner.identity(), terms);
+        return create(terms, funds);
+}
+
+ProcessId create(ProjectTerms terms, Amount funds) {
+listener.status("creating and funding the project");
+var founding = new ProjectCommand.Found(owner.identity(), terms);
         return session.submit(owner, new AccountCommand.Create(founding, funds, Asset.ATN))
                 .created()
                 .get(0);
     }
 
     /** The account has paid, so its message will create the project, however busy the network is. */
-    private ProjectState.Founded awaitCreation(ProcessId project) {
+    ProjectState.Founded awaitCreation(ProcessId project) {
         listener.status("the budget is paid; waiting for the network to create %s", project);
         Optional<ProjectState.Founded> state = session.created(project, ProjectState.Founded.class);
         while (state.isEmpty()) {
@@ -229,15 +235,15 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
     }
 
     /** The cache spares the export a download of what this machine has sent. */
-    private void uploadModels(TrainingOrder order, BlobCipher cipher, ModelCache cache) {
-        order.forEachModelBlob((model, blob) -> {
+    void uploadModels(List<SavedModel> models, BlobCipher cipher, ModelCache cache) {
+        TrainingOrder.forEachBlob(models, (model, blob) -> {
             listener.status("uploading the model: %,d bytes", blob.length);
             byte[] stored = cipher.encrypt(blob);
             BlobId id = Interruptibly.join(
                     session.client().dispersal().keep(owner, owner.identity().address(), stored));
             cache.put(id, stored);
         });
-        order.forEachModelBlob((model, blob) -> {
+        TrainingOrder.forEachBlob(models, (model, blob) -> {
             listener.status("erasure-coding the model: %,d bytes", blob.length);
             Interruptibly.join(session.client()
                     .dispersal()

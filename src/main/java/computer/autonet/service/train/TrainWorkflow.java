@@ -351,12 +351,7 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
 
     /** What {@code --resume} measures its result on. */
     ModelDelivery.LocalInputs resumedInputs(SavedModel initial, List<EncodedExamples> validation, long seed) {
-        List<EncodedExamples> test = locations
-                .test()
-                .filter(path -> !initial.manifest().schema().hasRewards())
-                .map(path -> importer.whole(importer.analyze(path, initial.preprocessing())))
-                .stream()
-                .toList();
+        List<EncodedExamples> test = testSets(initial);
         return new ModelDelivery.LocalInputs(
                 initial,
                 List.of(initial.manifest().schema().toString()),
@@ -367,16 +362,22 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
                 Optional.empty());
     }
 
-    /** Follows a project on a remote network. */
+    /** The data of {@code --test} as this model reads it; empty without any. */
+List<EncodedExamples> testSets(SavedModel model) {
+return locations.test().filter(path -> !model.manifest().schema().hasRewards()).map(path -> importer.whole(importer.analyze(path, model.preprocessing()))).stream().toList();
+}
+
+/** Follows a project on a remote network. */
     Report follow(Session session, ProcessId project, ModelDelivery.LocalInputs inputs)
             throws IOException, InterruptedException {
-        var follower = new ProjectFollower(
-                session,
-                project,
-                listener,
-                new TrainingProgress(listener, System::currentTimeMillis),
+        return follow(session, project, inputs, new TrainingProgress(listener, System::currentTimeMillis),
                 "continue with project resume, after project fund if the escrow is short; or get the rest of the budget back"
                         + " with project close");
+}
+
+/** @param afterPause tells the user what to do if the project pauses */
+Report follow(Session session, ProcessId project, ModelDelivery.LocalInputs inputs, TrainingProgress progress, String afterPause) throws IOException, InterruptedException {
+var follower = new ProjectFollower(session, project, listener, progress, afterPause);
         return deliver(session, watch(session, project, follower, inputs), inputs, locations.runFolder(project.hash()));
     }
 
@@ -404,7 +405,7 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
         return terms;
     }
 
-    private static ProjectTerms terms(Session session, ProcessId project) {
+    static ProjectTerms terms(Session session, ProcessId project) {
         return founded(session, project).terms();
     }
 

@@ -46,7 +46,7 @@ record TrainingOffer(
         Optional<ReferenceMachine> reference,
         Optional<ChallengeTerms> challenges,
         boolean confidential) {
-    private static final int ATTEMPTS = 3;
+    static final int ATTEMPTS = 3;
     private static final int FINGERPRINT_DIGITS = 16;
 
     /** An offer whose models are public. */

@@ -51,10 +51,19 @@ record TrainingOrder(List<TrainingJob> jobs) {
                 .toList();
     }
 
-    /** Visits each distinct blob of the initial models once, with a model that has it. */
     void forEachModelBlob(BiConsumer<SavedModel, byte[]> action) {
+forEachBlob(models(), action);
+}
+
+/** The distinct initial models. */
+List<SavedModel> models() {
+return jobs.stream().map(TrainingJob::initial).distinct().toList();
+}
+
+/** Visits each distinct blob of the models once, with a model that has it. */
+static void forEachBlob(List<SavedModel> models, BiConsumer<SavedModel, byte[]> action) {
         Set<BlobId> seen = new HashSet<>();
-        jobs.stream().map(TrainingJob::initial).distinct().forEach(model -> {
+        models.forEach(model -> {
             ModelManifest manifest = model.manifest();
             long size = BlobRef.totalSize(manifest.frozen())
                     + BlobRef.totalSize(manifest.preprocessing())

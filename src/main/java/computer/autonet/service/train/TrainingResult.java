@@ -75,7 +75,7 @@ record TrainingResult(
         listener.line(
                 "verify     %s verify %s%s",
                 Program.called(), TerminalText.escape(Program.word(out.toString())), verifyFlags);
-        reportPay(listener);
+        run.bounty().ifPresentOrElse(shares -> shares.report(listener), () -> reportPay(listener));
         listener.line(
                 "audit      %s verify %s", Program.called(), TerminalText.escape(Program.word(export.toString())));
     }
@@ -142,7 +142,8 @@ record TrainingResult(
                                         .with("role", paid.getKey().role().label())
                                         .with("earned", paid.getValue()))
                                 .toList())
-                .with("result round", run.result().round())
+                .with("bounty", run.bounty().map(BountyShares::json))
+.with("result round", run.result().round())
                 .with("refitted", refitted)
                 .with("stopped early", run.stoppedEarly())
                 .with("withdrawn rounds", (Object) run.withdrawn())

@@ -1,5 +1,6 @@
 package computer.autonet.service.train;
 
+import computer.autonet.base.ProcessId;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.ml.data.dataset.DataImporter;
@@ -46,11 +47,14 @@ public record TrainingRun(TrainSettings settings, TrainingListener listener) {
     private Report run(TrainWorkflow workflow) throws IOException, InterruptedException {
         if (settings.has(TrainOption.RESUME)) {
             try (Session session = connect()) {
-                return workflow.resume(
-                        session, session.process(Kind.PROJECT, settings.get(TrainOption.RESUME)), this::owner);
+                ProcessId project = session.process(Kind.PROJECT, settings.get(TrainOption.RESUME));
+return TrainWorkflow.terms(session, project).bounty().isPresent() ? new BountyTraining(workflow, settings).resume(session, project, this::owner) : workflow.resume(session, project, this::owner);
             }
         }
-        Path source = settings.source().orElseThrow();
+        if (settings.has(TrainOption.BOUNTY)) {
+return run(new BountyTraining(workflow, settings));
+}
+Path source = settings.source().orElseThrow();
         boolean estimate = settings.has(TrainOption.ESTIMATE);
         if (!settings.isRemote() && !estimate) {
             EmbeddedHost.preload();
@@ -78,7 +82,16 @@ public record TrainingRun(TrainSettings settings, TrainingListener listener) {
         }
     }
 
-    private Optional<GuardedDevice> device() {
+    private Report run(BountyTraining bounty) throws IOException, InterruptedException {
+if (!settings.has(TrainOption.GATEWAY)) {
+return bounty.estimate(Optional.empty());
+}
+try (Session session = connect()) {
+return settings.has(TrainOption.ESTIMATE) ? bounty.estimate(Optional.of(session)) : bounty.run(session, owner().orElseThrow());
+}
+}
+
+private Optional<GuardedDevice> device() {
         if (settings.get(TrainOption.ENGINE) == TrainingEngine.CPU) {
             return Optional.empty();
         }

@@ -1,5 +1,7 @@
 package computer.autonet.service.work;
 
+import computer.autonet.protocol.project.OwnerData;
+import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
@@ -53,7 +55,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds projects with owner-supplied data, joins those that a {@link JoinPolicy} accepts, and leaves idle ones (JOIN-03, JOIN-04).
+ * Finds bounties and projects with owner-supplied data, joins those that a {@link JoinPolicy} accepts, and leaves idle ones (JOIN-03, JOIN-04).
  * Each participant then checks the data and its own speed before it stakes. One thread does all the work.
  */
 public final class AutoJoiner implements AutoCloseable {
@@ -93,7 +95,10 @@ public final class AutoJoiner implements AutoCloseable {
         /** Whether another project lacked a stake when this machine began to leave. */
         boolean contended;
 
-        boolean retried;
+        /** Whether a bounty was waiting for its holders or its owner at the last review. */
+boolean awaitedData;
+
+boolean retried;
         long seenSlot;
         long changedMillis;
         long nextReviewMillis;
@@ -101,7 +106,7 @@ public final class AutoJoiner implements AutoCloseable {
 
         Engagement(ProjectState.Founded project) {
             upload = new Upload(
-                    project.owner(), project.terms().ownerData().orElseThrow().shards());
+                    project.owner(), project.terms().ownerData().map(OwnerData::shards).orElse(List.of(project.terms().initialModel())));
         }
 
         void scheduleReview(long nextSlot, long nowMillis) {
@@ -345,30 +350,44 @@ public final class AutoJoiner implements AutoCloseable {
         }
     }
 
-    private void review(ProcessId id, Observed<ProjectState> seen, StakeBudget stakes, long nowMillis) {
+    /** Whether a project has work for participants without data. */
+static boolean handles(ProjectTerms terms) {
+return terms.ownerData().isPresent() || terms.bounty().isPresent();
+}
+
+/** The candidates that the project has a use for. Only holders of data solve a bounty. */
+private List<MemberKey> candidatesFor(ProjectTerms terms) {
+return candidates.keySet().stream().filter(member -> handles(terms) && (member.role() != Role.SOLVER || terms.bounty().isEmpty())).toList();
+}
+
+/** Whether a bounty waits for its holders or its owner, which can take days. */
+private boolean awaitsData(ProjectState.Founded project) {
+if (project.terms().bounty().isEmpty() || !(project.stage() instanceof Stage.Gathering)) {
+return false;
+}
+Law law = await(client.law());
+int holders = project.round() == 1 ? project.terms().bounty().get().minHolders() : 1;
+return project.stage().isJoiningTime() || project.eligible(Role.SOLVER, law).owners() < holders || project.eligible(Role.PROPOSER, law).owners() == 0;
+}
+
+private void review(ProcessId id, Observed<ProjectState> seen, StakeBudget stakes, long nowMillis) {
         if (!(seen.state() instanceof ProjectState.Founded project)) {
             return;
         }
-        if (project.terms().ownerData().isEmpty() || project.stage() instanceof Stage.Complete) {
-            if (project.terms().ownerData().isPresent()) {
-                returns.forEach((member, stake) -> {
-                    if (project.roster().containsKey(member)) {
-                        stake.leaveComplete(id, project);
-                    }
-                });
-            }
+        List<MemberKey> useful = candidatesFor(project.terms());
+List<MemberKey> members = useful.stream().filter(project.roster()::containsKey).toList();
+if (useful.isEmpty() || project.stage() instanceof Stage.Complete) {
+members.forEach(member -> Tables.at(returns, member).leaveComplete(id, project));
             feed.ignore(id);
             engagements.remove(id);
             stakes.forget(id);
             return;
         }
         Engagement part = engagements.computeIfAbsent(id, absent -> new Engagement(project));
-        List<MemberKey> members = candidates.keySet().stream()
-                .filter(member -> project.roster().containsKey(member))
-                .toList();
+        boolean awaitsData = awaitsData(project);
         boolean running = OpenProjects.isRunning(project)
                 || project.awaitsChecks()
-                || project.stage().isJoiningTime();
+                || (project.stage().isJoiningTime() && !awaitsData);
         if (part.started.isEmpty() || (!members.isEmpty() && (running || part.round != project.round()))) {
             part.activeMillis = nowMillis;
         }
@@ -384,7 +403,14 @@ public final class AutoJoiner implements AutoCloseable {
         members.forEach(member ->
                 start(id, project, part, member, Tables.at(candidates, member).stake()));
         part.lacksStake = false;
-        part.leaving |= nowMillis - part.activeMillis >= IDLE.toMillis();
+        // If honest coordinators left a waiting bounty, its owner's could judge the first round alone.
+boolean stays = awaitsData && engagements.values().stream().noneMatch(other -> other.lacksStake);
+if (part.awaitedData && !awaitsData) {
+part.activeMillis = nowMillis;
+part.leftAtSlot = 0;
+}
+part.awaitedData = awaitsData;
+part.leaving |= !stays && nowMillis - part.activeMillis >= IDLE.toMillis();
         if (part.leaving && members.isEmpty()) {
             part.started.values().forEach(participant -> participant.abandon(project.terms()));
             part.started.clear();
@@ -401,7 +427,7 @@ public final class AutoJoiner implements AutoCloseable {
 
         } else if (part.leaving) {
             part.contended |= engagements.values().stream().anyMatch(other -> other.lacksStake);
-            returns.values().forEach(stake -> stake.leave(id, project));
+            members.forEach(member -> Tables.at(returns, member).leave(id, project));
         } else if (part.leftAtSlot == 0
                 || project.roster().values().stream().anyMatch(member -> member.since() >= part.leftAtSlot)) {
             join(id, project, part, stakes, nowMillis);
@@ -410,7 +436,7 @@ public final class AutoJoiner implements AutoCloseable {
     }
 
     private void join(ProcessId id, ProjectState.Founded project, Engagement part, StakeBudget stakes, long nowMillis) {
-        List<MemberKey> waiting = candidates.keySet().stream()
+        List<MemberKey> waiting = candidatesFor(project.terms()).stream()
                 .filter(member ->
                         part.isWaiting(member, nowMillis) && project.terms().admits(member.role(), member.identity()))
                 .toList();

@@ -1,5 +1,7 @@
 package computer.autonet.service.work;
 
+import computer.autonet.protocol.project.BountyRound;
+import computer.autonet.protocol.project.HolderPay;
 import computer.autonet.adapter.metrics.Metrics;
 import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
@@ -64,4 +66,9 @@ public record CountingListener(Metrics metrics, ProjectWork.Listener next) imple
     public void discloses(ProcessId project, String identity, String what) {
         next.discloses(project, identity, what);
     }
+
+@Override
+public void awarded(ProcessId project, BountyRound round, HolderPay pay) {
+next.awarded(project, round, pay);
+}
 }

@@ -1,5 +1,6 @@
 package computer.autonet.service.work;
 
+import java.util.function.Consumer;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.codec.RefusalWording;
@@ -61,7 +62,9 @@ record ParticipantStarter(NetworkClient client, WorkEngine engine, Keys keys, Pr
             return engine.proposer(key, project, job.stake(), Duties.OWED);
         }
         String disclosure = "each held-out set is uploaded, and anyone can read it after its round";
-        requireConsent(job, disclosure);
+        if (job.requiredData().keepPrivate()) {
+throw PrivateSolver.refusal(disclosure);
+}
         HoldoutSource holdout = localData(job, project, terms)
                 .holdout(terms, client.law().toCompletableFuture().join());
         listener.discloses(project, job.identity(), disclosure);
@@ -73,21 +76,11 @@ record ParticipantStarter(NetworkClient client, WorkEngine engine, Keys keys, Pr
             ignoreData(job, project);
             return engine.solver(key, project, job.stake(), Duties.OWED);
         }
-        Examples examples = localData(job, project, terms).training();
-        String disclosure = "only model updates are uploaded, not the examples";
-        if (!terms.privateData()) {
-            disclosure = "all " + examples.count() + " examples are uploaded, and "
-                    + (terms.safeguardsOrNone().openData() ? "anyone" : "each round's coordinators") + " can read them"
-                    + (terms.challenges()
-                                    .filter(challenges -> !challenges.openData())
-                                    .isPresent()
-                            ? "; a challenge makes them public"
-                            : "");
-            requireConsent(job, disclosure);
-        }
-        listener.discloses(project, job.identity(), disclosure);
-        return engine.solver(key, project, job.stake(), examples, Duties.OWED);
-    }
+Consumer<String> tell = line -> listener.discloses(project, job.identity(), line);
+var briefing = SolverBriefing.of(client, project, terms, job, tell);
+briefing.facts().values().forEach(tell);
+return engine.solver(key, project, job.stake(), briefing.examples(), terms.privateData() ? PrivateSolver.duties(terms) : Duties.OWED);
+}
 
     private void ignoreData(ParticipantConfig job, ProcessId project) {
         job.data()
@@ -97,12 +90,4 @@ record ParticipantStarter(NetworkClient client, WorkEngine engine, Keys keys, Pr
                         "the project supplies its own data; " + data.set() + " is neither used nor uploaded"));
     }
 
-    private static void requireConsent(ParticipantConfig job, String disclosure) {
-        if (job.requiredData().keepPrivate()) {
-            throw new UserError(
-                    "DATA_WOULD_BE_SHARED",
-                    "in this project " + disclosure,
-                    "be a solver in a project created with --private-data, or leave out --keep-data-private");
-        }
-    }
 }

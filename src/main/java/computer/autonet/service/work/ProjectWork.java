@@ -1,5 +1,8 @@
 package computer.autonet.service.work;
 
+import computer.autonet.protocol.project.BountyRound;
+import computer.autonet.protocol.project.BountyStatus;
+import computer.autonet.protocol.project.HolderPay;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
@@ -86,6 +89,9 @@ public final class ProjectWork implements AutoCloseable {
         /** Says, before a participant stakes, which of its data will leave the machine. */
         default void discloses(ProcessId project, String identity, String what) {}
 
+/** Explains the pay of one of this node's holders in a round of a bounty, also for the rounds before a restart. */
+default void awarded(ProcessId project, BountyRound round, HolderPay pay) {}
+
         /**
          * One of this node's participants has staked, was charged, or is paid.
          *
@@ -124,7 +130,7 @@ public final class ProjectWork implements AutoCloseable {
     private final Set<ProcessId> paused = ConcurrentHashMap.newKeySet();
 
     private volatile boolean closed;
-    private volatile boolean ownerDataDelegated;
+    private volatile boolean delegated;
 
     public ProjectWork(
             NetworkClient client,
@@ -267,10 +273,10 @@ public final class ProjectWork implements AutoCloseable {
         });
     }
 
-    /** Leaves it to an {@link AutoJoiner} with these participants to start work for projects with owner-supplied data. */
+    /** Leaves it to an {@link AutoJoiner} with these participants to start work for bounties and projects with owner-supplied data. */
     void delegateOwnerData(Set<MemberKey> automatic) {
         participants.addAll(automatic);
-        ownerDataDelegated = true;
+        delegated = true;
     }
 
     /** Starts one participant and follows its project, unless this machine is stopping. */
@@ -347,7 +353,8 @@ public final class ProjectWork implements AutoCloseable {
         if (closed) {
             return;
         }
-        if (founded.stage() instanceof Stage.Complete) {
+        BountyStatus.of(founded).stream().flatMap(status -> status.rounds().stream()).filter(round -> !founded.isWithdrawn(round.round())).forEach(round -> explain(project, round));
+if (founded.stage() instanceof Stage.Complete) {
             listener.stopped(project, "");
             complete(project);
             return;
@@ -362,7 +369,8 @@ public final class ProjectWork implements AutoCloseable {
             followCommittee();
         }
         boolean ownerData = founded.terms().ownerData().isPresent();
-        if (ownerData && ownerDataDelegated) {
+        // This also keeps a node's configured data out of strangers' bounties.
+if (delegated && AutoJoiner.handles(founded.terms())) {
             return;
         }
         for (ParticipantConfig job : jobs) {
@@ -433,7 +441,9 @@ public final class ProjectWork implements AutoCloseable {
         for (Event event : entry.draft().events()) {
             if (event instanceof ProjectEvent.AttemptEnded attempt) {
                 listener.ended(project, attempt.summary());
-            } else if (event instanceof ProjectEvent.ModelsWithdrawn withdrawn) {
+            } else if (event instanceof ProjectEvent.BountyAwarded awarded) {
+explain(project, awarded.round());
+} else if (event instanceof ProjectEvent.ModelsWithdrawn withdrawn) {
                 listener.withdrawn(project, withdrawn.rounds());
             } else if (event instanceof ProjectEvent.Completed) {
                 listener.stopped(project, "");
@@ -447,7 +457,11 @@ public final class ProjectWork implements AutoCloseable {
         }
     }
 
-    private void pause(ProcessId project, String why) {
+    private void explain(ProcessId project, BountyRound round) {
+round.holders().stream().filter(pay -> participants.contains(new MemberKey(Role.SOLVER, pay.holder()))).forEach(pay -> listener.awarded(project, round, pay));
+}
+
+private void pause(ProcessId project, String why) {
         paused.add(project);
         listener.stopped(project, RefusalWording.plain(why));
     }

@@ -39,7 +39,7 @@ const data = (isPrivate, weight, samples) => isPrivate
   : `public to committees, which replay ${samples ? `${samples} segment${samples === 1 ? '' : 's'} of ` : ''}each training`;
 
 const projectData = terms => terms.ownerData ? `supplied by the owner, ${terms.ownerData.membership ? 'encrypted to named members' : 'public'}`
-  : data(terms.privateData, terms.privateWeight, terms.samples);
+  : terms.safeguards?.bounty ? 'private to its holders' : data(terms.privateData, terms.privateWeight, terms.samples);
 
 const truth = sets => !sets ? "the owner's validation set measures each round"
   : sets === 1 ? "one party's held-out set evaluates each round" : `held-out sets of ${sets} proposers evaluate each round`;
@@ -196,7 +196,8 @@ const shareOf = (pairs, identity) => Number(pairs.find(({ key }) => key === iden
 
 /** What each payment follows from, by the rules of docs/spec/rewards.md. */
 const reasons = {
-  ROLE_SOLVER: ({ incentives }, who, drawn) => {
+  ROLE_SOLVER: ({ incentives, report }, who, drawn) => {
+    if (report?.bounty) return 'its part of the loss that was removed';
     const score = drawn * shareOf(incentives, who);
     return score ? `its update was accepted, with a score of ${score.toFixed(3)} of 1` : 'for work alone: its update brought no measurable gain';
   },
@@ -274,7 +275,7 @@ async function project(id, state, entries) {
   const logged = attempts(entries);
   const overview = await projectOverview(id, state, entries, logged.map(({ summary }) => summary).reverse());
   const details = [
-    section('Terms', facts([['stage', stage(state)], ['reward', `${atn(state.terms.reward)} ATN a round`],
+    section('Terms', facts([['stage', stage(state)], [state.terms.safeguards?.bounty ? 'fees' : 'reward', `${atn(state.terms.reward)} ATN a round`],
       ['model', state.terms.recipe.manifest ? `${state.terms.recipe.model}, ${state.terms.recipe.manifest.parameterCount} trainable parameters`
         : `${state.terms.recipe.model} ${state.terms.recipe.rows}x${state.terms.recipe.cols}, ${state.terms.recipe.classes} classes`],
       ['data', projectData(state.terms)], ['evaluation', truth(state.terms.truths)]])),

@@ -2,6 +2,7 @@
 // What a project's owner wants to know first: progress, time, money, whom it waits for, the curves and the model.
 
 import { atn, brief, get, time, words } from './api.js';
+import { bountySection } from './bounties.js';
 import { ROUNDS, lineChart } from './chart.js';
 import { measured } from './measure.js';
 import { modelSection } from './model.js';
@@ -25,6 +26,7 @@ import { cards, duration, phaseBadge, progress } from './widgets.js';
  * @property {{ recipe: { model: string, manifest?: object }, ownerData?: { scaling?: { bestRound?: object } } }} terms
  * @property {Attempt[]} summaries
  * @property {string[]} models
+ * @property {{ rounds: import('./bounties.js').Round[] }} [bountyLedger]
  * @property {{ withdrawn: { round: number }[], pending: { round: number, earnings: { amount: string }[] }[] }} [finality]
  */
 
@@ -102,7 +104,7 @@ function money({ summary }, state, attempts) {
   const ended = ['PROJECT_PHASE_COMPLETE', 'PROJECT_PHASE_CLOSED'].includes(summary.phase);
   return [
     ['Spent', `${atn(sum(attempts.map(({ earned }) => earned)), 2)} ATN`,
-      !whole ? `since round ${attempts[0].round}` : held ? `${atn(held, 2)} held until rounds are final` : `up to ${atn(summary.reward, 2)} a round`],
+      !whole ? `since round ${attempts[0].round}` : held ? `${atn(held, 2)} held until rounds are final` : `${summary.bounty ? 'with fees of ' : ''}up to ${atn(summary.reward, 2)} a round`],
     ['Remaining', `${atn(left, 2)} ATN`, ended && !left ? 'any rest went back to the owner' : 'in the escrow'],
   ];
 }
@@ -179,6 +181,7 @@ export async function projectOverview(id, state, entries, logged) {
         el('span', {}, 'owner ', person(summary.owner)), el('span', {}, 'created ', el('time', {}, time(summary.createdMillis)))),
       cards([['Rounds', progress(summary)], ['Time left', ...timeLeft(status, state, entries)], ...money(status, state, attempts)]),
       waiting(status),
+      bountySection(summary, state.bountyLedger?.rounds.filter(({ round }) => !state.finality?.withdrawn.some(each => each.round === round)) ?? []),
       builtIn && !state.terms.ownerData ? measured(id, state) : curves(attempts, state, resultRound),
       await modelSection(id, state.models[resultRound - 1], builtIn, describeResult(status, state, attempts)),
       await modelReviews(id, state.terms.recipe.model, state.models),

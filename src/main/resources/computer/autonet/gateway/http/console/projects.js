@@ -32,7 +32,7 @@ function searchForm(search) {
 
 /** @param {Summary} summary */
 const row = summary => [projectLink(summary), phaseBadge(summary), progress(summary), person(summary.owner), summary.model,
-  atn(summary.reward), el('time', {}, time(summary.createdMillis).slice(0, 16))];
+  summary.bounty ? `bounty of ${atn(summary.bounty.amount)}` : atn(summary.reward), el('time', {}, time(summary.createdMillis).slice(0, 16))];
 
 /**
  * @param {number} page

@@ -34,6 +34,7 @@ import { el } from './view.js';
  * @property {boolean} open
  * @property {string[]} missing
  * @property {boolean} membersOnly
+ * @property {{ amount: string, remainder: string, label: string, columns: string[], open: boolean }} [bounty]
  */
 
 /**

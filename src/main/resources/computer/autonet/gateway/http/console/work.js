@@ -2,6 +2,7 @@
 // The page of open projects, from which a worker also finds its own page.
 
 import { get, processId } from './api.js';
+import { openBounties } from './bounties.js';
 import { amount } from './money.js';
 import { records } from './records.js';
 import { el, link, section } from './view.js';
@@ -73,7 +74,7 @@ export async function work() {
           el('input', { id: 'addresses', required: '', autocomplete: 'off', spellcheck: 'false', placeholder: '64 digits', oninput }),
           el('button', {}, 'Show earnings')),
         el('p', { class: 'soft' }, el('code', {}, 'autonet account show'), ' prints your address. Separate several by commas to add them up.')),
-      await openProjects(MAX_PROJECTS),
+      ...await Promise.all([openBounties(), openProjects(MAX_PROJECTS)]),
     ],
   };
 }

@@ -1,0 +1,72 @@
+package computer.autonet.service.train;
+
+import computer.autonet.protocol.project.BountyStatus;
+import computer.autonet.base.Amount;
+import computer.autonet.terminal.BountyText;
+import java.util.Comparator;
+import computer.autonet.base.Identity;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.terminal.Report;
+import java.util.TreeMap;
+/**
+ * How a finished bounty was divided, for the output, the model card and the report.
+ *
+ * @param holders the total of each holder that was drawn, the largest first
+ */
+record BountyShares(BountyStatus status, List<Map.Entry<Identity, Amount>> holders, Amount fees) {
+    /** Empty unless the project is a bounty. */
+    static Optional<BountyShares> of(ProjectState.Founded project, Amount totalPay) {
+        return BountyStatus.of(project).map(status -> {
+            Map<Identity, Amount> totals = new TreeMap<>();
+            status.rounds().stream()
+                    .filter(round -> !project.isWithdrawn(round.round()))
+                    .flatMap(round -> round.holders().stream())
+                    .forEach(pay -> totals.merge(pay.holder(), pay.amount(), Amount::plus));
+            return new BountyShares(status,
+                    totals.entrySet().stream().sorted(Comparator.comparing(total -> total.getValue().units().negate())).toList(),
+                    totalPay.minus(status.awarded().min(totalPay)));
+        });
+    }
+
+    /** For the model card and the report, by name. */
+    Map<String, String> facts() {
+        Map<String, String> facts = new LinkedHashMap<>();
+        facts.put("test rows", "each round is measured on different ones, so its loss can exceed that of the round before");
+        facts.put("bounty", summary());
+        for (int i = 0; i < holders.size(); i++) {
+            facts.put("holder " + (i + 1), describe(holders.get(i)));
+        }
+        return facts;
+    }
+
+    void report(TrainingListener listener) {
+        listener.line("bounty     %s", summary());
+        holders.forEach(holder -> listener.line("holder     %s", describe(holder)));
+    }
+
+    private String summary() {
+        return status.awarded().brief() + " of " + status.terms().amount().brief() + " ATN paid, and "
+                + status.remainder().brief() + " returned; fees " + fees.brief() + " ATN";
+    }
+
+    private String describe(Map.Entry<Identity, Amount> holder) {
+        return holder.getKey().brief() + " earned " + holder.getValue().brief() + " ATN, a share of "
+                + BountyText.percent(BountyText.share(holder.getValue(), status.awarded()));
+    }
+
+    Report json() {
+        return new Report()
+                .with("amount", status.terms().amount())
+                .with("paid", status.awarded())
+                .with("returned", status.remainder())
+                .with("fees", fees)
+                .with("holders", holders.stream()
+                        .map(holder -> new Report().with("identity", holder.getKey()).with("earned", holder.getValue())
+                                .with("share", BountyText.share(holder.getValue(), status.awarded())))
+                        .toList());
+    }
+}

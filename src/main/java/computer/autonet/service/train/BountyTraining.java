@@ -1,0 +1,153 @@
+package computer.autonet.service.train;
+
+import computer.autonet.protocol.account.AccountState;
+import computer.autonet.base.Amount;
+import computer.autonet.client.BlobCipher;
+import computer.autonet.port.training.EncodedExamples;
+import java.io.IOException;
+import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.protocol.law.Law;
+import java.util.List;
+import computer.autonet.port.file.ModelCache;
+import java.util.Optional;
+import java.nio.file.Path;
+import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.project.ProjectBudget;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.terminal.Report;
+import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.ml.data.dataset.ScoreCaveat;
+import computer.autonet.terminal.Session;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.account.StakeReuse;
+import java.util.stream.Stream;
+import java.util.function.Supplier;
+import computer.autonet.support.UserError;
+import computer.autonet.adapter.work.WorkFolder;
+/** {@code train --bounty}: previews a bounty, creates it exactly once, supplies its test rows and saves its model. */
+record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
+    private static final ScoreCaveat ROWS_REUSED = new ScoreCaveat("TEST_ROWS_REUSED",
+            "the score may be optimistic: these rows chose the updates' weights, and holders could train on those of earlier rounds;"
+                    + " give other rows with --test");
+
+    /** Only reads from the network. Without one, it assumes default protocol parameters. */
+    Report estimate(Optional<Session> session) {
+        Law law = session.map(BountyTraining::law).orElseGet(EmbeddedNetwork::defaultLaw);
+        var preview = BountyPreview.of(readOffer(), law, workflow);
+        preview.report(workflow.listener());
+        return preview.json();
+    }
+
+    Report run(Session session, SigningKey owner) throws IOException, InterruptedException {
+        TrainingListener listener = workflow.listener();
+        Law law = law(session);
+        BountyOffer offer = readOffer();
+        // Before the payment, because --test may be unreadable.
+        ModelDelivery.LocalInputs inputs = inputs(offer.recipe().initial(), offer.rows(), offer.description());
+        var launcher = new ProjectLauncher(session, owner, listener);
+        var payments = new OwnerPayments(session, owner.identity());
+        Optional<ProcessId> earlier = payments.project(offer.key()).filter(id -> !endedWithoutModel(launcher.awaitCreation(id)));
+        earlier.ifPresent(id -> listener.line("resuming   the bounty with the same rows and options; nothing is paid twice"));
+        ProcessId project = earlier.orElseGet(() -> launch(launcher, payments, BountyPreview.of(offer, law, workflow)));
+        new WorkFolder(folder(project)).save(rowsKey(project), offer.rows().toBytes());
+        Amount cost = ProjectBudget.needed(launcher.awaitCreation(project).terms(), law);
+        listener.funded(project, "funded     " + cost.briefUp() + " ATN");
+        return follow(session, project, Optional.of(owner), inputs);
+    }
+
+    /** {@code --resume}: continues with the test rows that the original command saved. Anybody else only follows. */
+    Report resume(Session session, ProcessId project, Supplier<Optional<SigningKey>> key) throws IOException, InterruptedException {
+        ProjectState.Founded state = session.project(project);
+        Optional<EncodedExamples> rows = new WorkFolder(folder(project)).load(rowsKey(project)).map(EncodedExamples::parse);
+        Optional<SigningKey> owner = rows.flatMap(saved -> key.get()).filter(signer -> signer.identity().equals(state.owner()));
+        if (owner.isEmpty() && !(state.stage() instanceof Stage.Complete)) {
+            workflow.listener().warning("this command lacks the test rows or the owner's key, so it only follows the bounty;"
+                    + " rounds take place while the owner's original command runs");
+        }
+        if (rows.isEmpty()) {
+            return workflow.resume(session, project, key);
+        }
+        SavedModel initial = ModelDelivery.fetchInitial(session, state.terms(), BlobCipher.PLAIN);
+        return follow(session, project, owner, inputs(initial, rows.get(), List.of(initial.manifest().schema().toString())));
+    }
+
+    private static Law law(Session session) {
+        Law law = session.await(session.client().law());
+        NetworkTraining.require(RulesFeature.BOUNTIES, law, "--bounty");
+        return law;
+    }
+
+    private BountyOffer readOffer() {
+        return BountyOffer.read(workflow, settings.get(TrainOption.DATA), settings);
+    }
+
+    private static boolean endedWithoutModel(ProjectState.Founded state) {
+        return state.stage() instanceof Stage.Complete && state.models().isEmpty();
+    }
+
+    private ProcessId launch(ProjectLauncher launcher, OwnerPayments payments, BountyPreview preview) {
+        preview.report(workflow.listener());
+        warnOfPublishedRows(launcher, payments.projects(preview.offer()::sharesRowsWith));
+        if (!settings.has(TrainOption.PUBLISH_DATA)) {
+            throw new UserError("CONSENT_MISSING", "a bounty publishes your test rows, and nothing has been sent or paid yet",
+                    "add --publish-data to let anyone read them");
+        }
+        Session session = launcher.session();
+        AccountState account = session.await(session.client().account(launcher.owner().identity().address())).state();
+        if (!account.balance().covers(preview.cost()) || !StakeReuse.available(account, preview.law()).covers(preview.cost().plus(preview.stake()))) {
+            throw new UserError("INSUFFICIENT_FUNDS",
+                    "balance " + account.balance().brief() + " ATN, and the bounty, its fees and your stake need "
+                            + preview.cost().plus(preview.stake()).briefUp() + " ATN",
+                    "lower --bounty, or receive the difference first");
+        }
+        launcher.uploadModels(List.of(preview.offer().recipe().initial()), BlobCipher.PLAIN, ModelCache.ofUser());
+        return launcher.create(preview.terms(), preview.cost());
+    }
+
+    private void warnOfPublishedRows(ProjectLauncher launcher, List<ProcessId> withSameRows) {
+        for (ProcessId other : withSameRows) {
+            ProjectState.Founded state = launcher.awaitCreation(other);
+            if (!state.truths().isEmpty() || !(state.stage() instanceof Stage.Complete)) {
+                workflow.listener().warning("your bounty %s publishes the same test rows, so anybody can train on them and take this one;"
+                        + " use new rows, and cancel an unwanted bounty with project close", other.brief());
+                return;
+            }
+        }
+    }
+
+    private ModelDelivery.LocalInputs inputs(SavedModel initial, EncodedExamples rows, List<String> lines) {
+        List<EncodedExamples> test = workflow.testSets(initial);
+        var data = new ImportedData(List.of(), 0, rows, test, test.stream().mapToLong(EncodedExamples::count).sum());
+        List<String> description = Stream.concat(Stream.of("the holders' rows are private, and were read like these test rows:"), lines.stream()).toList();
+        return workflow.localInputs(initial,
+                new TrainingInputs(initial, data, description, Optional.empty(), test.isEmpty() ? List.of(ROWS_REUSED) : List.of()),
+                settings.get(TrainOption.SEED));
+    }
+
+    private Report follow(Session session, ProcessId project, Optional<SigningKey> owner, ModelDelivery.LocalInputs inputs)
+            throws IOException, InterruptedException {
+        if (owner.isEmpty()) {
+            return workflow.follow(session, project, inputs);
+        }
+        var progress = new TrainingProgress(workflow.listener(), System::currentTimeMillis);
+        try (var proposer = new BountyProposer(session, project, owner.get(), workflow, new WorkFolder(folder(project)), progress)) {
+            proposer.start(inputs.validation().get(0));
+            try {
+                return workflow.follow(session, project, inputs, progress,
+                        "repeat this command to try again; after project close, it saves the model so far");
+            } finally {
+                proposer.releaseStake();
+            }
+        }
+    }
+
+    private Path folder(ProcessId project) {
+        return workflow.locations().runFolder(project.hash()).resolve("bounty");
+    }
+
+    private static String rowsKey(ProcessId project) {
+        return "test-rows-" + project.hash();
+    }
+}
