@@ -426,12 +426,7 @@ public final class TrainOptions {
     /** Trains on this network. Without it, no data leaves the machine. */
     public TrainOptions gateway(RemoteNetwork network) {
         Objects.requireNonNull(network);
-        return with(TrainOption.GATEWAY, () -> {
-            RemoteGateway gateway = network.connect();
-            var session = new Session(gateway, network.address(), network.timeout(), gateway::close);
-            network.checkpoint().map(Hash::ofHex).ifPresent(session.client()::trustCheckpoint);
-            return session;
-        });
+        return with(TrainOption.GATEWAY, () -> NetworkSessions.open(network));
     }
 
     /** Holds the identities that {@link #as} and {@link #members} name. */

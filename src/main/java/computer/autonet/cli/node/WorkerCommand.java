@@ -67,6 +67,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import computer.autonet.client.Risk;
 import picocli.CommandLine.Spec;
 
 /** {@code ./autonet worker}: one participant outside the cluster, with the engine of a node (NODE-06). */
@@ -227,11 +228,10 @@ return checkData(job);
                 seen.trusted(certificate, gateway),
                 Timer.MACHINE::millis,
                 new WorkerFindings(gateway, seen, console, ending.over()));
-        try (var outside = RemoteNode.connect(gateway, past.witness());
+        try (var outside = RemoteNode.connect(gateway, past.witness(), seen.trusted(certificate, gateway));
                 past) {
             var client = outside.client();
-            seen.trusted(certificate, gateway).ifPresent(client::trustCheckpoint);
-            compute.checkProject(() -> client.project(target.orElseThrow())
+            compute.checkProject(() -> client.live().accept(Risk.DISPLAY).project(target.orElseThrow())
                     .toCompletableFuture()
                     .join()
                     .state());

@@ -19,6 +19,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import computer.autonet.terminal.Session;
+import computer.autonet.terminal.SessionSource;
 import org.jspecify.annotations.Nullable;
 
 /** Copies the flags of a parsed {@code train} to the library's options. A flag that was not typed stays unset. */
@@ -170,7 +172,12 @@ set("--joining-time", network.joiningTime, (given, time) -> given.joiningTime(Pa
         }
     }
 
-    record FlagNetwork(GatewayOptions flags) implements RemoteNetwork {
+    record FlagNetwork(GatewayOptions flags) implements RemoteNetwork, SessionSource {
+        @Override
+        public Session open() {
+            return flags.open(new GrpcConnector());
+        }
+
         @Override
         public RemoteGateway connect() {
             return GrpcConnector.forSession(flags.gateway, timeout());
@@ -179,11 +186,6 @@ set("--joining-time", network.joiningTime, (given, time) -> given.joiningTime(Pa
         @Override
         public HostPort address() {
             return flags.gateway.address();
-        }
-
-        @Override
-        public Optional<String> checkpoint() {
-            return flags.gateway.checkpoint().map(Hash::toHex);
         }
 
         @Override
