@@ -21,6 +21,7 @@ import computer.autonet.terminal.Session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import computer.autonet.client.Risk;
 import java.util.function.Supplier;
 
 /** Spends an agent's allowance. The network decides; a refusal is given the command with which the owner can lift it. */
@@ -35,8 +36,8 @@ public final class AgentPayments {
     public AgentPayments(PaidRequest request) {
         this.request = request;
         this.agent = request.agent();
-        this.session = agent.session();
-        this.ids = new IdLookup(session);
+        this.session = agent.session().live().accept(Risk.RECEIPT);
+        this.ids = new IdLookup(agent.session());
     }
 
     /** Pays an Auto ID or, without a scope, an address. Returns the payment's number. */
@@ -140,7 +141,8 @@ public final class AgentPayments {
     private Draft completed(Draft payment) {
         Optional<RefusedException> refusal = ids.awaitPayment(agent.id().tree(), payment.slot());
         if (refusal.isPresent()) {
-            request.forget(STEP);
+            request.confirm(STEP, agent.id().tree(), payment);
+request.forget(STEP);
             throw refusal.get();
         }
         return payment;

@@ -35,6 +35,8 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import computer.autonet.client.Risk;
+import computer.autonet.client.Freshness;
 import java.util.function.Supplier;
 
 /**
@@ -57,7 +59,7 @@ public final class PaidRequest {
 
     private PaidRequest(ActingAgent agent, Path file, ObjectNode saved) {
         this.agent = agent;
-        this.session = agent.session();
+        this.session = agent.session().live().accept(Risk.RECEIPT);
         this.file = file;
         this.saved = saved;
     }
@@ -193,7 +195,14 @@ public final class PaidRequest {
         return entry;
     }
 
-    private Optional<Draft> resend(String step, ProcessId target) {
+    /** The certified entry of a step. Without this, another request's failure could pass for the step's, which would be paid again. */
+Draft confirm(String step, ProcessId target, Draft shown) {
+if (!session.client().verifies()) { return shown; }
+Draft certified = session.at(Freshness.NEXT).awaitEntry(target, shown.slot(), entry -> true);
+if (certified.input() instanceof Input.Signed signed && attempts(step).stream().anyMatch(attempt -> attempt.id().equals(signed.id()))) { return certified; }
+throw session.client().lie("names the entry of another message in " + target.brief()); }
+
+private Optional<Draft> resend(String step, ProcessId target) {
         JsonNode sent = saved.get(step);
         if (sent == null) {
             return Optional.empty();

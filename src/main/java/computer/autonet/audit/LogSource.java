@@ -70,4 +70,8 @@ public interface LogSource {
     default Supplier<Optional<byte[]>> requestBlob(BlobId id) {
         return () -> blob(id);
     }
+
+/** The processes of a kind whose hash starts with these lower-case hexadecimal digits. */
+default List<ProcessId> processes(Kind kind, String prefix) {
+return processes(kind).stream().filter(id -> id.hash().toHex().startsWith(prefix)).toList(); }
 }

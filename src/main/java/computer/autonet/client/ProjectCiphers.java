@@ -62,7 +62,7 @@ public record ProjectCiphers(BlobCipher data, BlobCipher models) {
         Hash address = reader.identity().address();
         return network.network()
                 .thenCombineAsync(
-                        network.account(address),
+                        network.live().accept(Risk.OMISSION).account(address),
                         (info, account) -> IntStream.rangeClosed(
                                         0,
                                         account.state()

@@ -91,7 +91,7 @@ public record ProjectReviews(NetworkClient client, ProcessId court) {
     private boolean excludesJudges(TrialState.Opened trial) {
         List<Hash> parties = trial.matter().parties();
         Optional<Bytes> root =
-                await(client.account(parties.get(0))).state().keys(KeyUse.OWNER).now();
+                await(client.at(Freshness.RECENT).account(parties.get(0))).state().keys(KeyUse.OWNER).now();
         return parties.stream().skip(1).anyMatch(party -> !root.equals(Optional.of(Bytes.of(party.toArray()))));
     }
 

@@ -23,7 +23,17 @@ import java.util.stream.Stream;
 public final class Readers {
     private Readers() {}
 
-    private static CompletionStage<KeyHistory> history(NetworkClient client, Hash owner) {
+    /** Waits for a checkpoint only if the keys have just changed. */
+private static CompletionStage<KeyHistory> history(NetworkClient client, Hash owner) {
+return ProvedFacts.current(client, view -> read(view, owner), keys -> keys);
+}
+
+/** For keys that the caller derives, or knows by their hash. */
+private static CompletionStage<KeyHistory> listed(NetworkClient client, Hash owner) {
+return read(client.live().accept(Risk.OMISSION), owner);
+}
+
+private static CompletionStage<KeyHistory> read(NetworkClient client, Hash owner) {
         return client.account(owner).thenApply(seen -> seen.state().keys(KeyUse.ENCRYPTION));
     }
 
@@ -37,7 +47,7 @@ public final class Readers {
 
     /** The owner's key with this hash, even if it has been replaced since. */
     public static CompletionStage<Optional<Bytes>> key(NetworkClient client, Hash owner, Hash keyHash) {
-        return history(client, owner)
+        return listed(client, owner)
                 .thenCompose(keys -> signed(
                         client,
                         owner,
@@ -63,8 +73,8 @@ public final class Readers {
     }
 
     /**
-     * The hashes of all keys that each of these owners ever had, without those who never had one. They are the gateway's word, and
-     * nothing can be encrypted to them.
+     * The hashes of all keys that each of these owners ever had, without those who never had one. Nothing can be
+     * encrypted to them.
      */
     static CompletionStage<List<List<Hash>>> histories(NetworkClient client, Collection<Hash> owners) {
         return all(owners.stream().map(owner -> history(client, owner)).toList())
@@ -81,7 +91,7 @@ public final class Readers {
         Hash owner = reader.identity().address();
         return client.network().thenCompose(info -> {
             ProcessId account = info.owned(Kind.ACCOUNT, owner);
-            return history(client, owner)
+            return listed(client, owner)
                     .thenApply(keys -> IntStream.rangeClosed(0, keys.changes().size())
                             .mapToObj(change -> DerivedKeys.encryption(reader, account, change))
                             .toList());

@@ -34,7 +34,7 @@ public final class SignedKeys {
     private final ProcessId account;
 
     private SignedKeys(NetworkClient client, NetworkInfo network, Hash owner) {
-        this.client = client;
+        this.client = client.live().accept(Risk.OMISSION);
         this.network = network;
         this.owner = owner;
         this.account = network.owned(Kind.ACCOUNT, owner);
@@ -58,7 +58,7 @@ public final class SignedKeys {
     private CompletionStage<Bytes> registered(RegisteredKey listed) {
         var registration = new AccountCommand.RegisterKey(KeyUse.ENCRYPTION, listed.key(), Optional.empty());
         return client.stored(account, listed.fromSlot(), 1, 0)
-                .thenApply(page -> !page.isEmpty() && isSigned(page.get(0), account, registration::equals))
+                .thenApply(page -> !page.isEmpty() && isSigned(network.id(), owner, account, page.get(0), registration::equals))
                 .thenApply(signed -> require(signed, listed.key()));
     }
 
@@ -76,7 +76,7 @@ public final class SignedKeys {
 
     private CompletionStage<Boolean> search(ProcessId log, long fromSlot, Predicate<Command> wanted) {
         return client.stored(log, fromSlot, PAGE_ENTRIES, PAGE_BYTES).thenCompose(page -> {
-            boolean found = page.stream().anyMatch(entry -> isSigned(entry, log, wanted));
+            boolean found = page.stream().anyMatch(entry -> isSigned(network.id(), owner, log, entry, wanted));
             return found || page.isEmpty()
                     ? CompletableFuture.completedFuture(found)
                     : search(log, fromSlot + page.size(), wanted);
@@ -84,13 +84,13 @@ public final class SignedKeys {
     }
 
     /** Whether an entry holds a wanted command that the owner signed for this process and network. */
-    private boolean isSigned(Bytes entry, ProcessId log, Predicate<Command> wanted) {
+    public static boolean isSigned(Hash network, Hash owner, ProcessId log, Bytes entry, Predicate<Command> wanted) {
         try {
             return EntryCodec.open(log, entry)
                     .message()
                     .filter(message -> wanted.test(message.input().command())
-                            && message.isFor(network.id())
-                            && message.target(network.id()).equals(log)
+                            && message.isFor(network)
+                            && message.target(network).equals(log)
                             && message.input().sender().address().equals(owner)
                             && message.item().signatureValid())
                     .isPresent();

@@ -6,6 +6,7 @@ import computer.autonet.protocol.process.RulesFeature;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import computer.autonet.protocol.bridge.BridgeContracts;
 import picocli.CommandLine.Option;
 
 /** The flag that selects a bridge. */
@@ -25,7 +26,13 @@ public final class BridgeOption {
     /** A bridge cannot exist under rules version 1, so the error then says how to upgrade. */
     public BridgeLog find(Session session) {
         session.require(RulesFeature.BRIDGES);
-        return find(new GatewayLogSource(session));
+        BridgeLog log = find(new GatewayLogSource(session));
+if (id == null || id.isEmpty()) {
+// A listing can hide the bridge that was the default before.
+session.pins().require("bridge", log.id().toString()); }
+BridgeContracts contracts = log.last().contracts();
+session.pins().require("bridge/" + log.id().hash().toHex(), contracts.chainId() + ":0x" + contracts.anchor().toHex() + ":0x" + contracts.token().toHex());
+return log;
     }
 
     public static BridgeLog find(LogSource source, String id) {

@@ -12,6 +12,10 @@ import computer.autonet.v1.GetNetworkRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import computer.autonet.client.Freshness;
+import computer.autonet.protocol.process.Input;
+import computer.autonet.client.Risk;
+import computer.autonet.codec.GenesisCodec;
 import java.util.function.Supplier;
 
 /** Reads a network's logs through a gateway's public API. */
@@ -25,16 +29,27 @@ public final class GatewayLogSource implements LogSource {
         this.session = session;
     }
 
-    /** Over a gateway that is open already, in this JVM or outside. */
+    /** For exports and backups, which must have the newest entries, also while checkpoints are halted. {@code verify} checks them. */
+public static GatewayLogSource forExport(Session session) { return new GatewayLogSource(session.live().accept(Risk.DISPLAY)); }
+
+/** For an account's signed commands. It waits for a checkpoint only if the newest lacks one of them. */
+public static GatewayLogSource forCommands(Session session, ProcessId account) {
+if (!session.client().verifies()) { return new GatewayLogSource(session); }
+Session recent = session.at(Freshness.RECENT);
+long certified = session.await(recent.client().process(account, 0, 1)).nextSlot();
+boolean pending = session.live().accept(Risk.STALE).entries(account, certified).stream().anyMatch(entry -> entry.draft().input() instanceof Input.Signed);
+return new GatewayLogSource(pending ? session.at(Freshness.NEXT) : recent); }
+
+/** Over a gateway that is open already, in this JVM or outside. */
     public static GatewayLogSource of(GatewayApi gateway) {
         return new GatewayLogSource(new Session(gateway, new HostPort("localhost", 0), PATIENCE, () -> {}));
     }
 
     @Override
     public String genesisJson() {
-        return session.await(session.gateway().getNetwork(GetNetworkRequest.getDefaultInstance()))
-                .getGenesis()
-                .toStringUtf8();
+        String json = session.await(session.client().live().accept(Risk.OMISSION).gateway().getNetwork(GetNetworkRequest.getDefaultInstance())).getGenesis().toStringUtf8();
+if (session.client().verifies() && !GenesisCodec.fromJson(json).networkId().equals(session.await(session.client().network()).id())) { throw session.client().lie("shows the genesis of another network"); }
+return json;
     }
 
     @Override
@@ -48,6 +63,10 @@ public final class GatewayLogSource implements LogSource {
     }
 
     @Override
+public List<ProcessId> processes(Kind kind, String prefix) {
+return prefix.matches("[0-9a-f]{0,64}") ? session.await(session.client().processes(kind, prefix)) : List.of(); }
+
+@Override
     public Changes changes(Bytes cursor) {
         return session.await(session.client().changes(cursor));
     }

@@ -101,7 +101,7 @@ public final class BackupCommand implements Callable<Integer> {
         try (Session session = gateway.open(equipment.connector())) {
             Path unfinished = Files.createTempDirectory(parent, whole.getFileName() + ".unfinished-");
             var exported = exported(
-                    unfinished, () -> new Exporter(new GatewayLogSource(session), output::progress).write(unfinished));
+                    unfinished, () -> new Exporter(GatewayLogSource.forExport(session), output::progress).write(unfinished));
             requireHolds(output, unfinished);
             UserFiles files = addFiles(unfinished);
             keepKeys(unfinished.resolve("keys"));
@@ -116,7 +116,7 @@ public final class BackupCommand implements Callable<Integer> {
         try (Session session = gateway.open(equipment.connector());
                 BackupSeries series = BackupSeries.open(out)) {
             var files = new AtomicReference<UserFiles>();
-            BackupSeries.Added added = series.add(new GatewayLogSource(session), output::progress, (part, stored) -> {
+            BackupSeries.Added added = series.add(GatewayLogSource.forExport(session), output::progress, (part, stored) -> {
                 files.set(UserFiles.addTo(stored, zone, gateway, equipment, output));
                 keepKeys(part.resolve("keys"));
             });

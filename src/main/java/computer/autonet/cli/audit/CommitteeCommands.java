@@ -27,6 +27,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import computer.autonet.client.Risk;
+import computer.autonet.client.Freshness;
 import picocli.CommandLine.Spec;
 
 /** {@code autonet committee}: the validator set, which produces beacons and checkpoints. */
@@ -57,7 +59,7 @@ public final class CommitteeCommands implements Runnable {
             description = "Show the validators, the latest beacon and checkpoint, and pending contributions.",
             footer = "Example: autonet committee show")
     int show(@Mixin OutputOptions output, @Mixin GatewayOptions gateway) {
-        try (Session session = gateway.open(equipment.connector())) {
+        try (Session session = gateway.open(equipment.connector()).live().accept(Risk.DISPLAY)) {
             CommitteeState state = session.await(session.client().committee()).state();
             Law law = session.await(session.client().law());
             Optional<SignedCertificate> last = state.certification().last();
@@ -138,7 +140,7 @@ public final class CommitteeCommands implements Runnable {
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             Amount stake = amount == null
-                    ? session.await(session.client().law()).amount(Parameter.COMMITTEE_STAKE)
+                    ? session.await(session.client().at(Freshness.FIXED).law()).amount(Parameter.COMMITTEE_STAKE)
                     : Parse.amount(amount);
             var lock = CommitteeCommand.Enrol.stake(committee(session), stake, session.nowMillis());
             output.print(Reports.applied(session.submit(key, lock)).with("staked", stake));

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import computer.autonet.client.Risk;
 import picocli.CommandLine.Option;
 
 /** {@code autonet export}: writes all logs and the blobs that they reference to a folder. */
@@ -48,7 +49,7 @@ public final class ExportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (Session session = gateway.open(equipment.connector())) {
+        try (Session session = gateway.open(equipment.connector()).live().accept(Risk.DISPLAY)) {
             var source = new GatewayLogSource(session);
             var exporter = new Exporter(source, output::progress);
             List<ProcessId> selected =

@@ -23,6 +23,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import computer.autonet.client.Risk;
 import picocli.CommandLine.Spec;
 
 /** {@code autonet process}: generic commands for processes of any kind. */
@@ -68,7 +69,7 @@ public final class ProcessCommands implements Runnable {
                             description = "Rows per table; default: the node's limit.")
                     int rows,
             @Parameters(paramLabel = "ID", description = "The process, as KIND:HEX.") String process) {
-        try (Session session = gateway.open(equipment.connector())) {
+        try (Session session = gateway.open(equipment.connector()).live().accept(Risk.DISPLAY)) {
             ProcessId id = session.process(process);
             Observed<Message> found = session.await(session.client().process(id, fromRow, rows));
             output.print(
@@ -89,7 +90,7 @@ public final class ProcessCommands implements Runnable {
                     long from,
             @Option(names = "--no-follow", description = "Print the existing entries and exit.") boolean once,
             @Parameters(paramLabel = "ID", description = "The process, as KIND:HEX.") String process) {
-        try (Session session = gateway.open(equipment.connector())) {
+        try (Session session = gateway.open(equipment.connector()).live().accept(Risk.DISPLAY)) {
             ProcessId id = session.process(process);
             if (once) {
                 session.entries(id, from).forEach(entry -> EntryReport.print(output, entry));

@@ -101,7 +101,7 @@ public final class SporeCommands implements Runnable {
             Exporter.Exported exported = BackupCommand.exported(
                     export,
                     () -> program == null
-                            ? new Exporter(new GatewayLogSource(session), output::progress).write(export)
+                            ? new Exporter(GatewayLogSource.forExport(session), output::progress).write(export)
                             : new RemoteProgram(session, session.program(program)).export(output, export));
             BackupCommand.requireHolds(output, export);
             known.addAll(gateways(session));

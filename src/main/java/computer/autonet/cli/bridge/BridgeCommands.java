@@ -37,6 +37,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import computer.autonet.terminal.GatewayLogSource;
+import computer.autonet.client.Risk;
 import picocli.CommandLine.Spec;
 
 /** {@code autonet bridge}, with the commands that move ATN. */
@@ -177,8 +179,9 @@ public final class BridgeCommands implements Runnable {
                         "give your wallet's address");
             }
             session.submit(key, BridgeCommand.Withdraw.transfer(log.id(), wanted.recipient(), wanted.amount()));
-            long index = awaitLeaf(log, before.leafCount(), wanted, common.gateway.timeout());
-            return new BridgeReport(log, Optional.empty()).withdrawal(index);
+            BridgeLog live = session.client().verifies() ? new BridgeLog(new GatewayLogSource(session.live().accept(Risk.RECEIPT)), log.id()) : log;
+long index = awaitLeaf(live, before.leafCount(), wanted, common.gateway.timeout());
+            return new BridgeReport(live, Optional.empty()).withdrawal(index);
         });
     }
 

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import computer.autonet.client.Freshness;
 import picocli.CommandLine.Mixin;
 
 /** The flags that most bridge commands share. */
@@ -37,7 +38,9 @@ final class BridgeOptions {
     /** The same, from an export if one is given. */
     int run(CliContext context, @Nullable Path export, Function<BridgeLog, Report> action) {
         if (export == null) {
-            return run(context, (session, log) -> action.apply(log));
+            // The chain checks claims and exits, which must work long after the last checkpoint.
+try (Session session = gateway.open(context.connector()).at(Freshness.FIXED)) { output.print(action.apply(bridge.find(session))); }
+return 0;
         }
         output.print(action.apply(in(export)));
         return 0;

@@ -13,6 +13,7 @@ import computer.autonet.terminal.Session;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
+import computer.autonet.client.Freshness;
 import picocli.CommandLine.Mixin;
 
 /** {@code autonet bridge relay}. */
@@ -37,7 +38,7 @@ final class BridgeRelayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        try (Session session = common.gateway.open(context.connector())) {
+        try (Session session = common.gateway.open(context.connector()).at(Freshness.FIXED)) {
             BridgeLog log = common.bridge.find(session);
             try (BridgeConnection link = chain.connect(log);
                     var loop = new BridgeLoop(common.output::progress)) {

@@ -31,6 +31,7 @@ import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import computer.autonet.client.Freshness;
 import picocli.CommandLine.Option;
 
 /** {@code autonet bridge watch}. */
@@ -114,7 +115,7 @@ final class BridgeWatchCommand implements Callable<Integer> {
         if (export != null) {
             return watch(common.in(export), Optional.empty());
         }
-        try (Session session = common.gateway.open(context.connector())) {
+        try (Session session = common.gateway.open(context.connector()).at(Freshness.FIXED)) {
             return watch(common.bridge.find(session), Optional.of(session.client()));
         }
     }

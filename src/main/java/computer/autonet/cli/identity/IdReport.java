@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import computer.autonet.client.Risk;
 import java.util.Optional;
 
 /** Formats Auto IDs for display. */
@@ -76,7 +77,7 @@ public final class IdReport {
     /** The same with its latest payments, unless it is a root, which has no allowance. */
     public static Report withSpending(Session session, AutoId id) {
         Report report = of(session, id);
-        return id.path().isEmpty() ? report : IdSpending.addTo(report, session, id);
+        return id.path().isEmpty() ? report : IdSpending.addTo(report, session.live().accept(Risk.DISPLAY), id);
     }
 
     /** The holder of a valid chain. */

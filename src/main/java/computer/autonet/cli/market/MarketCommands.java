@@ -42,6 +42,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import computer.autonet.client.Risk;
 import picocli.CommandLine.Spec;
 
 /** {@code autonet market}: paid inference. */
@@ -102,7 +103,7 @@ public final class MarketCommands implements Runnable {
             description = "List the markets with their lowest prices.",
             footer = "Example: autonet market list")
     int list(@Mixin OutputOptions output, @Mixin GatewayOptions gateway) {
-        try (Session session = gateway.open(context.connector())) {
+        try (Session session = gateway.open(context.connector()).live().accept(Risk.DISPLAY)) {
             output.print(MarketReport.all(session));
         }
         return 0;
@@ -117,7 +118,7 @@ public final class MarketCommands implements Runnable {
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Parameters(paramLabel = "ID", description = "The market.") String id) {
-        try (Session session = gateway.open(context.connector())) {
+        try (Session session = gateway.open(context.connector()).live().accept(Risk.DISPLAY)) {
             output.print(MarketReport.of(find(session, id)));
         }
         return 0;

@@ -33,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Mixin;
+import computer.autonet.client.Freshness;
 import picocli.CommandLine.Option;
 
 /** {@code autonet market create}. */
@@ -114,7 +115,7 @@ final class MarketCreateCommand implements Callable<Integer> {
         try (Session session = gateway.open(context.connector())) {
             session.require(RulesFeature.MARKETS);
             ProcessId projectId = session.process(Kind.PROJECT, project);
-            ProjectState.Founded state = session.created(projectId, ProjectState.Founded.class)
+            ProjectState.Founded state = session.at(Freshness.RECENT).created(projectId, ProjectState.Founded.class)
                     .orElseThrow(() ->
                             CliException.users("NO_SUCH_PROCESS", "there is no " + projectId, "see project list"));
             if (RoundPolicies.access(state).isConfidential()) {
@@ -141,7 +142,7 @@ final class MarketCreateCommand implements Callable<Integer> {
 
     /** The stake at which half a slash repays a challenger's fees. */
     private Amount deterrentStake(Session session, ProcessId id) {
-        CourtState.Founded state = session.created(id, CourtState.Founded.class)
+        CourtState.Founded state = session.at(Freshness.RECENT).created(id, CourtState.Founded.class)
                 .orElseThrow(() -> CliException.users("NO_SUCH_PROCESS", "there is no " + id, "see court list"));
         CourtTerms terms = state.terms();
         if (terms.models() > 0) {

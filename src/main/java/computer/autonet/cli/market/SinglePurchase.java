@@ -61,7 +61,7 @@ record SinglePurchase(BatchPurchase purchase, JobModel model, OutputOptions outp
             PaidAnswer paid = buyer.ask(MarketJson.write(request).toArray(), units, model.round(), limit);
             boolean checked = order.check().orElse(0) > 0;
             if (checked) {
-                check(market, paid);
+                check(market, buyer, paid);
             }
             print(
                     MarketRequests.answer(paid).orElseThrow(() -> buyer.reject(paid.provider(), paid.request())),
@@ -83,10 +83,10 @@ record SinglePurchase(BatchPurchase purchase, JobModel model, OutputOptions outp
         }
     }
 
-    private void check(MarketClient market, PaidAnswer answer) {
+    private void check(MarketClient market, MarketBuyer buyer, PaidAnswer answer) {
         SigningKey key = purchase.order().payer().key();
         MarketCommand.ChallengeAnswer challenge =
-                LoggedRequest.read(market, answer.request()).challenge(market, key);
+                buyer.challenge(answer.request());
         MarketTerms terms = market.terms();
         Optional<String> fault;
         try (var models = new PublishedModels(

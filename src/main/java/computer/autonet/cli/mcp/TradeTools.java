@@ -28,6 +28,7 @@ import computer.autonet.terminal.Report;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import computer.autonet.client.Risk;
 import java.util.Set;
 
 /** The tools with which an agent checks peers, buys answers and pays. */
@@ -74,7 +75,7 @@ record TradeTools(AgentRoot root, AgentConnection network, AvoidedProviders avoi
                         arguments -> network.report(session -> arguments
                                 .find(MARKET)
                                 .map(id -> MarketReport.offers(MarketCommands.find(session, id)))
-                                .orElseGet(() -> MarketReport.all(session)))),
+                                .orElseGet(() -> MarketReport.all(session.live().accept(Risk.DISPLAY))))),
                 new AgentTool(
                         "buy_answer",
                         "Buy a model's answer from your allowance. Give one of rows, texts and prompt; the provider reads it.",

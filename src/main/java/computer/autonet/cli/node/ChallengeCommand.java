@@ -30,6 +30,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import computer.autonet.terminal.Connector;
+import computer.autonet.port.keys.KeyFiles;
+import computer.autonet.terminal.CliContext;
+import computer.autonet.client.Freshness;
 import picocli.CommandLine.Parameters;
 
 /** {@code ./autonet task challenge}: contests an accepted update or a published average at the project's court (CHAL-03). */
@@ -46,6 +50,9 @@ import picocli.CommandLine.Parameters;
             "         autonet task challenge HEX --average --as carol"
         })
 public final class ChallengeCommand implements Callable<Integer> {
+private final Connector connector;
+private final KeyFiles keyFiles;
+
     @Mixin
     OutputOptions output = new OutputOptions();
 
@@ -78,6 +85,10 @@ public final class ChallengeCommand implements Callable<Integer> {
     @Option(names = "--force", description = "File without checking that the work is false.")
     boolean force;
 
+public ChallengeCommand() { this.connector = new GrpcConnector(); this.keyFiles = new Pkcs12KeyFiles(); }
+
+public ChallengeCommand(CliContext context) { this.connector = context.connector(); this.keyFiles = context.keyFiles(); }
+
     @Override
     public Integer call() {
         if (average == (solver != null)) {
@@ -86,8 +97,8 @@ public final class ChallengeCommand implements Callable<Integer> {
         if (segment != null && segment < 1) {
             throw new ParameterException(output.command.commandLine(), "--segment counts from 1");
         }
-        SigningKey key = signer.key(new Pkcs12KeyFiles());
-        try (Session session = gateway.open(new GrpcConnector())) {
+        SigningKey key = signer.key(keyFiles);
+        try (Session session = gateway.open(connector)) {
             ProcessId id = session.process(Kind.TASK, task);
             TaskHistory history = session.await(TaskHistory.read(session.client(), id));
             var work = new ContestedWork(
@@ -99,7 +110,7 @@ public final class ChallengeCommand implements Callable<Integer> {
             output.progress("preparing a challenge of " + work.describe() + " with a bond of "
                     + filer.requireBond(court).briefUp() + " ATN");
             ProjectCommand.ChallengeWork challenge = prepare(
-                    new RoundAuditor(session.client(), DispatchingTrainer.withThreads(Cores.DEFAULT_THREADS), key),
+                    new RoundAuditor(session.client().at(Freshness.RECENT), DispatchingTrainer.withThreads(Cores.DEFAULT_THREADS), key),
                     work);
             ChallengeFiler.Filed filed = filer.file(court, history.project(), challenge);
             output.print(new Report()

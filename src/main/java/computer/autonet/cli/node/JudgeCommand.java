@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import computer.autonet.client.Freshness;
 import picocli.CommandLine.ParameterException;
 
 /** {@code ./autonet judge serve}: a juror that votes as a language model says, or by computation. */
@@ -189,8 +190,9 @@ public final class JudgeCommand implements Callable<Integer> {
                     new MarketModelLoader(trainer, cores.count()),
                     Runtime.getRuntime().maxMemory(),
                     Runnable::run);
-            List<ChallengeExaminer> examiners =
-                    List.of(new RoundAuditor(client, trainer, key).examiner(limit), models.examiner(client, limit));
+            NetworkClient certified = client.at(Freshness.FIXED);
+List<ChallengeExaminer> examiners =
+                    List.of(new RoundAuditor(certified, trainer, key).examiner(limit), models.examiner(certified, limit));
             return serve(id, "by computation", new ComputingJuror(client, key, id, examiners, this::print)::turn);
         }
     }

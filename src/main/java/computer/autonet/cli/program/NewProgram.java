@@ -20,6 +20,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import computer.autonet.port.Evaluators;
+import computer.autonet.base.Hash;
 import java.util.Optional;
 
 /** The module, source and tags from which a program is created. */
@@ -37,8 +39,7 @@ final class NewProgram {
     static DataItem item(
             Session session, SigningKey key, Optional<String> module, Optional<Bytes> source, List<Tag> own) {
         String runs = module.orElseGet(() -> ProgramState.text(
-                Ids.hash(session.await(session.gateway().getNetwork(GetNetworkRequest.getDefaultInstance()))
-                        .getLuaModule())));
+                luaModule(session)));
         List<Tag> tags = new ArrayList<>(List.of(new Tag("Module", runs)));
         if (source.isPresent()) {
             tags.add(new Tag("On-Boot", "Data"));
@@ -47,7 +48,12 @@ final class NewProgram {
         return MessageOptions.item(key, Optional.empty(), tags, source.orElse(Bytes.EMPTY));
     }
 
-    /** The model that it can ask, if it names a project. */
+    /** A node without proofs may have an older module. It can choose only among those that come with this program. */
+private static Hash luaModule(Session session) {
+Hash named = Ids.hash(session.await(session.gateway().getNetwork(GetNetworkRequest.getDefaultInstance())).getLuaModule());
+return !session.client().verifies() && Evaluators.isBundled(new BlobId(named)) ? named : Evaluators.library("lua").orElseThrow().hash(); }
+
+/** The model that it can ask, if it names a project. */
     static TrainedModel newestModel(Session session, String project) {
         Model model = session.await(session.gateway()
                         .getModel(GetModelRequest.newBuilder()

@@ -16,20 +16,23 @@ import computer.autonet.protocol.program.ProgramRequest;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Session;
 import java.util.Optional;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.Risk;
 import java.util.concurrent.CompletableFuture;
 
 /** Sends a message with a payment to a program, and waits until the program's log records it. */
 record PaidMessage(ProcessId program, Post post, Money money) {
     /** The message's number among those of the program. */
     long send(Session session, SigningKey key) {
-        long from = session.await(session.client().process(program, 0, 1)).nextSlot();
+        NetworkClient live = session.client().live().accept(Risk.RECEIPT);
+long from = session.await(live.process(program, 0, 1)).nextSlot();
         Receipt receipt = session.submit(
                 key,
                 new AccountCommand.Transfer(
                         program.hash(), money.amount(), money.asset(), Optional.of(new ProgramRequest.Receive(post))));
         var arrived = new CompletableFuture<SealedEntry>();
         Hash payer = key.identity().address();
-        try (Subscription watch = session.client().watch(program, from, entry -> {
+        try (Subscription watch = live.watch(program, from, entry -> {
             if (isThis(entry, payer)) {
                 arrived.complete(entry);
             }

@@ -48,6 +48,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import computer.autonet.client.Risk;
 import picocli.CommandLine.Spec;
 
 /** {@code autonet program}: creates, calls and inspects programs that run on the network. */
@@ -270,7 +271,7 @@ public final class ProgramCommands implements Runnable {
             @Mixin GatewayOptions gateway,
             @Mixin MessageOptions letter,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
-        try (Session session = gateway.open(equipment.connector())) {
+        try (Session session = gateway.open(equipment.connector()).live().accept(Risk.DISPLAY)) {
             JsonNode reply =
                     new RemoteProgram(session, session.program(program)).ask(letter.tags(), letter.dataAsText());
             output.print(ProgramReport.told(new Report(), reply));
@@ -318,7 +319,7 @@ public final class ProgramCommands implements Runnable {
             @Parameters(index = "1", paramLabel = "MESSAGE", description = "Message id or number.") String message) {
         ProcessId id = gateway.program(equipment.connector(), program);
         Optional<Hash> named = Parse.isMessageNumber(message) ? Optional.empty() : Optional.of(Parse.message(message));
-        try (Session session = gateway.open(equipment.connector())) {
+        try (Session session = gateway.open(equipment.connector()).live().accept(Risk.DISPLAY)) {
             var remote = new RemoteProgram(session, id);
             NumberedAnswer answer =
                     named.isPresent() ? remote.answer(named.get()) : remote.answer(Long.parseLong(message));
@@ -342,7 +343,7 @@ public final class ProgramCommands implements Runnable {
                             description = "Number of results, at most 100 (default: ${DEFAULT-VALUE}).")
                     int limit,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
-        try (Session session = gateway.open(equipment.connector())) {
+        try (Session session = gateway.open(equipment.connector()).live().accept(Risk.DISPLAY)) {
             output.print(ProgramReport.listed(new RemoteProgram(session, session.program(program)).lastAnswers(limit)));
         }
         return 0;
@@ -367,7 +368,7 @@ public final class ProgramCommands implements Runnable {
                     @Nullable
                     String message) {
         ProcessId id = gateway.program(equipment.connector(), program);
-        try (Session session = gateway.open(equipment.connector())) {
+        try (Session session = gateway.open(equipment.connector()).live().accept(Risk.DISPLAY)) {
             var remote = new RemoteProgram(session, id);
             remote.state();
             if (message == null) {
@@ -404,7 +405,7 @@ public final class ProgramCommands implements Runnable {
             @Option(names = "--no-follow", description = "Print the existing entries and exit.") boolean once,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
         ProcessId id = gateway.program(equipment.connector(), program);
-        try (Session session = gateway.open(equipment.connector())) {
+        try (Session session = gateway.open(equipment.connector()).live().accept(Risk.DISPLAY)) {
             new RemoteProgram(session, id).state();
             long first = from == null ? 0 : from;
             var results = new Results();
@@ -434,7 +435,7 @@ public final class ProgramCommands implements Runnable {
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
-        try (Session session = gateway.open(equipment.connector())) {
+        try (Session session = gateway.open(equipment.connector()).live().accept(Risk.DISPLAY)) {
             ProcessId id = session.program(program);
             ProgramState state = new RemoteProgram(session, id).state();
             AccountState account =
@@ -497,7 +498,7 @@ public final class ProgramCommands implements Runnable {
             @Parameters(index = "0", paramLabel = "ID", description = "The program.") String program,
             @Parameters(index = "1", paramLabel = "NUMBER", description = "Message number, as printed by send.")
                     long number) {
-        try (Session session = gateway.open(equipment.connector())) {
+        try (Session session = gateway.open(equipment.connector()).live().accept(Risk.DISPLAY)) {
             var trace = new MessageTrace(session);
             List<Report> hops = trace.of(session.program(program), number);
             output.print(new Report()
@@ -551,7 +552,7 @@ public final class ProgramCommands implements Runnable {
                     Path out,
             @Parameters(paramLabel = "ID", description = "The program.") String program) {
         ProcessId id = gateway.program(equipment.connector(), program);
-        try (Session session = gateway.open(equipment.connector())) {
+        try (Session session = gateway.open(equipment.connector()).live().accept(Risk.DISPLAY)) {
             var remote = new RemoteProgram(session, id);
             remote.state();
             output.print(Reports.exported(out, remote.export(output, out)));

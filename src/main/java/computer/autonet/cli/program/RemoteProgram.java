@@ -60,7 +60,7 @@ public record RemoteProgram(Session session, ProcessId id) {
         if (session.await(session.client().process(account, 0, 0)).nextSlot() > 0) {
             selected.add(account);
         }
-        return new Exporter(new GatewayLogSource(session), output::progress).writeToGoOn(folder, selected);
+        return new Exporter(GatewayLogSource.forExport(session), output::progress).writeToGoOn(folder, selected);
     }
 
     // Messages

@@ -33,6 +33,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import computer.autonet.client.Risk;
 import picocli.CommandLine.Spec;
 
 /** {@code autonet task}: inspects one attempt at a training round. */
@@ -65,7 +66,7 @@ public final class TaskCommands implements Runnable {
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Parameters(paramLabel = "ID", description = "The task, as project show lists it.") String task) {
-        try (Session session = gateway.open(equipment.connector())) {
+        try (Session session = gateway.open(equipment.connector()).live().accept(Risk.DISPLAY)) {
             ProcessId id = session.process(Kind.TASK, task);
             TaskState state = session.await(session.client().task(id)).state();
             if (state instanceof TaskState.Unopened) {

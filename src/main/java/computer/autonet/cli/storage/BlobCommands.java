@@ -48,6 +48,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import computer.autonet.client.Risk;
 import picocli.CommandLine.Spec;
 
 /** {@code autonet blob}: uploads, downloads and manages stored files. */
@@ -388,7 +389,7 @@ public final class BlobCommands implements Runnable {
             @Mixin GatewayOptions gateway,
             @Parameters(paramLabel = "ID", description = "The blob.") String blob) {
         BlobId id = Parse.blob(blob);
-        try (Session session = gateway.open(equipment.connector())) {
+        try (Session session = gateway.open(equipment.connector()).live().accept(Risk.DISPLAY)) {
             output.print(BlobReport.of(known(session, id)));
         }
         return 0;
@@ -434,7 +435,7 @@ public final class BlobCommands implements Runnable {
             footer = "Example: autonet blob list --as alice")
     int list(@Mixin OutputOptions output, @Mixin GatewayOptions gateway, @Mixin SignerOptions signer) {
         Identity owner = signer.key(equipment.keyFiles()).identity();
-        try (Session session = gateway.open(equipment.connector())) {
+        try (Session session = gateway.open(equipment.connector()).live().accept(Risk.DISPLAY)) {
             List<Report> rows = session
                     .await(session.gateway()
                             .listBlobs(ListBlobsRequest.newBuilder()

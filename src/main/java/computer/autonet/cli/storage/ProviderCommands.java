@@ -47,6 +47,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import computer.autonet.client.Risk;
 import picocli.CommandLine.Spec;
 
 /** {@code autonet provider}: paid storage providers (docs/spec/agreement.md). */
@@ -188,7 +189,7 @@ public final class ProviderCommands implements Runnable {
             description = "List the providers known to a node, with free space and price per GiB and day.",
             footer = "Example: autonet provider list")
     int list(@Mixin OutputOptions output, @Mixin GatewayOptions gateway) {
-        try (Session session = gateway.open(equipment.connector())) {
+        try (Session session = gateway.open(equipment.connector()).live().accept(Risk.DISPLAY)) {
             output.print(new Report()
                     .with(
                             "providers",
@@ -237,7 +238,7 @@ public final class ProviderCommands implements Runnable {
                             description = "A name in the keystore, or the payee's address; default: the queried node.")
                     @Nullable
                     String owner) {
-        try (Session session = gateway.open(equipment.connector())) {
+        try (Session session = gateway.open(equipment.connector()).live().accept(Risk.DISPLAY)) {
             Identity keeper = owner == null ? node(session) : new Identity(keystore.owner(equipment, gateway, owner));
             AccountState account =
                     session.await(session.client().account(keeper.address())).state();

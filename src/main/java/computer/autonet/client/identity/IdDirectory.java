@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import computer.autonet.client.ProvedFacts;
+import java.util.Map;
 import java.util.function.Function;
 
 /** Reads single Auto IDs from a gateway, at a cost that hardly depends on the size of their tree. Calls block. */
@@ -58,12 +60,14 @@ public final class IdDirectory {
         return new IdChainVerifier(network.id(), this::lineage).verify(chain, network.nowMillis());
     }
 
-    private AutoidState read(ProcessId tree, String table, Hash key) {
+    private static AutoidState state(StateProof proof) { return (AutoidState) proof.check().state().domain(); }
+
+private static List<Map<?, ?>> ids(AutoidState state) { return List.of(state.rows(), state.keys()); }
+
+private AutoidState read(ProcessId tree, String table, Hash key) {
         try {
-            return (AutoidState) await.apply(client.proof(tree, table, key.bytes()))
-                    .check()
-                    .state()
-                    .domain();
+            // Payments keep a tree's log busy, and change no id.
+return state(await.apply(ProvedFacts.current(client, view -> view.proof(tree, table, key.bytes()), proof -> ids(state(proof)))));
         } catch (RefusedException | CompletionException e) {
             if (Causes.of(e) instanceof RefusedException refused && refused.is(Code.NO_SUCH_PROCESS)) {
                 return AutoidState.NONE;

@@ -35,11 +35,21 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
+import computer.autonet.codec.SealedEntry;
+import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.client.Risk;
 import java.util.function.Consumer;
 
 /** Buys answers on one tab from the cheapest provider that gives them (MARKET-11). Thread-safe; only {@link #send} does not block. */
 public final class MarketBuyer implements AutoCloseable {
     private static final long REFRESH_MILLIS = 5_000;
+
+/** Far more than a job buys while it checks one answer. */
+private static final int MAX_REMEMBERED = 16_384;
+
+private record Asked(SealedEntry entry, MarketRequest request) {}
+
+private record Position(long slot, Hash entry) {}
 
     /** After these, another provider may still take the request. */
     private static final Set<String> FREE_REFUSALS =
@@ -56,9 +66,14 @@ public final class MarketBuyer implements AutoCloseable {
     private final SecureRandom random = new SecureRandom();
 
     /** An outcome can arrive before the receipt that has the request's number. */
-    private final Map<Hash, CompletableFuture<EndedRequest>> waiting = new ConcurrentHashMap<>();
+    private final Map<Hash, CompletableFuture<ShownOutcome>> waiting = new ConcurrentHashMap<>();
 
-    private final Map<Long, MarketRequest> pending = new ConcurrentHashMap<>();
+    private final Map<Long, Asked> pending = new ConcurrentHashMap<>();
+
+/** Where the gateway showed each request's outcome. */
+private final Map<Long, Position> outcomes = Collections.synchronizedMap(new LruMap<>(MAX_REMEMBERED));
+
+private final ProvedOffers proofs;
     private final AvoidedProviders avoided = new AvoidedProviders();
     private final Map<Map.Entry<Hash, MarketOffer>, Bytes> signedKeys =
             Collections.synchronizedMap(new LruMap<>(MarketRules.MAX_PROVIDERS));
@@ -74,14 +89,15 @@ public final class MarketBuyer implements AutoCloseable {
         Observed<MarketState> now = market.observe(0);
         MarketTab open = now.state().tabs().get(tab);
         account = open == null ? key.identity().address() : open.buyer();
-        blobs = now.state().terms().orElseThrow().blobPayloads();
-        windowMillis = now.state().terms().orElseThrow().windowMillis();
-        timeoutMillis = now.state().terms().orElseThrow().answerMillis() + MarketClient.PATIENCE_MILLIS;
-        watch = market.client()
-                .watch(
+        MarketTerms terms = market.confirmTerms(now.state());
+proofs = new ProvedOffers(market);
+blobs = terms.blobPayloads();
+        windowMillis = terms.windowMillis();
+        timeoutMillis = terms.answerMillis() + MarketClient.PATIENCE_MILLIS;
+        watch = market.client().live().accept(Risk.OMISSION).watch(
                         market.id(),
                         now.nextSlot(),
-                        entry -> entry.draft().events().forEach(this::observe));
+                        entry -> entry.draft().events().forEach(event -> observe(entry, event)));
         var unused = watch.ended()
                 .whenComplete((done, failure) ->
                         waiting.values().forEach(outcome -> outcome.completeExceptionally(new TimeoutException())));
@@ -99,21 +115,33 @@ public final class MarketBuyer implements AutoCloseable {
         return tab;
     }
 
-    /** Only these providers get later requests; if empty, any that the gateway lists (MARKET-17). */
+    /** Only these providers get later requests; if empty, any that the market lists (MARKET-17). */
     public void restrictTo(Set<Hash> providers) {
         this.providers = Set.copyOf(providers);
     }
 
-    private void observe(Event event) {
+    /** The active providers of a live state whose offers are certified. It never waits: a new offer appears with the next checkpoint. */
+public List<Map.Entry<Hash, MarketProvider>> ranking(Observed<MarketState> live) { return proofs.ranking(live, certified -> true); }
+
+/** Prepares a challenge, which publishes the request, once a checkpoint shows the answer that this buyer got. */
+public MarketCommand.ChallengeAnswer challenge(long request) {
+Position shown = outcomes.get(request);
+if (shown != null) { market.await(market.client().confirm(market.id(), shown.slot() + 1, shown.entry())); }
+return LoggedRequest.read(market, request).challenge(market, key); }
+
+private void observe(SealedEntry entry, Event event) {
         if (event instanceof MarketEvent.Asked asked && asked.state().tab() == tab) {
-            pending.put(asked.request(), asked.state());
+            pending.put(asked.request(), new Asked(entry, asked.state()));
         }
         if (event instanceof MarketEvent.Offered || event instanceof MarketEvent.Missed) {
             refreshMillis = 0;
         }
-        MarketRequest ended = pending.remove(LoggedRequest.endedBy(event));
+        Asked ended = pending.remove(LoggedRequest.endedBy(event));
         if (ended != null) {
-            ended.saltHash().map(waiting::get).ifPresent(outcome -> outcome.complete(new EndedRequest(ended, event)));
+            boolean first = outcomes.putIfAbsent(LoggedRequest.endedBy(event), new Position(entry.draft().slot(), entry.hash())) == null;
+ended.request().saltHash().map(waiting::get).ifPresent(outcome -> {
+if (first) { outcome.complete(new ShownOutcome(ended.entry(), entry, new EndedRequest(ended.request(), event))); }
+else { outcome.completeExceptionally(market.client().lie("shows two requests with one number")); } });
         }
     }
 
@@ -156,7 +184,7 @@ public final class MarketBuyer implements AutoCloseable {
             // Set first, so that an offer made during the read causes another.
             refreshMillis = now + REFRESH_MILLIS;
             try {
-                cached = Optional.of(market.catalogue());
+                cached = Optional.of(market.catalogue(proofs, certified -> cached.isPresent() && certified.stream().anyMatch(row -> providers.isEmpty() || providers.contains(row.getKey()))));
             } catch (RuntimeException e) {
                 refreshMillis = 0;
                 throw e;
@@ -281,8 +309,7 @@ public final class MarketBuyer implements AutoCloseable {
                                     payload.inline(),
                                     payload.blob(),
                                     blobs))
-                            .thenCompose(ask -> submit(ask, intent))
-                            .thenCompose(ended -> ended.open(market.client(), secret, windowMillis));
+                            .thenCompose(ask -> submit(ask, intent).thenCompose(shown -> open(shown, ask, secret)));
                 })
                 .exceptionallyCompose(failure ->
                         Causes.of(failure) instanceof RefusedException refused && FREE_REFUSALS.contains(refused.code())
@@ -290,9 +317,12 @@ public final class MarketBuyer implements AutoCloseable {
                                 : CompletableFuture.failedFuture(failure));
     }
 
-    private CompletionStage<EndedRequest> submit(MarketCommand.Ask ask, Intent intent) {
+    private CompletionStage<RequestOutcome> open(ShownOutcome shown, MarketCommand.Ask ask, RequestSecret secret) {
+return shown.request().open(market.client(), secret, windowMillis).thenCompose(outcome -> shown.check(market.client(), ask, secret, outcome).thenApply(checked -> outcome)); }
+
+private CompletionStage<ShownOutcome> submit(MarketCommand.Ask ask, Intent intent) {
         requireFollowing();
-        var outcome = new CompletableFuture<EndedRequest>();
+        var outcome = new CompletableFuture<ShownOutcome>();
         waiting.put(ask.saltHash(), outcome);
         return market.client()
                 .submit(key, market.id(), ask, intent)

@@ -39,6 +39,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntPredicate;
+import computer.autonet.client.Risk;
+import computer.autonet.client.Freshness;
+import java.util.function.Function;
+import computer.autonet.client.ProvedFacts;
 import java.util.function.Predicate;
 
 /** Reads one market and sends commands to it. Its methods block, and throw {@link RefusedException} for refusals. */
@@ -55,9 +59,9 @@ public record MarketClient(NetworkClient client, ProcessId id) {
         var create = new AccountCommand.Create(new MarketCommand.Found(founder.identity(), terms, Optional.empty()));
         ProcessId account = await(client, client.network())
                 .owned(Kind.ACCOUNT, founder.identity().address());
-        var market = new MarketClient(
-                client,
-                await(client, client.submit(founder, account, create)).created().get(0));
+        Receipt receipt = await(client, client.submit(founder, account, create));
+await(client, client.confirm(receipt));
+var market = new MarketClient(client, receipt.created().get(0));
         long end = client.timer().millis() + PATIENCE_MILLIS;
         while (!market.exists()) {
             if (client.timer().millis() > end) {
@@ -79,9 +83,13 @@ public record MarketClient(NetworkClient client, ProcessId id) {
         }
     }
 
-    /** The state with at most {@code maxRows} of each table; 0 for a full page. */
-    public Observed<MarketState> observe(int maxRows) {
-        var seen = await(client.process(id, 0, maxRows));
+    /** For tabs and requests in progress, which cannot wait for checkpoints. */
+private MarketClient live() { return new MarketClient(client.live().accept(Risk.RECEIPT), id); }
+
+/** The live state with at most {@code maxRows} of each table; 0 for a full page. Only {@link #terms} and {@link #offers} are proved. */
+public Observed<MarketState> observe(int maxRows) { return read(live().client, maxRows); }
+
+Observed<MarketState> read(NetworkClient view, int maxRows) { var seen = await(view.process(id, 0, maxRows));
         var state = (MarketState) KindCodec.of(MarketRules.KIND).stateFromProto(seen.state());
         if (state.terms().isEmpty()) {
             throw new RefusedException(Code.NO_SUCH_PROCESS.name(), "there is no " + id, "see market list");
@@ -95,13 +103,19 @@ public record MarketClient(NetworkClient client, ProcessId id) {
     }
 
     public MarketTerms terms() {
-        return observe(1).state().terms().orElseThrow();
-    }
+        return read(client.at(Freshness.FIXED), 1).state().terms().orElseThrow(); }
 
-    /** The project whose models are sold. */
-    public ProjectState.Founded project() {
-        return project(projectId());
-    }
+/** The terms of a live state, if a checkpoint has the same. */
+public MarketTerms confirmTerms(MarketState shown) {
+MarketTerms terms = shown.terms().orElseThrow();
+if (client.verifies() && !terms.equals(terms())) { throw client.lie("shows false terms for " + id.brief()); }
+return terms; }
+
+    /** The project whose models are sold, with all that it has published. */
+public ProjectState.Founded project() { return project(projectId(), sold -> List.of(sold.models(), sold.nonFinal().withdrawn())); }
+
+/** Whether the round's model is {@linkplain #isUsable usable}. Later rounds cause no wait for a checkpoint. */
+public boolean sells(int round) { return isUsable(project(projectId(), sold -> isUsable(sold, round)), round); }
 
     /** The id of {@link #project}. Both refuse with MODEL_UNSUPPORTED if the market sells a function. */
     public ProcessId projectId() {
@@ -112,8 +126,10 @@ public record MarketClient(NetworkClient client, ProcessId id) {
                         "choose a market with a project from market list"));
     }
 
-    private ProjectState.Founded project(ProcessId project) {
-        if (await(client.project(project)).state() instanceof ProjectState.Founded founded) {
+    private ProjectState.Founded project(ProcessId project, Function<ProjectState.Founded, Object> fact) {
+Observed<ProjectState> proved = await(ProvedFacts.current(client, view -> view.project(project),
+seen -> seen.state() instanceof ProjectState.Founded sold ? fact.apply(sold) : seen.state()));
+if (proved.state() instanceof ProjectState.Founded founded) {
             return founded;
         }
         throw new RefusedException(Code.NO_SUCH_PROCESS.name(), "there is no " + project, "use another market");
@@ -139,13 +155,16 @@ public record MarketClient(NetworkClient client, ProcessId id) {
     }
 
     Catalogue catalogue() {
-        MarketState state = observe(MarketRules.MAX_PROVIDERS).state();
-        Optional<ProjectState.Founded> project =
-                state.terms().flatMap(MarketTerms::soldProject).map(this::project);
+        return catalogue(new ProvedOffers(this), certified -> false); }
+
+Catalogue catalogue(ProvedOffers proofs, Predicate<List<Map.Entry<Hash, MarketProvider>>> suffice) {
+Observed<MarketState> seen = observe(MarketRules.MAX_PROVIDERS);
+List<Map.Entry<Hash, MarketProvider>> ranking = proofs.ranking(seen, suffice);
+Optional<ProjectState.Founded> project = confirmTerms(seen.state()).soldProject().map(sold -> project(sold, state -> state.nonFinal().withdrawn()));
         IntPredicate usable =
                 round -> project.map(sold -> isUsable(sold, round)).orElse(round == SoldFunction.ROUND);
         return new Catalogue(
-                state.ranking().stream()
+                ranking.stream()
                         .filter(row -> usable.test(row.getValue().offer().round()))
                         .toList(),
                 project.map(ProjectState.Founded::ranking));
@@ -202,8 +221,7 @@ public record MarketClient(NetworkClient client, ProcessId id) {
 
     /** Waits for the entry in which the market accepts or bounces the lock that an account made at a slot. */
     public Draft awaitLock(long fromSlot, ProcessId account, long slot) {
-        return awaitEntry(
-                fromSlot,
+        return live().awaitEntry(fromSlot,
                 PATIENCE_MILLIS,
                 draft -> draft.input() instanceof Input.FromProcess message
                         && message.source().equals(account)
@@ -221,7 +239,7 @@ public record MarketClient(NetworkClient client, ProcessId id) {
     /** Closes a tab, and returns the unspent budget. */
     public Amount closeTab(SigningKey key, long tab) {
         return event(
-                        entry(submit(key, new MarketCommand.CloseTab(tab)).slot())
+                        live().entry(submit(key, new MarketCommand.CloseTab(tab)).slot())
                                 .orElseThrow(),
                         MarketEvent.TabRefunded.class)
                 .orElseThrow()

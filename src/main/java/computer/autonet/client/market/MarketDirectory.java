@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import computer.autonet.client.Freshness;
 import java.util.TreeSet;
 
 /** Follows the open markets of one court (MARKET-21). After its first call it reads only those that changed. It blocks; for one thread. */
@@ -41,6 +42,9 @@ public final class MarketDirectory {
         public MarketTerms terms() {
             return state.terms().orElseThrow();
         }
+
+/** Listings are live, so call this before staking or paying. */
+public void confirmTerms() { market.confirmTerms(state); }
     }
 
     private final NetworkClient client;
@@ -75,7 +79,7 @@ public final class MarketDirectory {
     public MarketTerms defaultTerms(SoldFunction function, Hash founder) {
         Law law = MarketClient.await(client, client.law());
         MarketClient.requireNone(RulesFeature.FUNCTION_MARKETS.unlessEnacted(law));
-        CourtTerms jury = MarketClient.await(client, client.state(court, CourtState.Founded.class))
+        CourtTerms jury = MarketClient.await(client, client.at(Freshness.FIXED).state(court, CourtState.Founded.class))
                 .orElseThrow(() ->
                         new RefusedException(Code.NO_SUCH_PROCESS.name(), "there is no " + court, "see court list"))
                 .terms();

@@ -60,8 +60,8 @@ public final class TabMarket implements PieceMarket, AutoCloseable {
     @Override
     public Quotes quotes() {
         Observed<MarketState> seen = market.observe(MarketRules.MAX_PROVIDERS);
-        boolean sold = terms.function().isPresent() || MarketClient.isUsable(market.project(), round);
-        List<Map.Entry<Hash, MarketProvider>> active = seen.state().ranking().stream()
+        boolean sold = terms.function().isPresent() || market.sells(round);
+        List<Map.Entry<Hash, MarketProvider>> active = buyer.ranking(seen).stream()
                 .filter(row -> sold
                         && row.getValue().offer().round() == round
                         && (allowed.isEmpty() || allowed.contains(row.getKey())))
@@ -113,7 +113,7 @@ public final class TabMarket implements PieceMarket, AutoCloseable {
                 .file(
                         terms.court(),
                         market.id(),
-                        LoggedRequest.read(market, request).challenge(market, key))
+                        buyer.challenge(request))
                 .trial();
     }
 

@@ -27,6 +27,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import computer.autonet.client.Freshness;
+import computer.autonet.client.Risk;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Files a challenge at a court, and waits until it is admitted or refused. Its methods block. */
@@ -43,12 +45,12 @@ public record ChallengeFiler(NetworkClient client, SigningKey key) {
      * @throws RefusedException if the challenger's balance does not cover it
      */
     public Amount requireBond(ProcessId court) {
-        CourtTerms terms = await(client.state(court, CourtState.Founded.class))
+        CourtTerms terms = await(client.at(Freshness.FIXED).state(court, CourtState.Founded.class))
                 .orElseThrow(() ->
                         new RefusedException(Code.NO_SUCH_PROCESS.name(), "there is no " + court, "see court list"))
                 .terms();
         Amount fees = terms.fee().share(terms.seats(), 1);
-        Amount balance = await(client.account(key.identity().address())).state().balance();
+        Amount balance = await(live().account(key.identity().address())).state().balance();
         if (!balance.covers(fees)) {
             throw new RefusedException(
                     Code.INSUFFICIENT_FUNDS.name(),
@@ -66,7 +68,7 @@ public record ChallengeFiler(NetworkClient client, SigningKey key) {
     public Filed file(ProcessId court, ProcessId subject, Challenge challenge) {
         Amount fees = requireBond(court);
         NetworkInfo network = await(client.network());
-        var next = new AtomicLong(await(client.process(court, 0, 1)).nextSlot());
+        var next = new AtomicLong(await(live().process(court, 0, 1)).nextSlot());
         Receipt locked = await(client.submit(
                 key,
                 network.owned(Kind.ACCOUNT, key.identity().address()),
@@ -86,7 +88,7 @@ public record ChallengeFiler(NetworkClient client, SigningKey key) {
                         "do not file again; look for the trial with court show " + court.brief());
             }
             await(CompletableFuture.runAsync(() -> {}, client.timer().after(POLL_MILLIS)));
-            await(client.entries(court, next::get, entry -> {
+            await(live().entries(court, next::get, entry -> {
                 next.set(entry.draft().slot() + 1);
                 answer.take(entry.draft());
             }));
@@ -94,7 +96,9 @@ public record ChallengeFiler(NetworkClient client, SigningKey key) {
         return new Filed(await(answer.trial), fees);
     }
 
-    /** Follows one filing through the court's log. */
+    private NetworkClient live() { return client.live().accept(Risk.RECEIPT); }
+
+/** Follows one filing through the court's log. */
     private static final class Answer {
         final CompletableFuture<ProcessId> trial = new CompletableFuture<>();
         private final Receipt locked;

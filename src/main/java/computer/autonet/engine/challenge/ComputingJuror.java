@@ -22,6 +22,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import computer.autonet.client.Risk;
+import computer.autonet.client.TrialProofs;
+import computer.autonet.client.Verification;
 import java.util.function.Consumer;
 
 /** A juror that votes on challenges by computation, and abstains from all other trials (CHAL-04). It stores nothing. */
@@ -45,7 +48,7 @@ public final class ComputingJuror {
             ProcessId court,
             List<ChallengeExaminer> examiners,
             Consumer<String> log) {
-        this.client = client;
+        this.client = client.live().accept(Risk.ROUND_PHASE);
         this.key = key;
         this.court = court;
         this.examiners = List.copyOf(examiners);
@@ -57,7 +60,7 @@ public final class ComputingJuror {
     public void turn() {
         CourtState.Founded state =
                 await(client.state(court, CourtState.Founded.class)).orElseThrow();
-        await(renewal.step(new JurorPosition(court, state, key.identity(), "")));
+        await(renewal.step(new JurorPosition(court, TrialProofs.confirmTerms(client, court, state), key.identity(), "")));
         List<Docket> seated = state.trials().values().stream()
                 .filter(docket -> docket.seated().contains(key.identity()))
                 .toList();
@@ -79,7 +82,7 @@ public final class ComputingJuror {
                 await(client.state(docket.trial(), TrialState.Opened.class)).orElseThrow();
         Optional<JurySeat> seat =
                 trial.panels().isEmpty() ? Optional.empty() : trial.panel().seat(key.identity());
-        if (seat.isEmpty() || seat.get().choice() != JurySeat.SILENT) {
+        if (seat.isEmpty() || seat.get().choice() != JurySeat.SILENT || !TrialProofs.supports(client, court, docket, trial)) {
             return false;
         }
         if (trial.stage() == TrialState.Stage.OPENING) {
@@ -123,6 +126,7 @@ public final class ComputingJuror {
                             .findFirst())
                     .orElseGet(() -> Examination.of(ChallengeOutcome.UNDECIDED, "this question cannot be computed"));
         } catch (RuntimeException e) {
+if (Verification.failed(e)) { throw new CompletionException(Causes.of(e)); }
             // Anyone can bring a subject that makes an examiner fail, and silence would cost the bond.
             return Examination.missing(
                     ChallengeOutcome.UNDECIDED, String.valueOf(Causes.of(e).getMessage()));

@@ -24,6 +24,7 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import computer.autonet.client.Risk;
 import java.util.function.Supplier;
 
 /**
@@ -70,7 +71,7 @@ public final class FederationMember implements SecureSums, AutoCloseable {
     public static FederationMember open(
             NetworkClient client, SigningKey key, Study study, WorkStore store, FederationListener listener) {
         requireMember(study, key.identity());
-        Law law = client.timer().await(client.law().toCompletableFuture());
+        Law law = client.timer().await(client.live().accept(Risk.ROUND_PHASE).law().toCompletableFuture());
         RulesFeature.FEDERATIONS.unlessEnacted(law).ifPresent(refusal -> {
             throw new RefusedException(refusal.code().name(), refusal.detail(), refusal.remedy());
         });

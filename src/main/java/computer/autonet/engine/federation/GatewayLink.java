@@ -23,6 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
+import computer.autonet.client.Risk;
 import org.jspecify.annotations.Nullable;
 
 /** Reaches a federation through a gateway, by outgoing calls only. It waits for as long as the gateway is away. */
@@ -44,7 +45,7 @@ final class GatewayLink implements FederationLink {
     private @Nullable Throwable watchFailure;
 
     GatewayLink(NetworkClient client, SigningKey key, ProcessId federation, FederationListener listener) {
-        this.client = client;
+        this.client = client.live().accept(Risk.ROUND_PHASE);
         this.key = key;
         this.federation = federation;
         this.listener = listener;

@@ -43,6 +43,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import computer.autonet.client.Risk;
 import org.jspecify.annotations.Nullable;
 
 /** Answers a market's requests (MARKET-13). It follows the log, so it needs no open port and stores nothing. */
@@ -90,7 +91,7 @@ public final class InferenceProvider implements AutoCloseable {
             PublishedModels models,
             Executor executor,
             Consumer<String> log) {
-        this.market = market;
+        this.market = new MarketClient(market.client().live().accept(Risk.ROUND_PHASE), market.id());
         this.key = key;
         this.address = key.identity().address();
         this.decryption =

@@ -13,12 +13,13 @@ import java.time.Instant;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import computer.autonet.client.Risk;
 import java.util.concurrent.CompletionStage;
 
 /** The account from which an identity locks its stakes. */
 record StakeAccount(NetworkClient network, SigningKey key) {
     CompletionStage<AccountState> read() {
-        return network.account(key.identity().address()).thenApply(Observed::state);
+        return network.live().accept(Risk.RECEIPT).account(key.identity().address()).thenApply(Observed::state);
     }
 
     CompletionStage<Void> submit(AccountCommand command) {

@@ -12,6 +12,8 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import computer.autonet.client.Risk;
+import computer.autonet.client.Freshness;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +57,7 @@ public final class StakeRenewal {
 
     /** @param wake asks for another step */
     public StakeRenewal(NetworkClient network, SigningKey key, RenewalListener listener, Runnable wake) {
-        this.network = network;
+        this.network = network.live().accept(Risk.RECEIPT);
         this.key = key;
         this.account = new StakeAccount(network, key);
         this.listener = listener;
@@ -87,7 +89,7 @@ public final class StakeRenewal {
         if (held == null) {
             return before == null || isPaused()
                     ? NOTHING
-                    : network.law().thenCompose(law -> afterRelease(position, before, law, now));
+                    : network.at(Freshness.FIXED).law().thenCompose(law -> afterRelease(position, before, law, now));
         }
         known = held;
         if (renewing && before != null && before.lock() != held.lock()) {

@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import computer.autonet.client.Freshness;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -267,7 +268,7 @@ final class CommitteeSeat implements AutoCloseable {
         ProcessId own = info.owned(Kind.ACCOUNT, context.me().address());
         return register(info, own, KeyUse.VRF, account.keys(KeyUse.VRF))
                 .thenCompose(done -> register(info, own, KeyUse.CHAIN, account.keys(KeyUse.CHAIN)))
-                .thenCompose(done -> context.network().law())
+                .thenCompose(done -> context.network().at(Freshness.FIXED).law())
                 .thenCompose(law -> {
                     var stake = CommitteeCommand.Enrol.stake(
                             committeeId, law.amount(Parameter.COMMITTEE_STAKE), info.nowMillis());

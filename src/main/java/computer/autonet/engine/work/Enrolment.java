@@ -45,6 +45,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import computer.autonet.client.Freshness;
 import java.util.stream.Stream;
 
 /**
@@ -340,7 +341,7 @@ final class Enrolment {
         ProjectTerms terms = situation.project().terms();
         TrainingSource source = TrainingSource.of(terms);
         return source.prepare(context, Recipes.model(terms.recipe()), () -> register(info, account))
-                .thenCompose(ready -> context.network().law())
+                .thenCompose(ready -> context.network().at(Freshness.FIXED).law())
                 .thenCompose(law -> stake(info, law, situation, source.pledge(data)));
     }
 

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import computer.autonet.protocol.process.ProcessState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,7 @@ public final class Participant implements AutoCloseable {
     private final FollowedLog aggregator;
     private final Routine routine;
     private final PhaseWatch phase;
+private final RoundProofs proofs;
     private final CheckRunner checks;
     private final EarlyTraining early;
     private volatile @Nullable Replica latest;
@@ -72,6 +74,7 @@ public final class Participant implements AutoCloseable {
         this.early = early;
         this.open = open;
         this.phase = phase;
+this.proofs = new RoundProofs(context);
         this.routine = new Routine(
                 context.role().label() + " " + context.me().brief(),
                 context.network().timer(),
@@ -175,13 +178,17 @@ public final class Participant implements AutoCloseable {
     }
 
     private CompletionStage<Void> step(Replica seen) {
-        latest = seen;
-        checks.wake(seen);
         if (!(seen.state() instanceof ProjectState.Founded founded)) {
             // A log without entries does not tell whether anybody will found the project; a node refuses the question.
             return Duty.done(context.network().project(context.project()));
         }
-        if (founded.stage() instanceof Stage.Complete) {
+        return proofs.confirmTerms(founded).thenCompose(confirmed -> step(seen, founded));
+}
+
+private CompletionStage<Void> step(Replica seen, ProjectState.Founded founded) {
+latest = seen;
+checks.wake(seen);
+if (founded.stage() instanceof Stage.Complete) {
             return finished
                     ? Duty.NOTHING
                     : duty.conclude(founded).thenRun(() -> {
@@ -245,7 +252,7 @@ public final class Participant implements AutoCloseable {
     private CompletionStage<ProjectView> situation(ProjectState.Founded founded) {
         phase.clear();
         if (founded.stage() instanceof Stage.Running running) {
-            return running(running.task())
+            return running(founded, running.task())
                     .thenApply(
                             seen -> new ProjectView(context.project(), founded, Optional.of(seen), Optional.empty()));
         }
@@ -256,11 +263,11 @@ public final class Participant implements AutoCloseable {
                 new ProjectView(context.project(), founded, Optional.empty(), Optional.empty()));
     }
 
-    private CompletionStage<ProjectView.Running> running(ProcessId id) {
-        return task.follow(id).thenApply(seen -> {
-            TaskState state = phase.watch(seen);
-            context.outcomes().remember(id, state);
-            return new ProjectView.Running(id, state);
+    private CompletionStage<ProjectView.Running> running(ProjectState.Founded founded, ProcessId id) { return task.follow(id).thenCompose(seen -> {
+ProcessState<?> shown = phase.watch(seen);
+return proofs.confirmTask(founded, shown).thenApply(confirmed -> {
+var state = (TaskState) shown.domain();
+context.outcomes().remember(id, state); return new ProjectView.Running(id, state); });
         });
     }
 

@@ -2,6 +2,7 @@ package computer.autonet.engine.work;
 
 import computer.autonet.client.Replica;
 import computer.autonet.protocol.task.TaskState;
+import computer.autonet.protocol.process.ProcessState;
 import java.util.function.BooleanSupplier;
 
 /** Tells a running computation whether the task is still in the phase for which it was started (WORK-31). */
@@ -9,9 +10,7 @@ final class PhaseWatch {
     private volatile BooleanSupplier current = () -> true;
 
     /** Returns the task's state, and watches its phase from now on. */
-    TaskState watch(Replica task) {
-        var state = (TaskState) task.state();
-        current = () -> state.getClass().isInstance(task.state());
+    ProcessState<?> watch(Replica task) { ProcessState<?> state = task.process(); current = () -> state.domain().getClass().isInstance(task.state());
         return state;
     }
 

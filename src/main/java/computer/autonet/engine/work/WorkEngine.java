@@ -37,6 +37,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import computer.autonet.client.Risk;
 import java.util.function.Function;
 
 /** The Work engine of one node or laptop: all its participants, one trainer, one way to the network. */
@@ -76,8 +77,8 @@ public final class WorkEngine implements AutoCloseable {
             Executor executor,
             BooleanSupplier fresh,
             WorkListener listener) {
-        this.network = network;
-        this.logs = new SharedLogs(network);
+        this.network = network.live().accept(Risk.ROUND_PHASE);
+this.logs = new SharedLogs(this.network);
         this.trainer = trainer instanceof CachingTrainer caching
                 ? caching
                 : new CachingTrainer(trainer.withBlobs(new LocalBlobs(store).orElse(network, executor)));
@@ -85,7 +86,7 @@ public final class WorkEngine implements AutoCloseable {
         this.executor = executor;
         this.fresh = fresh;
         this.listener = listener;
-        this.cleaner = new WorkCleaner(network, store, outcomes, executor, this::hasParticipant);
+        this.cleaner = new WorkCleaner(this.network, store, outcomes, executor, this::hasParticipant);
         store.projects().forEach(cleaner::follow);
     }
 

@@ -26,6 +26,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import computer.autonet.client.Freshness;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a job, from its market and tab to its results. Its journal remains unless they are {@link #delivered}. */
@@ -170,7 +171,7 @@ final class BatchJob implements AutoCloseable {
     private void warnOfFewJurors(SoldWork work, MarketClient market) {
         MarketTerms terms = market.terms();
         ProcessId court = terms.court();
-        session.await(session.client().state(court, CourtState.Founded.class))
+        session.await(session.client().at(Freshness.RECENT).state(court, CourtState.Founded.class))
                 .filter(state -> order.policy(work, Amount.ZERO).challenges(terms)
                         && state.jurors().size() < state.terms().seats())
                 .ifPresent(state -> progress.accept(

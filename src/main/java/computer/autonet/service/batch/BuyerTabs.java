@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import computer.autonet.client.Risk;
 import java.util.function.Consumer;
 
 /** Opens, finds and closes the tabs of one buyer at one market. */
@@ -95,7 +96,7 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
     }
 
     private AccountState account() {
-        return session.await(session.client().account(order.payer().owner())).state();
+        return session.await(session.client().live().accept(Risk.RECEIPT).account(order.payer().owner())).state();
     }
 
     private Funds lock(Amount amount, Optional<String> purpose) {

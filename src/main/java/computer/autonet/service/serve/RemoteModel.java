@@ -42,6 +42,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import computer.autonet.client.Freshness;
 import java.util.stream.IntStream;
 
 /** One published model, reached through a gateway. Its round is fixed, so that all batches are answered by the same model. */
@@ -66,7 +67,7 @@ public final class RemoteModel {
     /** The model of a round; 0 is the project's result. Refuses a confidential project, whose models nobody else can run. */
     public static RemoteModel find(Session session, String project, int round) {
         ProcessId id = session.process(Kind.PROJECT, project);
-        if (RoundPolicies.access(session.project(id)).isConfidential()) {
+        if (RoundPolicies.access(session.at(Freshness.FIXED).project(id)).isConfidential()) {
             throw ProjectCiphers.notServed();
         }
         return new RemoteModel(session, published(session, id, round));

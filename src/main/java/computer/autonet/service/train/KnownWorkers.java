@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import computer.autonet.client.Risk;
 import java.util.stream.IntStream;
 
 /**
@@ -45,7 +46,8 @@ record KnownWorkers(List<Amount> solvers, List<Amount> coordinators, Optional<Kn
     }
 
     /** Reads workers until they suffice, because a network remembers all that ever announced themselves. */
-    static KnownWorkers on(Session session, Law law, Predicate<KnownWorkers> suffice) {
+    static KnownWorkers on(Session verified, Law law, Predicate<KnownWorkers> suffice) {
+Session session = verified.live().accept(Risk.OMISSION);
         return sample(
                 accounts(
                         session,

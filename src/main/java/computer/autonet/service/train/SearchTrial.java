@@ -14,6 +14,7 @@ import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.terminal.Session;
 import java.util.List;
+import computer.autonet.client.Risk;
 import java.util.Optional;
 
 /** One trial of a search: a project that is funded rung by rung, and pauses whenever its escrow is empty. */
@@ -48,7 +49,7 @@ final class SearchTrial {
         this.job = job;
         this.project = project;
         this.funded = funded;
-        this.session = session;
+        this.session = session.live().accept(Risk.ROUND_PHASE);
         this.owner = owner;
         this.history = new ProjectHistory(project);
         readLog();

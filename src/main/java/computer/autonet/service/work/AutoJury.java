@@ -35,6 +35,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import computer.autonet.client.Risk;
+import computer.autonet.client.TrialProofs;
 import org.jspecify.annotations.Nullable;
 
 /** Makes a machine's keys computing jurors of one court (SELL-06). Without a trial it only listens to the court's log. Its methods block. */
@@ -88,7 +90,7 @@ final class AutoJury implements AutoCloseable {
             Runnable convicted,
             Console console) {
         this.convicted = convicted;
-        this.client = client;
+        this.client = client.live().accept(Risk.ROUND_PHASE);
         this.court = court;
         this.stakes = stakes;
         this.work = work;
@@ -113,7 +115,7 @@ final class AutoJury implements AutoCloseable {
             long next = await(client.process(court, 0, 1)).nextSlot();
             watch = new ResumingWatch(client, court, next, entry -> changed.set(true), why -> changed.set(true));
         }
-        CourtState.Founded state = read();
+        CourtState.Founded state = TrialProofs.confirmTerms(client, court, read());
         boolean incomplete = enlists && enlistMissing(state, now);
         prepareDraw(state);
         followAccusations(state);

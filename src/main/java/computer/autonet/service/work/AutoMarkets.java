@@ -23,6 +23,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import computer.autonet.client.Freshness;
 import java.util.concurrent.TimeUnit;
 
 /** The part of {@code --auto} that sells computation and judges its disputes, each on its own thread. */
@@ -74,7 +75,7 @@ public final class AutoMarkets implements AutoCloseable {
                 stakes,
                 work,
                 (key, limit) ->
-                        List.of(models.examiner(client, limit), new RoundAuditor(client, trainer, key).examiner(limit)),
+                        List.of(models.examiner(client.at(Freshness.FIXED), limit), new RoundAuditor(client.at(Freshness.FIXED), trainer, key).examiner(limit)),
                 seller::stop,
                 console);
     }

@@ -31,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
+import computer.autonet.client.Risk;
 import java.util.concurrent.Executor;
 
 /** Serves the funded markets of one court with one key, and leaves them again (SELL-02, SELL-05). It stores nothing. Its methods block. */
@@ -122,7 +123,7 @@ final class AutoSeller implements AutoCloseable {
     void turn() {
         long now = nowMillis();
         if (now >= nextResumeMillis) {
-            AccountState account = await(client.account(address)).state();
+            AccountState account = await(client.live().accept(Risk.RECEIPT).account(address)).state();
             uploadsPerDay = Allowance.ofDay(account.total(), UPLOAD_BYTES_PER_ATN);
             resume(account);
             nextResumeMillis = now + AutoJoiner.IDLE.toMillis();
@@ -231,7 +232,8 @@ final class AutoSeller implements AutoCloseable {
         ModelPool.Lease lease = null;
         InferenceProvider provider = null;
         try {
-            lease = models.open(market);
+            listed.confirmTerms();
+lease = models.open(market);
             provider = new InferenceProvider(
                     market, key, listing, lease.models(), executor, line -> print("in", market.id(), line));
             provider.start();

@@ -14,6 +14,8 @@ import computer.autonet.protocol.role.Role;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import computer.autonet.client.Risk;
+import computer.autonet.client.Freshness;
 import java.util.stream.Collectors;
 
 /** A machine's keys, and their stakes in markets and at a court, which share one budget with its training (SELL-03). Its methods block. */
@@ -66,7 +68,7 @@ record MachineStakes(NetworkClient client, Map<MemberKey, SigningKey> members, J
     /** Runs {@code staking}, which locks the stake or gives up, if the budget has room for it. */
     boolean ifGranted(ProcessId holder, SigningKey key, Amount stake, Runnable staking) {
         MemberKey member = member(key.identity());
-        if (!budget.grantBesideTraining(holder, member, stake, members.keySet(), accounts(), await(client.law()))) {
+        if (!budget.grantBesideTraining(holder, member, stake, members.keySet(), accounts(), await(client.at(Freshness.FIXED).law()))) {
             return false;
         }
         try {
@@ -79,7 +81,7 @@ record MachineStakes(NetworkClient client, Map<MemberKey, SigningKey> members, J
 
     /** The coordinators for whose seats as validators the budget has room. */
     List<SigningKey> validators(ProcessId committee) {
-        Law law = await(client.law());
+        Law law = await(client.at(Freshness.FIXED).law());
         Map<Identity, AccountState> accounts = accounts();
         return keys(Role.COORDINATOR).stream()
                 .filter(key -> budget.grant(
@@ -95,7 +97,7 @@ record MachineStakes(NetworkClient client, Map<MemberKey, SigningKey> members, J
         return keys().stream()
                 .collect(Collectors.toMap(
                         SigningKey::identity,
-                        key -> await(client.account(key.identity().address())).state()));
+                        key -> await(client.live().accept(Risk.RECEIPT).account(key.identity().address())).state()));
     }
 
     private <T> T await(CompletionStage<T> answer) {

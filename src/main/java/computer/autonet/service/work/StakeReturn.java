@@ -31,6 +31,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import computer.autonet.client.Risk;
 import java.util.stream.Stream;
 
 /** Gets one participant's stakes back, and names the commands for those that are still locked (JOIN-09). Its methods block. */
@@ -52,7 +53,7 @@ public final class StakeReturn {
 
     /** @param name the key's name in its keystore */
     public StakeReturn(NetworkClient client, SigningKey key, String name, Role role, Console console) {
-        this.client = client;
+        this.client = client.live().accept(Risk.RECEIPT);
         this.key = key;
         this.name = name;
         this.role = role;

@@ -37,6 +37,9 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import computer.autonet.client.Risk;
+import computer.autonet.client.Freshness;
+import computer.autonet.client.TrialProofs;
 import java.util.stream.Stream;
 
 /**
@@ -85,11 +88,11 @@ public final class MachineJudge {
             MarketModel.Loader models,
             WorkStore work,
             Consumer<String> told) {
-        this.client = client;
+        this.client = client.live().accept(Risk.ROUND_PHASE);
         this.key = key;
         this.court = court;
         this.judge = judge;
-        this.reviews = new ReviewVerifier(client, models, told);
+        this.reviews = new ReviewVerifier(client.at(Freshness.FIXED), models, told);
         this.work = work;
         this.told = told;
         this.renewal = new StakeRenewal(client, key, RenewalListener.printing(told), () -> {});
@@ -110,7 +113,7 @@ public final class MachineJudge {
         backoffs.values().removeIf(backoff -> backoff.until() + MAX_PAUSE_TURNS < turns);
         if (founded != null) {
             verified.keySet().retainAll(backoffs.keySet());
-            await(renewal.step(new JurorPosition(court, founded, key.identity(), judge.model())));
+            await(renewal.step(new JurorPosition(court, TrialProofs.confirmTerms(client, court, founded), key.identity(), judge.model())));
             founded.trials().values().stream()
                     .filter(docket -> !docket.over() && docket.seated().contains(key.identity()))
                     .forEach(docket -> {
@@ -131,14 +134,14 @@ public final class MachineJudge {
             return;
         }
         Optional<JurySeat> seat = trial.panel().seat(key.identity());
-        if (seat.isEmpty()) {
+        if (seat.isEmpty() || seat.get().choice() != JurySeat.SILENT || !TrialProofs.supports(client, court, docket, trial)) {
             return;
         }
         if (trial.stage() == Stage.SEALING && seat.get().seal().isEmpty()) {
             seal(docket.trial(), trial);
         } else if (trial.stage() == Stage.OPENING
                 && seat.get().seal().isPresent()
-                && seat.get().choice() == JurySeat.SILENT) {
+                ) {
             open(docket.trial(), trial);
         }
     }

@@ -26,6 +26,7 @@ import java.util.concurrent.Executor;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import computer.autonet.client.Freshness;
 import java.util.stream.Stream;
 
 /** Stores an owner's data set in the network, and returns the terms that name it (OWNED-01, OWNED-17). */
@@ -127,7 +128,7 @@ public final class DatasetUpload {
     /** The owner must be able to read its model, so it uses a key that follows from its identity and needs no registration. */
     private CompletionStage<Optional<Bytes>> nextOwnerKey() {
         Hash address = owner.identity().address();
-        return network.network().thenCombine(network.account(address), (info, account) -> {
+        return network.network().thenCombine(network.at(Freshness.RECENT).account(address), (info, account) -> {
             int next = account.state().keys(KeyUse.ENCRYPTION).changes().size();
             return Optional.of(DerivedKeys.encryption(owner, info.owned(Kind.ACCOUNT, address), next)
                     .publicKey());

@@ -34,6 +34,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import computer.autonet.client.Freshness;
 import java.util.stream.Stream;
 
 /** Recomputes every pending average and a secret share of the accepted updates, and challenges what fails (CHAL-08). */
@@ -67,12 +68,12 @@ public final class Watchdog {
     /** Replays {@code share} millionths of the updates. */
     public Watchdog(
             NetworkClient client, Trainer trainer, SigningKey key, ProcessId project, long share, Listener listener) {
-        this.client = client;
+        this.client = client.at(Freshness.RECENT);
         this.key = key;
         this.project = project;
         this.share = share;
         this.listener = listener;
-        this.auditor = new RoundAuditor(client, trainer, key);
+        this.auditor = new RoundAuditor(this.client, trainer, key);
     }
 
     /** Checks what is new, blocking while it computes. Returns false once the project is complete and all rounds are settled. */
@@ -165,7 +166,7 @@ public final class Watchdog {
 
     /** After a restart. Somebody else's challenge does not count: it may be meant to lose. */
     private Optional<ProcessId> ownTrial(ProcessId court, ContestedWork work) {
-        return await(client.state(court, CourtState.Founded.class)).stream()
+        return await(client.at(Freshness.NEXT).state(court, CourtState.Founded.class)).stream()
                 .flatMap(state -> state.trials().values().stream())
                 .filter(docket -> docket.challenge()
                         .filter(referred -> referred.reply() instanceof ProjectCommand.Adjudge reply

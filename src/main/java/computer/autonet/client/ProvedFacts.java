@@ -1,0 +1,57 @@
+package computer.autonet.client;
+
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import computer.autonet.base.Identity;
+import java.util.Map;
+import java.util.Optional;
+import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.Stage;
+import java.util.concurrent.CompletableFuture;
+
+/** Reads from busy logs, which are always ahead of their checkpoint. These wait only if the fact that matters is new. */
+public final class ProvedFacts {
+    /** In a shorter phase, waiting for a checkpoint could miss the deadline: under load one takes up to 48 s. */
+    public static final long MIN_PHASE_MILLIS = 60_000;
+
+    private ProvedFacts() {}
+
+    /** A certified answer that has the current {@code fact}. Its other parts may be as old as the newest checkpoint. */
+    public static <T> CompletionStage<T> current(
+            NetworkClient client, Function<NetworkClient, CompletionStage<T>> read, Function<T, ?> fact) {
+        if (!client.verifies()) {
+            return read.apply(client);
+        }
+        return read.apply(client.at(Freshness.RECENT))
+                .thenCompose(certified -> read.apply(client.live().accept(Risk.STALE))
+                        .thenCompose(live -> fact.apply(live).equals(fact.apply(certified))
+                                ? CompletableFuture.completedFuture(certified)
+                                : read.apply(client.at(Freshness.NEXT))));
+    }
+
+    /** A project's live state. Its terms and owner are proved, unless it is complete and so needs no work. */
+    public static CompletionStage<Observed<ProjectState>> projectForWork(NetworkClient client, ProcessId id) {
+        return client.live().accept(Risk.ROUND_PHASE).project(id)
+                .thenCompose(seen -> seen.state() instanceof ProjectState.Founded shown && !(shown.stage() instanceof Stage.Complete)
+                        ? confirmTerms(client, id, shown).thenApply(confirmed -> seen)
+                        : CompletableFuture.completedFuture(seen));
+    }
+
+    /** Fails unless a checkpoint shows the project with these terms and this owner. Neither ever changes. */
+    public static CompletionStage<Void> confirmTerms(NetworkClient client, ProcessId id, ProjectState.Founded shown) {
+        if (!client.verifies()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return client.at(Freshness.FIXED).prove(id, ProjectState.Founded.class, ProvedFacts::founding).thenAccept(certified -> {
+            if (!certified.equals(Optional.of(founding(shown)))) {
+                throw client.lie("shows false terms for " + id.brief());
+            }
+        });
+    }
+
+    private static Map.Entry<Identity, ProjectTerms> founding(ProjectState.Founded project) {
+        return Map.entry(project.owner(), project.terms());
+    }
+}

@@ -1,0 +1,117 @@
+package computer.autonet.engine.work;
+
+import computer.autonet.engine.work.training.Duty;
+import computer.autonet.client.Freshness;
+import computer.autonet.base.Hash;
+import java.util.HashMap;
+import computer.autonet.base.Identity;
+import java.util.Map;
+import computer.autonet.client.NetworkClient;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.protocol.process.ProcessState;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.client.ProvedFacts;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.task.Safeguards;
+import computer.autonet.protocol.task.TaskState;
+import computer.autonet.protocol.task.TaskTerms;
+import computer.autonet.engine.work.training.TrainingSource;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Checks what decides who can read a participant's work (WORK-34). The participant follows its logs live, and waits for a checkpoint
+ * only for a new project, and for seats that have not had its data before.
+ */
+final class RoundProofs {
+private enum Source { OWNER, SHARED, PRIVATE }
+
+    private final ParticipantContext context;
+    private final NetworkClient network;
+
+    /** The seats that got the data key last, which is the same in every round. */
+    private volatile Map<Identity, Hash> readers = Map.of();
+
+    private volatile ProjectState.@Nullable Founded proved;
+
+    RoundProofs(ParticipantContext context) {
+        this.context = context;
+        this.network = context.network();
+    }
+
+    CompletionStage<Void> confirmTerms(ProjectState.Founded shown) {
+        ProjectState.Founded known = proved;
+        return known != null && known.terms().equals(shown.terms()) && known.owner().equals(shown.owner())
+                ? Duty.NOTHING
+                : ProvedFacts.confirmTerms(network, context.project(), shown).thenRun(() -> proved = shown);
+    }
+
+    /** Checks a task against its project, whose terms are confirmed. */
+    CompletionStage<Void> confirmTask(ProjectState.Founded project, ProcessState<?> task) {
+        if (!network.verifies()) {
+            return Duty.NOTHING;
+        }
+        var state = (TaskState) task.domain();
+        if (terms(state).filter(terms -> !belongsTo(project, terms)).isPresent()) {
+            throw network.lie("shows terms for " + task.id().brief() + " that are not its project's");
+        }
+        if (context.role() != Role.SOLVER
+                || !(state instanceof TaskState.Sharing sharing && sharing.awaits(context.me()))
+                || source(project.terms()) != Source.SHARED) {
+            return Duty.NOTHING;
+        }
+        Map<Identity, Hash> seats = sharing.seating().evidence().keys();
+        return readers.entrySet().containsAll(seats.entrySet())
+                ? Duty.NOTHING
+                : confirmSeats(project.terms(), task, seats).thenRun(() -> readers = seats);
+    }
+
+    /** The draw decides nothing if it seats every coordinator. In a short phase there is no time to prove it. */
+    private CompletionStage<Void> confirmSeats(ProjectTerms terms, ProcessState<?> task, Map<Identity, Hash> seats) {
+        return network.at(Freshness.RECENT).state(context.project(), ProjectState.Founded.class).thenCompose(certified -> {
+            Map<Identity, Hash> staked = certified.map(RoundProofs::coordinators).orElse(Map.of());
+            boolean suffices = staked.size() <= terms.coordinators() || terms.phases().revealMillis() < ProvedFacts.MIN_PHASE_MILLIS;
+            return suffices && staked.entrySet().containsAll(seats.entrySet())
+                    ? Duty.NOTHING
+                    : network.confirm(task.id(), task.nextSlot(), task.head());
+        });
+    }
+
+    /** The hash of each coordinator's encryption key. */
+    private static Map<Identity, Hash> coordinators(ProjectState.Founded project) {
+        Map<Identity, Hash> keys = new HashMap<>();
+        project.roster().forEach((who, member) -> {
+            if (who.role() == Role.COORDINATOR) {
+                member.pledge().ifPresent(key -> keys.put(who.identity(), key));
+            }
+        });
+        return keys;
+    }
+
+    private static Optional<TaskTerms> terms(TaskState state) {
+        if (state instanceof TaskState.Committing committing) {
+            return Optional.of(committing.terms());
+        }
+        return state instanceof TaskState.AwaitingTruth awaiting
+                ? Optional.of(awaiting.terms())
+                : TaskState.evidenceOf(state).map(TaskState.Evidence::terms);
+    }
+
+    private boolean belongsTo(ProjectState.Founded project, TaskTerms task) {
+        ProjectTerms terms = project.terms();
+        return task.project().equals(context.project())
+                && source(task) == source(terms)
+                && RoundPolicies.access(task).equals(RoundPolicies.access(project))
+                && task.safeguards().equals(terms.safeguards().map(Safeguards::forTask))
+                && task.samples() == terms.samples()
+                && task.recipe().model().equals(terms.recipe().model())
+&& task.recipe().manifest().equals(terms.recipe().manifest())
+&& task.recipe().steps() == terms.recipe().steps() && task.recipe().batch() == terms.recipe().batch(); }
+
+private static Source source(ProjectTerms terms) { return RoundPolicies.select(terms, () -> Source.OWNER, () -> Source.SHARED, () -> Source.PRIVATE); }
+
+private static Source source(TaskTerms terms) { return RoundPolicies.select(terms, () -> Source.OWNER, () -> Source.SHARED, () -> Source.PRIVATE); }
+}
