@@ -47,9 +47,7 @@ return new GatewayLogSource(pending ? session.at(Freshness.NEXT) : recent); }
 
     @Override
     public String genesisJson() {
-        String json = session.await(session.client().live().accept(Risk.OMISSION).gateway().getNetwork(GetNetworkRequest.getDefaultInstance())).getGenesis().toStringUtf8();
-if (session.client().verifies() && !GenesisCodec.fromJson(json).networkId().equals(session.await(session.client().network()).id())) { throw session.client().lie("shows the genesis of another network"); }
-return json;
+        return session.await(session.gateway().getNetwork(GetNetworkRequest.getDefaultInstance())).getGenesis().toStringUtf8();
     }
 
     @Override
