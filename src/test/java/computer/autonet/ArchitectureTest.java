@@ -41,6 +41,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.io.IOException;
 import picocli.CommandLine.Command;
 
 /** The directions between layers (docs/architecture.md), each as a rule that names what a layer may use. */
@@ -96,6 +97,16 @@ class ArchitectureTest {
     @ArchTest
     static void net05OnlyListedClassesOpenConnections(JavaClasses classes) {
         ConnectionRules.check(classes);
+    }
+
+    @ArchTest
+    static void onlyListedMethodsCallTheGatewayOrAcceptARisk(JavaClasses classes) throws IOException {
+        GatewayRules.checkReads(classes);
+    }
+
+    @ArchTest
+    static void theRisksOfGatewaysEqualTheDocumentedOnes(JavaClasses unused) throws IOException {
+        GatewayRules.checkTable();
     }
 
     @ArchTest

@@ -62,6 +62,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import computer.autonet.protocol.challenge.ChallengeOutcome;
+import computer.autonet.client.Freshness;
+import computer.autonet.protocol.trial.JurySeat;
+import java.util.function.Supplier;
+import computer.autonet.protocol.trial.TrialState;
+import computer.autonet.client.Verification;
+import computer.autonet.testkit.VirtualValidators;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Markets for a Lua function and for the resolution of logs, with real providers and jurors on virtual time. */
@@ -171,23 +178,7 @@ class ComputeMarketTest {
     @ParameterizedTest
     @CsvSource({"map, output", "map, gas", "log, output", "log, gas"})
     void func04Func05TheCheaperProviderAnswersAndIsSlashedOnlyForALie(String function, String lie) {
-        var validators = new WorkEngine(
-                client,
-                new SoftmaxTrainer(network.clock),
-                new Town.Folder(),
-                network.clock,
-                () -> true,
-                WorkListener.NONE);
-        for (SigningKey juror : JURORS) {
-            NetworkInfo info = network.result(client.network());
-            validators.validator(juror, ProcessId.committee(info.id()));
-            network.result(client.submit(
-                    juror,
-                    info.owned(Kind.ACCOUNT, juror.identity().address()),
-                    CourtCommand.lock(
-                            court, CourtCommand.Enlist.PURPOSE, STAKE, info.nowMillis(), new CourtCommand.Enlist(""))));
-        }
-        network.elapse(10_000);
+enlistJurors();
         boolean maps = function.equals("map");
         MarketClient market = market(
                 maps ? square() : new LocalFunction(new MarketFunction.LogResolution(), BlobSource.of(List.of())));
@@ -230,7 +221,79 @@ class ComputeMarketTest {
         assertThat(stakeAfterTrial(market, number)).isLessThan(Amount.ofTokens(181));
     }
 
-    private Amount stakeAfterTrial(MarketClient market, long request) {
+    private void enlistJurors() {
+        var validators = new WorkEngine(
+                client,
+                new SoftmaxTrainer(network.clock),
+                new Town.Folder(),
+                network.clock,
+                () -> true,
+                WorkListener.NONE);
+        for (SigningKey juror : JURORS) {
+            NetworkInfo info = network.result(client.network());
+            validators.validator(juror, ProcessId.committee(info.id()));
+            network.result(client.submit(
+                    juror,
+                    info.owned(Kind.ACCOUNT, juror.identity().address()),
+                    CourtCommand.lock(
+                            court, CourtCommand.Enlist.PURPOSE, STAKE, info.nowMillis(), new CourtCommand.Enlist(""))));
+        }
+        network.elapse(10_000);
+}
+
+@Test
+void market24Market25AVerifyingBuyerNeedsCheckpointsForNewOffersAndNotForAnswers() {
+    var validators = new VirtualValidators(network, JURORS);
+    enlistJurors();
+    MarketClient market = market(square());
+    serve(verifying(validators, market), DEAR, "0.002");
+    MarketClient verified = verifying(validators, market);
+    validators.pause(true);
+    MarketBuyer buyer = MarketBuyer.open(verified, BUYER, Amount.ofTokens(1));
+    byte[] piece = Pieces.request(List.of(PieceRows.text("12"))).toArray();
+    assertThat(buyer.ask(piece, UNITS).provider()).isEqualTo(DEAR.identity().address());
+
+    serve(market, CHEAP, "0.001");
+    assertThat(buyer.ranking(verified.observe(0))).hasSize(1);
+    assertThat(buyer.ask(piece, UNITS).provider()).isEqualTo(DEAR.identity().address());
+
+    validators.pause(false);
+    network.elapse(30_000);
+    assertThat(buyer.ask(piece, UNITS).provider()).isEqualTo(CHEAP.identity().address());
+}
+
+@Test
+void work35VerifyingJurorsRevealOnlyOnceACheckpointShowsThePhase() {
+    var validators = new VirtualValidators(network, JURORS);
+    enlistJurors();
+    MarketClient market = verifying(validators, market(square()));
+    serve(market, CHEAP, "0.001");
+    MarketBuyer buyer = MarketBuyer.open(market, BUYER, Amount.ofTokens(1));
+    PaidAnswer answer = buyer.ask(Pieces.request(List.of(PieceRows.text("12"))).toArray(), UNITS);
+    ProcessId id = new ChallengeFiler(market.client(), BUYER).file(court, market.id(), buyer.challenge(answer.request())).trial();
+    Supplier<TrialState.Opened> trial = () -> (TrialState.Opened) network.state(id);
+    var examiner = new AnswerExaminer(market.client().at(Freshness.FIXED), models(), Duration.ofHours(1));
+    Runnable turn = () -> JURORS.forEach(key -> new ComputingJuror(market.client(), key, court, List.of(examiner), line -> {}).turn());
+    network.run("the draw", () -> trial.get().stage() == TrialState.Stage.SEALING);
+    validators.certify();
+    validators.pause(true);
+
+    turn.run();
+    turn.run();
+    assertThat(trial.get().stage()).isEqualTo(TrialState.Stage.OPENING);
+    assertThat(trial.get().panel().seats()).allMatch(seat -> seat.choice() == JurySeat.SILENT);
+
+    validators.pause(false);
+    network.elapse(30_000);
+    turn.run();
+    assertThat(trial.get().ruling()).isEqualTo(ChallengeOutcome.STANDS.ruling());
+}
+
+private MarketClient verifying(VirtualValidators validators, MarketClient market) {
+    return new MarketClient(validators.client(network.gateway(), Verification.Listener.NONE), market.id());
+}
+
+private Amount stakeAfterTrial(MarketClient market, long request) {
         new ChallengeFiler(client, BUYER)
                 .file(court, market.id(), LoggedRequest.read(market, request).challenge(market, BUYER));
         var examiner = new AnswerExaminer(client, models(), Duration.ofHours(1));

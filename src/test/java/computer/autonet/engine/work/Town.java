@@ -238,7 +238,7 @@ public final class Town implements AutoCloseable {
         return engine(new NetworkClient(gateway, Witness.NONE, network.clock), new Folder(), trainer);
     }
 
-    private WorkEngine engine(NetworkClient reached, WorkStore store, SoftmaxTrainer machine) {
+    WorkEngine engine(NetworkClient reached, WorkStore store, SoftmaxTrainer machine) {
         machine.runOn(executor);
         var engine = new WorkEngine(reached, machine, store, executor, fresh::get, (who, role, event) -> {
             events.add(role.label() + " " + who.brief() + " " + event);
