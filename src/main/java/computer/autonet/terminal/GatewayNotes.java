@@ -11,8 +11,8 @@ final class GatewayNotes {
     /** A server connects again and again, and may get another reason each time. */
     private static final int MAX_NOTES = 16;
 
-    /** Concurrent waits end with the same checkpoint, and get one line. */
-    private static final long WAIT_LINE_MILLIS = 10_000;
+    /** Concurrent waits end with the same checkpoint, and get one line unless it takes this long. */
+    private static final long WAIT_LINE_MILLIS = 60_000;
 
     private final Set<String> noted = new HashSet<>();
     private final List<String> held = new ArrayList<>();
@@ -40,6 +40,10 @@ final class GatewayNotes {
         holding = false;
         held.forEach(lines);
         held.clear();
+    }
+
+    synchronized void checkpointArrived() {
+        nextWaitMillis = Long.MIN_VALUE;
     }
 
     synchronized void waiting(String subject, long nowMillis) {

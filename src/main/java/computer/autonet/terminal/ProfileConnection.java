@@ -15,8 +15,8 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.terminal.ProfilePins.ProofMode;
 import computer.autonet.v1.GetNetworkRequest;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the client for one connection under a profile: chooses its mode (INVITE-17), and saves what it learns. */
@@ -157,6 +157,7 @@ final class ProfileConnection implements Verification.Listener {
 
     @Override
     public synchronized void advanced(long number, TrustedCheckpoint checkpoint) {
+        notes.checkpointArrived();
         if (link.timer().millis() >= nextSaveMillis && pins.proofs() == ProofMode.REQUIRED) {
             save(number, checkpoint);
         }

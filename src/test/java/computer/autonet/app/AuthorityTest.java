@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -145,14 +146,21 @@ class AuthorityTest {
     }
 
     @Test
-    void aCertificateOfTheSameAuthorityForAnotherClusterIsRefused() throws Exception {
+    void aCertificateOfTheSameAuthorityForAnotherClusterOrAProviderIsRefused() throws Exception {
         Path authority = folder.resolve("authority");
         TlsAuthority.create(authority, "common");
-        ActorSystem member = member(certify(authority, folder.resolve("a")));
+        ActorSystem member = member(certify(authority, folder.resolve("1-1")));
         try {
             TlsAuthority.open(authority)
                     .issue(folder.resolve("b"), "node", List.of("b", "network-of-another"), Duration.ofDays(1));
             awaitListens(member, folder.resolve("b"), false);
+
+            // A name without letters is the same in upper case, so only the mark keeps this one out.
+            Path provider = folder.resolve("provider");
+            TlsAuthority.open(authority)
+                    .issueToProvider(provider, "provider", List.of(COMMON, "1-1"), Duration.ofDays(1));
+            TlsAuthority.open(authority).renew(provider, Instant.now());
+            awaitListens(member, provider, false);
         } finally {
             member.terminate();
         }

@@ -24,10 +24,13 @@ import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.SavedModel;
+import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.program.ProgramRules;
 import computer.autonet.service.node.NodeConfig;
+import computer.autonet.service.proxy.VerifyingProxy;
 import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.NginxFront;
+import computer.autonet.testkit.NodeValidators;
 import computer.autonet.testkit.Subprocess;
 import computer.autonet.testkit.TestData;
 import computer.autonet.testkit.TestMarket;
@@ -45,6 +48,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ForkJoinPool;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -255,6 +259,28 @@ class SdkTest {
                     "KEY_FILE", key.toString(),
                     "TLS", folder.toString()));
             runGroup("Tls", environment);
+        }
+    }
+
+    @Test
+    @Tag("faults")
+    void invite19BothExamplesRunThroughTheVerifyingProxy() throws Exception {
+        List<SigningKey> keys = Stream.of(1, 2, 3)
+                .<SigningKey>map(number -> LocalMarket.key("coordinator-" + number))
+                .toList();
+        try (var validators = new NodeValidators(market.node(), keys);
+                var proxy = new VerifyingProxy(validators.client(market.node().api()), 0)) {
+            for (Path quickstart : List.of(quickstarts().get(0), quickstarts().get(2))) {
+                assertThat(run(
+                                ENVIRONMENT,
+                                quickstart.toString().endsWith(".py") ? PYTHON : "node",
+                                quickstart.toString(),
+                                proxy.address().toString(),
+                                Objects.requireNonNull(ENVIRONMENT.get("KEY_FILE")),
+                                market.project().toString(),
+                                market.market().toString()))
+                        .contains("Adelie for " + TestMarket.PRICE + " ATN");
+            }
         }
     }
 

@@ -49,9 +49,9 @@ import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
-import java.net.InetAddress;
 import java.util.concurrent.CompletionStage;
 
 /** Serves a verifying client's view of a gateway on loopback, so that the SDKs need no light client (INVITE-19). It holds no signing key. */

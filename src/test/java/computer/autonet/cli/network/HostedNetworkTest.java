@@ -5,6 +5,7 @@ import static computer.autonet.cli.network.ServedNetwork.refused;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.Config;
+import computer.autonet.adapter.keystore.TlsAuthority;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.GenesisCodec;
 import computer.autonet.service.settings.Settings;
@@ -12,10 +13,13 @@ import computer.autonet.service.settings.SettingsCheck;
 import computer.autonet.terminal.AddressFile;
 import computer.autonet.terminal.GatewayAddress;
 import computer.autonet.terminal.Profile;
+import computer.autonet.terminal.ProfilePins;
 import computer.autonet.terminal.ProfileStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +75,10 @@ class HostedNetworkTest {
         assertThat(node.getDuration("autonet.blobs.retention")).isEqualTo(Duration.ofDays(30));
         assertThat(AddressFile.read(moved.resolve("a.members"))).hasSize(10);
         Profile profile = new ProfileStore(profiles()).read("owner");
+        assertThat(ProfilePins.of(new ProfileStore(profiles()), "owner").get(ProfilePins.NETWORK))
+                .contains(GenesisCodec.fromJson(Files.readString(moved.resolve("genesis.json")))
+                        .networkId()
+                        .toHex());
         assertThat(profile.court()).contains(ProcessId.parse(node.getString("autonet.court")));
         assertThat(GatewayAddress.format(profile.gateways())).isEqualTo(gateways);
         assertThat(profile.authority().orElseThrow()).hasSameBinaryContentAs(moved.resolve("a.tls/ca.crt"));
@@ -100,6 +108,32 @@ class HostedNetworkTest {
         ok(profiles(), "network", "profile", "delete", "owner");
         ok(profiles(), create("second", "--host=localhost"));
         assertThat(key).hasSameBinaryContentAs(folder.resolve("first/owner.p12"));
+    }
+
+    @Test
+    @Tag("faults")
+    void node14AProvidersCertificateSharesNoNameWithANodes() throws Exception {
+        ok(profiles(), create("net", "--nodes=a"));
+        List<Object> certify = List.of("network", "certify", "--network", folder.resolve("net"));
+        Path issued = Path.of(
+                ok(profiles(), certify, "--provider=a").get("certificate").asText());
+
+        assertThat(names(issued))
+                .hasSize(2)
+                .contains(TlsAuthority.PROVIDER)
+                .doesNotContainAnyElementsOf(names(folder.resolve("net/a.tls/tls.crt")));
+        assertThat(refused(profiles(), certify)).startsWith("USAGE: Missing required option: '--node=NAME'");
+        assertThat(refused(profiles(), certify, "--provider=a", "--node=a")).startsWith("FLAG_INVALID");
+    }
+
+    private static List<String> names(Path certificate) throws Exception {
+        try (var in = Files.newInputStream(certificate)) {
+            var parsed =
+                    (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
+            return parsed.getSubjectAlternativeNames().stream()
+                    .map(name -> String.valueOf(name.get(1)))
+                    .toList();
+        }
     }
 
     @ParameterizedTest

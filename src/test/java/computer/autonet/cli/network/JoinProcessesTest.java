@@ -127,7 +127,12 @@ class JoinProcessesTest {
             var store = new ProfileStore(bobsProfiles());
             Hash checkpoint = Hash.ofHex(invited.get("checkpoint").asText());
             assertThat(InvitationFile.read(invitation).checkpoint()).contains(checkpoint);
-            assertThat(ok(bobsProfiles(), "status").get("verified").asBoolean()).isTrue();
+            assertThat(InvitationFile.read(invitation).proofs()).isTrue();
+            JsonNode status = ok(bobsProfiles(), "status");
+            assertThat(status.get("verified").asBoolean()).isTrue();
+            assertThat(status.get("stake").asText()).contains("genesis hold 100%");
+            assertThat(status.get("largestHolders"))
+                    .hasSize(status.get("validators").asInt());
             try (Forked worker = asBob(List.of(), "worker", "--auto")) {
                 worker.await("auto", 60);
                 // The node has three solvers. This budget raises the stake to the most that train asks for.

@@ -4,9 +4,12 @@ import static computer.autonet.cli.network.ServedNetwork.ok;
 import static computer.autonet.cli.network.ServedNetwork.refused;
 import static computer.autonet.cli.network.ServedNetwork.run;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.api.RemoteNetwork;
 import computer.autonet.base.Amount;
 import computer.autonet.cli.Shell;
+import computer.autonet.terminal.SessionSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,6 +81,38 @@ class ProfileTest {
             assertThat(other.balanceOfAlice()).isEqualTo(Amount.ofTokens(9_999));
             assertThat(network.shell.network.entries()).isZero();
         }
+    }
+
+    @Test
+    void invite16AProfileStaysWithItsNetworkUntilItsUserSaysOtherwise() throws IOException {
+        List<String> save = List.of("network", "profile", "save", "a");
+        Shell.Ran status = run(home, "status", "--json");
+        assertThat(status.err()).contains(network.gateway + " are unverified");
+        assertThat(status.json().get("verified").asBoolean()).isFalse();
+        assertThat(refused(home, "network", "proxy", "--port=0")).startsWith("PROOF_UNAVAILABLE");
+        assertThat(refused(home, save, "--proofs=required")).startsWith("FLAG_INVALID");
+        assertThat(refused(home, save, "--checkpoint=12")).startsWith("CERTIFICATE_INVALID");
+        try (var other = new ServedNetwork(folder.resolve("other"), "bob")) {
+            List<String> elsewhere = List.of("status", "--profile=a", "--gateway", other.gateway);
+            assertThat(refused(home, elsewhere)).startsWith("WRONG_NETWORK").contains("--trust-gateway");
+            ok(home, elsewhere, "--trust-gateway");
+
+            ok(home, save, "--gateway", other.gateway);
+            assertThat(refused(home, "status", "--trust-gateway")).startsWith("WRONG_NETWORK");
+            System.setProperty("autonet.profiles", home.toString());
+            try {
+                assertThatThrownBy(((SessionSource) RemoteNetwork.profile("a"))::open)
+                        .hasMessageStartingWith("WRONG_NETWORK");
+            } finally {
+                System.clearProperty("autonet.profiles");
+            }
+            Files.writeString(home.resolve("a/pins.json"), "");
+            assertThat(refused(home, "status")).startsWith("PROFILE_DAMAGED");
+            ok(home, save, "--unpin=network");
+            ok(home, "status");
+        }
+        ok(home, save, network.as("alice"));
+        ok(home, "status");
     }
 
     @Test

@@ -68,7 +68,8 @@ class GatewayTlsTest {
         TlsAuthority authority = TlsAuthority.create(folder.resolve("authority"), "ours");
         TlsAuthority.create(folder.resolve("others"), "theirs");
         Path own = folder.resolve("node.tls");
-        authority.issue(own, "first", List.of("127.0.0.1", "all-nodes"), Duration.ofDays(1));
+        // The overlay accepts a provider's certificate as it does a node's.
+        authority.issueToProvider(own, "first", List.of("127.0.0.1", "all-nodes"), Duration.ofDays(1));
         SSLContext ours = Trust.in(folder.resolve("authority/ca.crt"));
         SSLContext theirs = Trust.in(folder.resolve("others/ca.crt"));
 
@@ -144,7 +145,7 @@ class GatewayTlsTest {
 
         Path peer = folder.resolve("peer.tls");
         TlsAuthority ours = TlsAuthority.open(folder.resolve("authority"));
-        ours.issue(peer, "peer", List.of("peer"), Duration.ofDays(1));
+        ours.issueToProvider(peer, "peer", List.of("peer"), Duration.ofDays(1));
         ours.renew(peer, Instant.now().minus(Duration.ofDays(2)));
         var shown = new AtomicReference<>(TlsFolder.open(peer).get());
         var renewed = new GrpcWire(node.system, Optional.of(new GrpcWire.Tls(shown::get, "127.0.0.1")));
