@@ -137,6 +137,12 @@ this.logs = new SharedLogs(this.network);
                 key, Role.SOLVER, project, stake, Optional.of(set), duties, context -> duties.solver(context, set));
     }
 
+    /** Begins to train for a bounty. Equal rows are all kept, because their frequencies are part of what a holder sells. */
+    public Participant holder(SigningKey key, ProcessId project, Stake stake, Examples data, Duties duties) {
+        return start(
+                key, Role.SOLVER, project, stake, Optional.of(data), duties, context -> duties.solver(context, data));
+    }
+
     /** Begins to train on the data that the project's owner supplies. */
     public Participant solver(SigningKey key, ProcessId project, Stake stake, Duties duties) {
         return start(key, Role.SOLVER, project, stake, Optional.empty(), duties, duties::solver);
