@@ -398,7 +398,9 @@ public final class BlobCommands implements Runnable {
     /** The blob under each policy by which it is stored. */
     private static List<SpreadBlob> forms(Session session, BlobId id) {
         var request = StatBlobRequest.newBuilder().setId(Ids.bytes(id.hash())).build();
-        return session.await(session.gateway().statBlob(request)).getBlobsList();
+        List<SpreadBlob> forms = session.await(session.gateway().statBlob(request)).getBlobsList();
+if (!forms.stream().allMatch(form -> form.getId().equals(request.getId()))) { throw session.client().lie("describes another blob than " + id); }
+return forms;
     }
 
     private static List<SpreadBlob> known(Session session, BlobId id) {

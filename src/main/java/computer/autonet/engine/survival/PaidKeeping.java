@@ -33,6 +33,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
+import computer.autonet.client.Risk;
+import computer.autonet.protocol.agreement.AgreementTerms;
+import java.util.concurrent.CompletableFuture;
+import computer.autonet.base.LruMap;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import computer.autonet.client.Freshness;
 import org.slf4j.LoggerFactory;
 
 /** Earns a node its pay for the shards that it keeps: takes places of agreements, and answers their audits (AGREE-02, AGREE-06). */
@@ -52,7 +59,11 @@ public final class PaidKeeping implements AutoCloseable {
 
     private static final long ANSWER_SECONDS = 30;
 
-    private final NetworkClient network;
+    private static final int MAX_PROOFS = 4_096;
+
+private final Map<ProcessId, CompletableFuture<Optional<AgreementTerms>>> provedTerms = new LruMap<>(MAX_PROOFS);
+
+private final NetworkClient network;
     private final SigningKey key;
     private final KeptShards shards;
     private final BooleanSupplier fresh;
@@ -78,7 +89,7 @@ public final class PaidKeeping implements AutoCloseable {
      */
     public PaidKeeping(
             NetworkClient network, SigningKey key, KeptShards shards, Amount leastPay, BooleanSupplier fresh) {
-        this.network = network;
+        this.network = network.live().accept(Risk.ROUND_PHASE);
         this.key = key;
         this.shards = shards;
         this.offers = new GoodOffers(leastPay, LEAST_ANSWER_MILLIS);
@@ -162,10 +173,11 @@ public final class PaidKeeping implements AutoCloseable {
             offers.forget(agreement);
             return;
         }
-        boolean again = standing.awaiting();
+        boolean proved = isProved(id, standing.terms());
+boolean again = standing.awaiting() || !proved;
         for (int place = 0; place < standing.terms().places(); place++) {
             try {
-                if (shards.keeps(standing.terms(), place)) {
+                if ((proved || standing.keepers().get(place) != null) && shards.keeps(standing.terms(), place)) {
                     act(id, standing, place, now);
                 }
             } catch (RuntimeException e) {
@@ -178,7 +190,15 @@ public final class PaidKeeping implements AutoCloseable {
         lookAgainMillis.put(agreement, Math.min(now + LONGEST_MILLIS, Math.max(now + LOOK.toMillis(), due)));
     }
 
-    private void act(ProcessId agreement, Standing standing, int place, long now) {
+    /** A bond needs certified terms. This does not wait for them, because audits of other agreements may be due. */
+private boolean isProved(ProcessId id, AgreementTerms shown) {
+if (!network.verifies()) { return true; }
+var proof = provedTerms.computeIfAbsent(id, absent -> network.at(Freshness.FIXED).state(id, AgreementState.class)
+.thenApply(state -> state.flatMap(AgreementState::standing).map(Standing::terms)).toCompletableFuture());
+try { return proof.getNow(Optional.empty()).equals(Optional.of(shown)); }
+catch (CompletionException e) { provedTerms.remove(id); tell(id.hash(), e); return false; } }
+
+private void act(ProcessId agreement, Standing standing, int place, long now) {
         Keeper keeper = standing.keepers().get(place);
         if (keeper == null && offers.include(agreement.hash(), place, standing)) {
             bonded.add(agreement.hash());
