@@ -1,14 +1,22 @@
 // Reads ANS-104 data items and checks their signatures (docs/spec/message.md).
-import { constants, verify } from "node:crypto";
+import { constants, createHash, verify } from "node:crypto";
 import { secp256k1 } from "@noble/curves/secp256k1.js";
 import { keccak_256 } from "@noble/hashes/sha3.js";
+import { ml_dsa65 } from "@noble/post-quantum/ml-dsa.js";
 import { deepHash, type Tags } from "./ans104.js";
 import { sha256 } from "./ids.js";
 
 const RSA = 1;
 const ED25519 = 2;
 const ETHEREUM = 3;
-const SIGNATURE_AND_OWNER_SIZES: Record<number, number[]> = { [RSA]: [512, 512], [ED25519]: [64, 32], [ETHEREUM]: [65, 65] };
+const HYBRID = 0x8001;
+const HYBRID_LABEL = "COMPSIG-MLDSA65-Ed25519-SHA512";
+const SIGNATURE_AND_OWNER_SIZES: Record<number, number[]> = {
+  [RSA]: [512, 512],
+  [ED25519]: [64, 32],
+  [ETHEREUM]: [65, 65],
+  [HYBRID]: [3373, 1984],
+};
 
 export interface SignedItem {
   target: Buffer;
@@ -45,6 +53,14 @@ function isValid(scheme: number, owner: Buffer, signature: Buffer, digest: Uint8
   const encoded = owner.toString("base64url");
   if (scheme === ED25519) {
     return verify(null, digest, { format: "jwk", key: { kty: "OKP", crv: "Ed25519", x: encoded } }, signature);
+  }
+  if (scheme === HYBRID) {
+    const prefix = Buffer.from(`CompositeAlgorithmSignatures2025${HYBRID_LABEL}\0`);
+    const signed = Buffer.concat([prefix, createHash("sha512").update(digest).digest()]);
+    return (
+      ml_dsa65.verify(signature.subarray(0, -64), signed, owner.subarray(0, -32), { context: Buffer.from(HYBRID_LABEL) }) &&
+      isValid(ED25519, owner.subarray(-32), signature.subarray(-64), signed)
+    );
   }
   if (scheme === RSA) {
     const pss = { padding: constants.RSA_PKCS1_PSS_PADDING, saltLength: constants.RSA_PSS_SALTLEN_AUTO };

@@ -48,7 +48,7 @@ def wide(value):
 
 def item_id(item):
     """Of a signed data item (ANS-104): the hash of its signature."""
-    size = {1: 512, 2: 64, 3: 65}[struct.unpack_from('<H', item)[0]]
+    size = {1: 512, 2: 64, 3: 65, 0x8001: 3373}[struct.unpack_from('<H', item)[0]]
     return hashed(item[2:2 + size])
 
 

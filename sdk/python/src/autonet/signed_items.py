@@ -1,10 +1,11 @@
 """Reads ANS-104 data items and checks their signatures (docs/spec/message.md)."""
 
 from dataclasses import dataclass
+from hashlib import sha512
 from io import BytesIO
 
 from cryptography.exceptions import InvalidSignature
-from cryptography.hazmat.primitives.asymmetric import ec, ed25519, padding, rsa, utils
+from cryptography.hazmat.primitives.asymmetric import ec, ed25519, mldsa, padding, rsa, utils
 from cryptography.hazmat.primitives.hashes import SHA256
 
 from .ans104 import ED25519, Tags, deep_hash
@@ -13,7 +14,9 @@ from .keccak import keccak256
 
 RSA = 1
 ETHEREUM = 3
-SIGNATURE_AND_OWNER_SIZES = {RSA: (512, 512), ED25519: (64, 32), ETHEREUM: (65, 65)}
+HYBRID = 0x8001
+HYBRID_LABEL = b"COMPSIG-MLDSA65-Ed25519-SHA512"
+SIGNATURE_AND_OWNER_SIZES = {RSA: (512, 512), ED25519: (64, 32), ETHEREUM: (65, 65), HYBRID: (3373, 1984)}
 
 
 @dataclass(frozen=True)
@@ -45,6 +48,10 @@ def signed_by(signer: bytes, item: bytes) -> SignedItem | None:
 def _verify(scheme: int, owner: bytes, signature: bytes, digest: bytes) -> None:
     if scheme == ED25519:
         ed25519.Ed25519PublicKey.from_public_bytes(owner).verify(signature, digest)
+    elif scheme == HYBRID:
+        signed = b"CompositeAlgorithmSignatures2025" + HYBRID_LABEL + b"\0" + sha512(digest).digest()
+        mldsa.MLDSA65PublicKey.from_public_bytes(owner[:-32]).verify(signature[:-64], signed, HYBRID_LABEL)
+        _verify(ED25519, owner[-32:], signature[-64:], signed)
     elif scheme == RSA:
         pss = padding.PSS(padding.MGF1(SHA256()), padding.PSS.AUTO)
         rsa.RSAPublicNumbers(65537, int.from_bytes(owner)).public_key().verify(signature, digest, pss, SHA256())

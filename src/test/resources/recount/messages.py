@@ -52,7 +52,7 @@ def numbers(packed):
 
 def signed(item):
     """Who signed a data item, the name of its command, and that command."""
-    signature, owner = {1: (512, 512), 2: (64, 32), 3: (65, 65)}[unpack_from('<H', item)[0]]
+    signature, owner = {1: (512, 512), 2: (64, 32), 3: (65, 65), 0x8001: (3373, 1984)}[unpack_from('<H', item)[0]]
     at = 2 + signature + owner
     sender = sha256(item[at - owner:at]).digest()
     for _ in ('target', 'anchor'):

@@ -6,6 +6,7 @@ import com.google.protobuf.Message;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.DeclaredKind;
+import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.LawSchedule;
@@ -28,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -66,6 +68,7 @@ public final class KindCodec<S, C extends Command, E extends Event> {
     private final Vocabulary<E> events;
     private final Function<E, List<BlobId>> blobs;
     private final Function<S, List<BlobId>> blobsInUse;
+    private final BiFunction<S, C, Optional<Hash>> votedDigest;
 
     private KindCodec(KindDefinition<S, C, E> definition) {
         this.kind = definition.kind();
@@ -77,6 +80,7 @@ public final class KindCodec<S, C extends Command, E extends Event> {
         this.events = definition.events();
         this.blobs = definition::blobs;
         this.blobsInUse = definition::blobsInUse;
+        this.votedDigest = definition::votedDigest;
         if (admission instanceof Admission.ByItem items && !commands.names().contains(items.action())) {
             throw new IllegalStateException("a " + kind + " takes data items as '" + items.action()
                     + "', which is none of its commands: name one of " + commands.names());
@@ -199,7 +203,8 @@ public final class KindCodec<S, C extends Command, E extends Event> {
     /** @throws UnknownVersionException if the network is under versions that this program does not have */
     public Kernel<S, C, E> kernel(Genesis genesis, Supplier<LawSchedule> laws, Guard guard) {
         genesis.law().changed().forEach(KnownVersions::require);
-        return new Kernel<>(rules, commands.type(), events.type(), genesis, laws, guard, KindCodec::action, admission);
+        return new Kernel<>(
+                rules, commands.type(), events.type(), genesis, laws, guard, KindCodec::action, admission, votedDigest);
     }
 
     /** For a network that never changed its law, and for followers of a log, which names its laws itself. */

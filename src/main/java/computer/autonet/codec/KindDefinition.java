@@ -2,6 +2,7 @@ package computer.autonet.codec;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.DeclaredKind;
+import computer.autonet.base.Hash;
 import computer.autonet.protocol.process.Admission;
 import computer.autonet.protocol.process.ByVersion;
 import computer.autonet.protocol.process.Command;
@@ -9,6 +10,7 @@ import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Existence;
 import computer.autonet.protocol.process.Rules;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The complete definition of a kind of process; hosts, gateway, clients and audit need nothing else. The program finds it by a
@@ -42,5 +44,10 @@ public interface KindDefinition<S, C extends Command, E extends Event> extends D
     /** Further blobs that those who act next have to read, and that nobody needs afterwards (AUDIT-06). */
     default List<BlobId> blobsInUse(S state) {
         return List.of();
+    }
+
+    /** The digest of the content that an accepted vote or approval refers to (MSG-30); empty for other commands. */
+    default Optional<Hash> votedDigest(S state, C command) {
+        return Optional.empty();
     }
 }

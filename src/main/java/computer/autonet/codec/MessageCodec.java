@@ -148,16 +148,18 @@ public final class MessageCodec {
     /** Signs a command. */
     public static Message sign(
             SigningKey key, Hash network, ProcessId target, Command command, long nonce, long expiresMillis) {
-        KindCodec<?, ?, ?> codec = KindCodec.ofCommand(command, target.kind());
+        Command act = command instanceof BoundCommand bound ? bound.act() : command;
+        KindCodec<?, ?, ?> codec = KindCodec.ofCommand(act, target.kind());
         return Message.sign(
                 key,
                 network,
                 target,
-                codec.actionOf(command),
+                codec.actionOf(act),
                 nonce,
                 expiresMillis,
-                codec.bodyOf(command),
-                Optional.empty());
+                codec.bodyOf(act),
+                Optional.empty(),
+                command instanceof BoundCommand bound ? Optional.of(bound.digest()) : Optional.empty());
     }
 
     /** Signs a message that only shows who asks. */

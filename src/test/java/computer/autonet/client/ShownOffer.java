@@ -17,6 +17,7 @@ import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.MarketOffer;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Draft;
+import computer.autonet.testkit.HybridKeys;
 import computer.autonet.testkit.KnownRsaKey;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +41,8 @@ record ShownOffer(String name, boolean genuine, Hash provider, ProcessId log, By
         List<ShownOffer> all = new ArrayList<>();
         Hash other = Hash.digest("other");
         Amount stake = Amount.ofTokens(1);
-        for (SigningKey key : List.of(ALICE, KnownRsaKey.get(), Secp256k1Key.ofSeed(other.toArray()))) {
+        for (SigningKey key :
+                List.of(ALICE, KnownRsaKey.get(), Secp256k1Key.ofSeed(other.toArray()), HybridKeys.of("dora"))) {
             Hash provider = key.identity().address();
             ProcessId account = ProcessId.owned(Kind.ACCOUNT, network, provider);
             for (ProcessId log : List.of(account, market)) {

@@ -1,6 +1,7 @@
 package computer.autonet.adapter.keystore;
 
 import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.protocol.crypto.HybridSigningKey;
 import computer.autonet.protocol.crypto.RsaKey;
 import computer.autonet.protocol.crypto.Secp256k1Key;
 import computer.autonet.protocol.crypto.SigningKey;
@@ -13,11 +14,13 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Date;
 import java.util.Optional;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
 import org.bouncycastle.asn1.sec.SECObjectIdentifiers;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x500.X500NameBuilder;
 import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.AlgorithmIdentifier;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
@@ -43,6 +46,10 @@ final class KeyForms {
     /** RFC 5280's date for "no end": what ends an identity is the protocol, not a certificate. */
     private static final Date NO_END = Date.from(Instant.parse("9999-12-31T23:59:59Z"));
 
+    /** id-MLDSA65-Ed25519-SHA512. Its private key is the two seeds, and its public key the owner field. */
+    private static final AlgorithmIdentifier HYBRID =
+            new AlgorithmIdentifier(new ASN1ObjectIdentifier("1.3.6.1.5.5.7.6.48"));
+
     private KeyForms() {}
 
     /** Made at its first use, like the curve: it loads hundreds of classes, and to sign with an Ed25519 key needs none of them. */
@@ -63,7 +70,11 @@ final class KeyForms {
     /** The key of a PKCS#8 structure, or nothing if Autonet does not sign with its sort. */
     static Optional<SigningKey> ofPkcs8(byte[] pkcs8) {
         try {
-            AsymmetricKeyParameter key = PrivateKeyFactory.createKey(pkcs8);
+            PrivateKeyInfo info = PrivateKeyInfo.getInstance(pkcs8);
+            if (info.getPrivateKeyAlgorithm().equals(HYBRID)) {
+                return Optional.of(HybridSigningKey.ofSeed(info.getPrivateKey().getOctets()));
+            }
+            AsymmetricKeyParameter key = PrivateKeyFactory.createKey(info);
             if (key instanceof Ed25519PrivateKeyParameters ed) {
                 return Optional.of(Ed25519Key.ofSeed(ed.getEncoded()));
             }
@@ -90,16 +101,23 @@ final class KeyForms {
 
     static PrivateKey privateKey(SigningKey key) {
         try {
+            var converter = new JcaPEMKeyConverter().setProvider(bouncyCastle());
+            if (key instanceof HybridSigningKey hybrid) {
+                return converter.getPrivateKey(new PrivateKeyInfo(HYBRID, hybrid.seed()));
+            }
             PrivateKeyInfo info = PrivateKeyInfoFactory.createPrivateKeyInfo(secretParameters(key));
             // OpenSSL 3.0 cannot read version 2 of the format, which adds the public key.
             var version1 = new PrivateKeyInfo(info.getPrivateKeyAlgorithm(), info.parsePrivateKey());
-            return new JcaPEMKeyConverter().setProvider(bouncyCastle()).getPrivateKey(version1);
+            return converter.getPrivateKey(version1);
         } catch (IOException e) {
             throw new IllegalStateException("a signing key has a PKCS#8 form", e);
         }
     }
 
     static SubjectPublicKeyInfo publicKey(SigningKey key) {
+        if (key instanceof HybridSigningKey) {
+            return new SubjectPublicKeyInfo(HYBRID, key.owner().toArray());
+        }
         try {
             return SubjectPublicKeyInfoFactory.createSubjectPublicKeyInfo(publicParameters(key));
         } catch (IOException e) {
@@ -129,6 +147,7 @@ final class KeyForms {
             case ED25519 -> "Ed25519";
             case ETHEREUM -> "SHA256withECDSA";
             case ARWEAVE -> "SHA256withRSA";
+            case HYBRID -> "MLDSA65-Ed25519-SHA512";
         };
     }
 

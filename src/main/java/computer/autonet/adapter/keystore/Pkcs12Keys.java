@@ -123,7 +123,7 @@ public final class Pkcs12Keys implements KeyFiles.Store {
                     .orElseThrow(() -> new KeysException(
                             Reason.KEY_UNSUPPORTED,
                             "the key '" + name + "' has an unsupported type",
-                            "use an Ed25519, secp256k1 or RSA key of 4096 bits",
+                            "use an Ed25519, hybrid, secp256k1 or RSA key of 4096 bits",
                             null));
         } catch (InvalidCipherTextException e) {
             throw damaged(e);

@@ -7,10 +7,12 @@ import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.KeyProof;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.protocol.crypto.HybridSigningKey;
 import computer.autonet.protocol.crypto.RsaKey;
 import computer.autonet.protocol.crypto.Secp256k1Key;
 import computer.autonet.protocol.crypto.SignatureScheme;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
@@ -68,7 +70,8 @@ public final class KeyCommands implements Runnable {
     enum Type {
         ED25519,
         SECP256K1,
-        RSA
+        RSA,
+        HYBRID
     }
 
     @Command(
@@ -84,7 +87,8 @@ public final class KeyCommands implements Runnable {
                             names = "--type",
                             paramLabel = "TYPE",
                             defaultValue = "ed25519",
-                            description = "ed25519, secp256k1 (Ethereum) or rsa (Arweave); default: ${DEFAULT-VALUE}.")
+                            description =
+                                    "ed25519, secp256k1 (Ethereum), rsa (Arweave) or hybrid (Ed25519 with ML-DSA-65); default: ${DEFAULT-VALUE}.")
                     Type type)
             throws IOException {
         KeyFiles.Store store = keystore.openOrCreate(equipment.keyFiles());
@@ -98,12 +102,13 @@ public final class KeyCommands implements Runnable {
     }
 
     private static SigningKey fresh(Type type) {
-        byte[] seed = new byte[SEED_SIZE];
+        byte[] seed = new byte[type == Type.HYBRID ? HybridSigningKey.SEED_SIZE : SEED_SIZE];
         new SecureRandom().nextBytes(seed);
         return switch (type) {
             case ED25519 -> Ed25519Key.ofSeed(seed);
             case SECP256K1 -> Secp256k1Key.ofSeed(seed);
             case RSA -> RsaKey.ofSeed(seed);
+            case HYBRID -> HybridSigningKey.ofSeed(seed);
         };
     }
 
@@ -120,6 +125,7 @@ public final class KeyCommands implements Runnable {
             case ED25519 -> "ed25519";
             case ETHEREUM -> "secp256k1";
             case ARWEAVE -> "rsa";
+            case HYBRID -> "hybrid";
         };
     }
 
@@ -247,6 +253,9 @@ public final class KeyCommands implements Runnable {
             } else {
                 SigningKey further = signer.keystore.signer(equipment.keyFiles(), other);
                 Bytes key = registered(use, further);
+                if (further.scheme() == SignatureScheme.HYBRID) {
+                    session.require(RulesFeature.HYBRID_SIGNATURES);
+                }
                 Hash message = KeyProof.message(network, identity.identity(), use, key, changes);
                 register = new AccountCommand.RegisterKey(use, key, Optional.of(KeyProof.by(further, message)));
             }

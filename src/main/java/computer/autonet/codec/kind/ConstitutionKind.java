@@ -1,6 +1,8 @@
 package computer.autonet.codec.kind;
 
+import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
+import computer.autonet.base.Tables;
 import computer.autonet.codec.KindDefinition;
 import computer.autonet.codec.StateForm;
 import computer.autonet.codec.Vocabulary;
@@ -11,6 +13,7 @@ import computer.autonet.protocol.constitution.ConstitutionState;
 import computer.autonet.protocol.process.ByVersion;
 import computer.autonet.protocol.process.Existence;
 import computer.autonet.protocol.process.Rules;
+import java.util.Optional;
 
 /** The constitution: principles, amendments, opinions. A network has one. */
 public final class ConstitutionKind
@@ -45,5 +48,12 @@ public final class ConstitutionKind
     public Vocabulary<ConstitutionEvent> events() {
         return Vocabulary.ofRecords(
                 ConstitutionEvent.class, computer.autonet.v1.ConstitutionEvent.getDefaultInstance());
+    }
+
+    @Override
+    public Optional<Hash> votedDigest(ConstitutionState state, ConstitutionCommand command) {
+        return command instanceof ConstitutionCommand.GiveOpinion opinion
+                ? Optional.of(VoteDigests.of(Tables.at(state.amendments(), opinion.amendment())))
+                : Optional.empty();
     }
 }

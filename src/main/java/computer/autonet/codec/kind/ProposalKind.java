@@ -1,5 +1,6 @@
 package computer.autonet.codec.kind;
 
+import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.codec.KindDefinition;
 import computer.autonet.codec.StateForm;
@@ -12,6 +13,7 @@ import computer.autonet.protocol.proposal.ProposalCommand;
 import computer.autonet.protocol.proposal.ProposalEvent;
 import computer.autonet.protocol.proposal.ProposalRules;
 import computer.autonet.protocol.proposal.ProposalState;
+import java.util.Optional;
 
 /** What members of an organisation discuss and vote on. */
 public final class ProposalKind implements KindDefinition<ProposalState, ProposalCommand, ProposalEvent> {
@@ -43,5 +45,10 @@ public final class ProposalKind implements KindDefinition<ProposalState, Proposa
     @Override
     public Vocabulary<ProposalEvent> events() {
         return Vocabulary.ofRecords(ProposalEvent.class, computer.autonet.v1.ProposalEvent.getDefaultInstance());
+    }
+
+    @Override
+    public Optional<Hash> votedDigest(ProposalState state, ProposalCommand command) {
+        return state instanceof ProposalState.Put put ? Optional.of(VoteDigests.of(put.motion())) : Optional.empty();
     }
 }

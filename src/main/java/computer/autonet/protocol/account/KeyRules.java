@@ -9,6 +9,7 @@ import computer.autonet.protocol.crypto.SignatureScheme;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.process.RulesFeature;
 import java.util.Optional;
 
 /** Which further keys an identity may register (docs/spec/key.md). */
@@ -74,6 +75,8 @@ record KeyRules(AccountState state, Context context) {
             case OWNER -> {
                 Identity root = Identity.ofOwner(proof.signer().toArray());
                 yield proof.scheme() != KeyProof.VRF
+                        && (proof.scheme() != SignatureScheme.HYBRID.type()
+                                || RulesFeature.HYBRID_SIGNATURES.isEnacted(context.law()))
                         && !context.signedBy(root)
                         && Bytes.of(root.address().toArray()).equals(key);
             }

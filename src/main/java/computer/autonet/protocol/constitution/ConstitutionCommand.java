@@ -11,7 +11,7 @@ import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.charter.Majority;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
-import computer.autonet.protocol.process.Act;
+import computer.autonet.protocol.process.BindableAct;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
@@ -111,7 +111,7 @@ public sealed interface ConstitutionCommand extends Command {
     }
 
     /** Signed by a guardian: for or against an amendment. */
-    record GiveOpinion(long amendment, boolean support, String reason) implements ConstitutionCommand, Act {
+    record GiveOpinion(long amendment, boolean support, String reason) implements ConstitutionCommand, BindableAct {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.on(this);

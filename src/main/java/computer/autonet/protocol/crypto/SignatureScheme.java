@@ -27,6 +27,13 @@ public enum SignatureScheme {
         boolean verifySized(byte[] owner, byte[] message, byte[] signature) {
             return Secp256k1.verifyPersonal(owner, message, signature);
         }
+    },
+    /** ML-DSA-65 with Ed25519 (MSG-16). The number is Autonet's own, so Arweave's tools reject it. */
+    HYBRID(0x8001, 3_373, 1_984) {
+        @Override
+        boolean verifySized(byte[] owner, byte[] message, byte[] signature) {
+            return HybridSigningKey.verify(owner, message, signature);
+        }
     };
 
     private static final SignatureScheme[] ALL = values();

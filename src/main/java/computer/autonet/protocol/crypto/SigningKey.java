@@ -8,7 +8,7 @@ import computer.autonet.base.ProcessId;
  * A private key that signs ANS-104 items and derives salts, without showing itself. Signing the same message twice gives
  * the same signature.
  */
-public sealed interface SigningKey permits Ed25519Key, Secp256k1Key, RsaKey {
+public sealed interface SigningKey permits Ed25519Key, Secp256k1Key, RsaKey, HybridSigningKey {
     SignatureScheme scheme();
 
     /** The public key as the owner field of a data item has it. */

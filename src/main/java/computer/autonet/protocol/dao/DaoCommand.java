@@ -17,6 +17,7 @@ import computer.autonet.protocol.charter.Measure;
 import computer.autonet.protocol.constitution.Conditional;
 import computer.autonet.protocol.constitution.ConstitutionCommand;
 import computer.autonet.protocol.process.Act;
+import computer.autonet.protocol.process.BindableAct;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Refusal;
@@ -203,7 +204,7 @@ public sealed interface DaoCommand extends Command {
      *
      * @param numbers of the proposals; 0: nothing shall change
      */
-    record Approve(List<Long> numbers) implements DaoCommand, Act {
+    record Approve(List<Long> numbers) implements DaoCommand, BindableAct {
         public Approve {
             numbers = List.copyOf(numbers);
         }

@@ -61,6 +61,11 @@ public sealed interface DeploymentCommand extends Command {
                     Optional.of(new Approve(version, terms, Optional.empty())));
         }
 
+        /** When the version with this budget ends at the latest. */
+        public static long endMillis(AccountCommand.Lock budget) {
+            return Math.max(0, budget.untilMillis()) - DeploymentRules.MARGIN_MILLIS;
+        }
+
         @Override
         public Approve with(Backing money) {
             return new Approve(version, terms, Optional.of(money));

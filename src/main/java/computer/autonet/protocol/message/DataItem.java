@@ -72,6 +72,12 @@ public final class DataItem implements DecodedItem {
         this.raw = Bytes.of(raw);
     }
 
+    /** Whether an item's bytes name this scheme. Nothing else is read. */
+    public static boolean hasScheme(Bytes raw, SignatureScheme scheme) {
+        return raw.size() >= Short.BYTES
+                && (Byte.toUnsignedInt(raw.at(0)) | (Byte.toUnsignedInt(raw.at(1)) << 8)) == scheme.type();
+    }
+
     /** Reads an item of at most {@link #DEFAULT_MAX_SIZE} bytes; see {@link #decode(byte[], int)}. */
     public static DecodedItem decode(byte[] raw) {
         return decode(raw, DEFAULT_MAX_SIZE);
@@ -132,7 +138,7 @@ public final class DataItem implements DecodedItem {
                 .orElseThrow(() -> new MalformedException(
                         Flaw.SIGNATURE_TYPE_UNKNOWN,
                         "the signature type is " + type,
-                        "sign with 1 (RSA-PSS), 2 (Ed25519) or 3 (secp256k1 as Ethereum wallets do)"));
+                        "sign with 1 (RSA-PSS), 2 (Ed25519), 3 (secp256k1 as Ethereum wallets do) or 32769 (hybrid)"));
         byte[] signature = take(in, scheme.signatureSize(), "signature");
         byte[] owner = take(in, scheme.ownerSize(), "owner");
         byte[] target = optional(in, "target");

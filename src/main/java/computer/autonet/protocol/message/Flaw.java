@@ -8,7 +8,7 @@ public enum Flaw {
     ITEM_TRUNCATED,
     /** A presence flag is neither 0 nor 1 (MSG-07). */
     FLAG_INVALID,
-    /** The signature type is not 1, 2 or 3 (MSG-07). */
+    /** The signature type is not 1, 2, 3 or 32769 (MSG-07). */
     SIGNATURE_TYPE_UNKNOWN,
     /** More than 128 tags (MSG-05). */
     TAGS_TOO_MANY,

@@ -6,6 +6,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.crypto.SigningKey;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -28,6 +29,7 @@ public final class Message implements ReadMessage {
     static final String TAG_NONCE = "Nonce";
     static final String TAG_EXPIRES = "Expires";
     static final String TAG_NETWORK = "Network";
+    static final String TAG_DIGEST = "Content-Digest";
 
     private static final int MAX_ACTION = 64;
     /** Of {@link Long#MAX_VALUE}. */
@@ -104,14 +106,29 @@ public final class Message implements ReadMessage {
             long expiresMillis,
             Bytes body,
             Optional<Bytes> anchor) {
-        List<Tag> tags = List.of(
+        return sign(key, network, target, action, nonce, expiresMillis, body, anchor, Optional.empty());
+    }
+
+    /** @param digest of the content that the signer votes on (MSG-30) */
+    public static Message sign(
+            SigningKey key,
+            Hash network,
+            ProcessId target,
+            String action,
+            long nonce,
+            long expiresMillis,
+            Bytes body,
+            Optional<Bytes> anchor,
+            Optional<Hash> digest) {
+        List<Tag> tags = new ArrayList<>(List.of(
                 new Tag(TAG_PROTOCOL, PROTOCOL),
                 new Tag(TAG_VARIANT, VARIANT),
                 new Tag(TAG_KIND, target.kind().label()),
                 new Tag(TAG_ACTION, action),
                 new Tag(TAG_NONCE, Long.toString(nonce)),
                 new Tag(TAG_EXPIRES, Long.toString(expiresMillis)),
-                new Tag(TAG_NETWORK, network.toHex()));
+                new Tag(TAG_NETWORK, network.toHex())));
+        digest.ifPresent(hash -> tags.add(new Tag(TAG_DIGEST, hash.toHex())));
         try {
             return new Message(DataItem.sign(key, Optional.of(target.hash()), anchor, tags, body));
         } catch (MalformedException e) {
@@ -248,6 +265,23 @@ public final class Message implements ReadMessage {
     /** Whether the sender signed exactly this. Costs a tenth of a millisecond to half of one. */
     public boolean signatureValid() {
         return item.signatureValid();
+    }
+
+    /** Whether it names any digest (MSG-30). */
+    public boolean isBound() {
+        return !digests().isEmpty();
+    }
+
+    /** Whether it names this digest and no other. */
+    public boolean isBoundTo(Hash digest) {
+        return digests().equals(List.of(digest.toHex()));
+    }
+
+    private List<String> digests() {
+        return item.tags().stream()
+                .filter(tag -> tag.name().equals(TAG_DIGEST))
+                .map(Tag::value)
+                .toList();
     }
 
     /** SHA-256 of the signature. */

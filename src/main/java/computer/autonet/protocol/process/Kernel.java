@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -41,6 +42,7 @@ public final class Kernel<S, C extends Command, E extends Event> {
     private final Guard guard;
     private final Function<Command, String> actions;
     private final Admission admission;
+    private final BiFunction<S, C, Optional<Hash>> digests;
 
     /**
      * @param laws what its host knows of them now; what was known once stays so
@@ -56,6 +58,29 @@ public final class Kernel<S, C extends Command, E extends Event> {
             Guard guard,
             Function<Command, String> actions,
             Admission admission) {
+        this(
+                rules,
+                commandType,
+                eventType,
+                genesis,
+                laws,
+                guard,
+                actions,
+                admission,
+                (state, command) -> Optional.empty());
+    }
+
+    /** @param digests gives the digest of the content that a {@link BindableAct} votes on */
+    public Kernel(
+            ByVersion<Rules<S, C, E>> rules,
+            Class<C> commandType,
+            Class<E> eventType,
+            Genesis genesis,
+            Supplier<LawSchedule> laws,
+            Guard guard,
+            Function<Command, String> actions,
+            Admission admission,
+            BiFunction<S, C, Optional<Hash>> digests) {
         this.rules = rules;
         this.commandType = commandType;
         this.eventType = eventType;
@@ -64,6 +89,7 @@ public final class Kernel<S, C extends Command, E extends Event> {
         this.guard = guard;
         this.actions = actions;
         this.admission = admission;
+        this.digests = digests;
     }
 
     public Kind kind() {
@@ -188,7 +214,9 @@ public final class Kernel<S, C extends Command, E extends Event> {
                     state.id(), before.slot(), before.timestampMillis(), before.entryHash(), before.created()));
         }
         Context context = context(state, new Origin.Signer(message.sender()), timestamp);
-        Optional<Refusal> envelope = admission.refusal(state, message, timestamp);
+        Optional<Refusal> envelope = admission
+                .refusal(state, message, timestamp)
+                .or(() -> MessageRules.unlessSchemeEnacted(message, context.law()));
         if (envelope.isPresent()) {
             return new Outcome.Refused(envelope.get());
         }
@@ -211,6 +239,11 @@ public final class Kernel<S, C extends Command, E extends Event> {
         Decision<E> decision = judge(state, command, context);
         if (decision instanceof Decision.Refused<E> refused) {
             return new Outcome.Refused(refused.refusal());
+        }
+        Optional<Refusal> misled =
+                MessageRules.unlessDigestMatches(message, context.law(), () -> digests.apply(state.domain(), command));
+        if (misled.isPresent()) {
+            return new Outcome.Refused(misled.get());
         }
         return record(state, message, (Decision.Accepted<E>) decision, context, epoch);
     }

@@ -2,6 +2,7 @@ package computer.autonet.protocol.program;
 
 import computer.autonet.base.Hash;
 import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.protocol.crypto.SignatureScheme;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.message.DataItem;
 import computer.autonet.protocol.message.Tag;
@@ -28,6 +29,7 @@ public final class Assignment {
     /** The message that an item assigns; nothing if it is one itself. */
     static Optional<DataItem> within(DataItem item) {
         return item.signer().equals(ANYBODY.identity())
+                        && !wrapsHybrid(item)
                         && DataItem.decode(item.data().toArray()) instanceof DataItem message
                 ? Optional.of(message)
                 : Optional.empty();
@@ -36,5 +38,11 @@ public final class Assignment {
     /** Whether an item is the only one that assigns this message there. */
     static boolean isWhole(DataItem item, DataItem message, Hash program) {
         return item.raw().equals(of(message, program).raw());
+    }
+
+    /** MSG-16: before hybrid keys such an item was an ordinary message, and old logs must still be read that way. */
+    static boolean wrapsHybrid(DataItem item) {
+        return DataItem.hasScheme(item.data(), SignatureScheme.HYBRID)
+                && item.signer().equals(ANYBODY.identity());
     }
 }

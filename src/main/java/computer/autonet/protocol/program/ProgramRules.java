@@ -248,6 +248,12 @@ public final class ProgramRules implements Rules<ProgramState, ProgramCommand, P
             if (state.isAttestation(item)) {
                 return attest(item);
             }
+            if (Assignment.wrapsHybrid(item) && RulesFeature.HYBRID_SIGNATURES.isEnacted(context.law())) {
+                return Decision.refuse(
+                        Code.INVALID_ARGUMENT,
+                        "a message with a hybrid signature cannot be assigned",
+                        "let the signer send it to this program");
+            }
             return Assignment.within(item)
                     .map(message -> assigned(item, message))
                     .orElseGet(() -> take(context.signer().address()));

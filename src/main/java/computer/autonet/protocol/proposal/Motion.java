@@ -109,6 +109,11 @@ public record Motion(
         return Collections.binarySearch(excluded, key) >= 0;
     }
 
+    /** Without the review and the exclusions, which are added later. */
+    public Motion asProposed() {
+        return with(Optional.empty(), List.of());
+    }
+
     Motion excluding(Identity key) {
         return with(
                 review,

@@ -5,6 +5,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.charter.RollEntry;
 import computer.autonet.protocol.process.Act;
+import computer.autonet.protocol.process.BindableAct;
 import computer.autonet.protocol.process.Command;
 import java.util.List;
 
@@ -52,7 +53,7 @@ public sealed interface ProposalCommand extends Command {
      * @param ranking alternatives, the best first; 0 stands for leaving things as they are; empty: abstains
      * @param member the signer's own row; an agent shows that of a member who has named it
      */
-    record Vote(List<Integer> ranking, RollEntry member) implements ProposalCommand, Act {
+    record Vote(List<Integer> ranking, RollEntry member) implements ProposalCommand, BindableAct {
         public Vote {
             ranking = List.copyOf(ranking);
         }
@@ -81,7 +82,7 @@ public sealed interface ProposalCommand extends Command {
     }
 
     /** Signed by a holder of the veto: what was decided shall not take effect. */
-    record Veto(String reason) implements ProposalCommand, Act {
+    record Veto(String reason) implements ProposalCommand, BindableAct {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.on(this);

@@ -9,6 +9,7 @@ import computer.autonet.port.keys.KeysException.Reason;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.crypto.Secp256k1Key;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.testkit.HybridKeys;
 import computer.autonet.testkit.KnownRsaKey;
 import computer.autonet.testkit.Patience;
 import java.io.ByteArrayOutputStream;
@@ -74,15 +75,20 @@ class Pkcs12KeysTest {
     @Test
     void keysOfEachSchemeComeBackAfterReopening() {
         Map<String, SigningKey> keys = Map.of(
-                "alice", ed("alice"),
-                "bob", Secp256k1Key.ofSeed(Hash.digest("bob").toArray()),
-                "carol", KnownRsaKey.get());
+                "alice",
+                ed("alice"),
+                "bob",
+                Secp256k1Key.ofSeed(Hash.digest("bob").toArray()),
+                "carol",
+                KnownRsaKey.get(),
+                "dora",
+                HybridKeys.of("dora"));
         var store = Pkcs12Keys.create(file(), PASSWORD);
         assertThat(store.names()).isEmpty();
         keys.forEach(store::add);
         var reopened = Pkcs12Keys.open(file(), PASSWORD);
         for (Pkcs12Keys each : List.of(store, reopened)) {
-            assertThat(each.names()).containsExactly("alice", "bob", "carol");
+            assertThat(each.names()).containsExactly("alice", "bob", "carol", "dora");
             keys.forEach((name, key) -> {
                 assertThat(each.signer(name).owner()).isEqualTo(key.owner());
                 assertThat(each.signer(name).sign(MESSAGE)).isEqualTo(key.sign(MESSAGE));
