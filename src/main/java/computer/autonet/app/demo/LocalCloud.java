@@ -219,6 +219,7 @@ public final class LocalCloud implements AutoCloseable {
                 offer,
                 folder.resolve(name),
                 Optional.of(past::certifiedEntries),
+                Map.of(),
                 events);
         farms.put(name, new Farm(new ComputeProvider(setup).start(), ingress, past, gateway));
     }

@@ -3,10 +3,12 @@ package computer.autonet.cli.cloud;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.charter.Alternative;
 import computer.autonet.protocol.charter.Measure;
 import computer.autonet.protocol.charter.Procedure;
+import computer.autonet.protocol.crypto.SignatureScheme;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.dao.DaoCommand;
 import computer.autonet.protocol.dao.DaoState;
@@ -57,7 +59,7 @@ record CircleProposer(Session session, SigningKey key, ProcessId circle) {
                                 title, "", "", List.of(new Alternative("", List.of(new Measure.Entrust(lock))))))
                 .created()
                 .get(0);
-        DaoState.Founded dao = new CloudClient(session.client()).circle(circle);
+        DaoState.Founded dao = new CloudClient(session.client().at(Freshness.RECENT)).circle(circle);
         return new Report()
                 .with("proposal", proposal)
                 .with("deployment", lock.holder())
@@ -65,6 +67,10 @@ record CircleProposer(Session session, SigningKey key, ProcessId circle) {
                         "needs",
                         ((Procedure.Signatures) dao.charter().procedure()).needed() + " of "
                                 + dao.members().size() + " signatures")
-                .with("next", Program.called() + " circle approve " + proposal.brief());
+                .with(
+                        "next",
+                        Program.called()
+                                + (key.scheme() == SignatureScheme.HYBRID ? " proposal show " : " circle approve ")
+                                + proposal.brief());
     }
 }

@@ -1,13 +1,22 @@
 package computer.autonet.cli.governance;
 
+import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Risk;
+import computer.autonet.codec.BoundCommand;
+import computer.autonet.codec.kind.VoteDigests;
 import computer.autonet.protocol.charter.Count;
 import computer.autonet.protocol.charter.Procedure;
+import computer.autonet.protocol.crypto.SignatureScheme;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.proposal.Motion;
 import computer.autonet.protocol.proposal.ProposalCommand;
 import computer.autonet.protocol.proposal.ProposalRules;
 import computer.autonet.protocol.proposal.ProposalState;
+import computer.autonet.service.cloud.CircleSigners;
+import computer.autonet.service.cloud.CloudClient;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayOptions;
@@ -46,7 +55,7 @@ public final class CircleCommands implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "give a command: approve or decline");
+        throw new ParameterException(spec.commandLine(), "give a command: approve, decline or pin");
     }
 
     @Command(
@@ -58,8 +67,9 @@ public final class CircleCommands implements Runnable {
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
+            @Mixin DigestOption digest,
             @Parameters(paramLabel = "ID", description = "The proposal.") String proposal) {
-        return sign(output, gateway, signer, proposal, 1);
+        return sign(output, gateway, signer, digest, proposal, 1);
     }
 
     @Command(
@@ -71,27 +81,73 @@ public final class CircleCommands implements Runnable {
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
+            @Mixin DigestOption digest,
             @Parameters(paramLabel = "ID", description = "The proposal.") String proposal) {
-        return sign(output, gateway, signer, proposal, 0);
+        return sign(output, gateway, signer, digest, proposal, 0);
     }
 
-    private int sign(OutputOptions output, GatewayOptions gateway, SignerOptions signer, String proposal, int choice) {
+    @Command(
+            name = "pin",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Print the pin with which a provider verifies a circle's hybrid signatures.",
+                "Check every address with its owner before you hand the pin to a provider."
+            },
+            footer = "Example: autonet circle pin dao:1234abcd")
+    int pin(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Parameters(paramLabel = "ID", description = "The circle.") String circle) {
+        try (Session session = gateway.open(equipment.connector())) {
+            session.require(RulesFeature.HYBRID_SIGNATURES);
+            ProcessId id = session.process(Kind.DAO, circle);
+            CircleSigners signers = new CloudClient(session.client()).signers(id);
+            output.print(new Report()
+                    .with("pin", id + "@" + signers.pin(id))
+                    .with("signatures", signers.threshold())
+                    .with("last change", signers.lastChange())
+                    .with(
+                            "members",
+                            signers.members().stream()
+                                    .map(member -> new Report().with("address", member.toString()))
+                                    .toList()));
+        }
+        return 0;
+    }
+
+    private int sign(
+            OutputOptions output,
+            GatewayOptions gateway,
+            SignerOptions signer,
+            DigestOption digest,
+            String proposal,
+            int choice) {
         SigningKey key = signer.key(equipment.keyFiles());
+        if (choice == 1
+                && key.scheme() == SignatureScheme.HYBRID
+                && digest.expected().isEmpty()) {
+            // CLOUD-15: otherwise classical checkpoints would decide what the key signs.
+            throw CliException.users(
+                    "DIGEST_MISSING",
+                    "a hybrid key approves only content that you name",
+                    "read it with " + Program.called() + " proposal show " + proposal
+                            + ", and pass its digest with --digest");
+        }
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(ProposalRules.KIND, proposal);
-            Motion motion = ProposalCommands.read(session, id).motion();
+            Motion motion = ProposalCommands.motion(session, id);
+            Hash seen = DigestOption.confirm(session, digest.expected(), VoteDigests.of(motion));
             if (!(motion.charter().procedure() instanceof Procedure.Signatures signatures)) {
                 throw CliException.users(
                         "NOT_A_CIRCLE",
                         motion.dao().brief() + " decides without signatures",
                         "see " + Program.called() + " proposal show " + id.brief() + " for its decision rules");
             }
-            Report report = Reports.applied(session.submit(
-                    key,
-                    id,
-                    new ProposalCommand.Vote(
-                            List.of(choice), ProposalCommands.entry(ProposalCommands.book(session, motion), key))));
-            ProposalState.Put put = ProposalCommands.read(session, id);
+            var vote = new ProposalCommand.Vote(
+                    List.of(choice), ProposalCommands.entry(ProposalCommands.book(session, motion), key));
+            Report report = Reports.applied(session.submit(key, id, new BoundCommand(vote, seen)))
+                    .with("digest", seen);
+            ProposalState.Put put = ProposalCommands.read(session.live().accept(Risk.DISPLAY), id);
             output.print(
                     put instanceof ProposalState.Voting voting
                             ? report.with("signatures", signed(voting) + " of " + signatures.needed())

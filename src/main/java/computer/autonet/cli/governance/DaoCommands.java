@@ -10,6 +10,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.account.AccountCommands;
 import computer.autonet.client.RefusedException;
+import computer.autonet.codec.BoundCommand;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
@@ -347,8 +348,7 @@ public final class DaoCommands implements Runnable {
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
-            @Parameters(paramLabel = "ID", description = "The organisation.") String dao)
-            throws InterruptedException {
+            @Parameters(paramLabel = "ID", description = "The organisation.") String dao) {
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(DaoRules.KIND, dao);
@@ -369,7 +369,7 @@ public final class DaoCommands implements Runnable {
     }
 
     /** DAO-10: lists the members of those organisations whose members vote, when these have said what their lists come to. */
-    private static void enrol(Session session, SigningKey key, ProcessId dao) throws InterruptedException {
+    private static void enrol(Session session, SigningKey key, ProcessId dao) {
         for (int look = 0; look < ANSWER_LOOKS; look++) {
             DaoState.Founded state = founded(session, dao);
             if (!(state.charter().electorate() instanceof Electorate.Members members)
@@ -385,7 +385,7 @@ public final class DaoCommands implements Runnable {
                     }
                 }
             }
-            Thread.sleep(ANSWER_MILLIS);
+            session.pause(ANSWER_MILLIS);
         }
         throw CliException.ours(
                 "NOT_ASSEMBLED",
@@ -405,11 +405,25 @@ public final class DaoCommands implements Runnable {
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
+            @Option(
+                            names = "--digest",
+                            paramLabel = "HEX",
+                            description =
+                                    "Sign only if the proposals have these digests, from proposal show; one for each, in order.")
+                    @Nullable
+                    List<String> digests,
             @Parameters(index = "0", paramLabel = "ID", description = "The organisation.") String dao,
             @Parameters(index = "1..*", arity = "0..*", paramLabel = "NUMBER", description = "Proposal numbers.")
                     @Nullable
                     List<Long> numbers) {
-        return act(output, gateway, signer, dao, new DaoCommand.Approve(numbers == null ? List.of() : numbers));
+        SigningKey key = signer.key(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(DaoRules.KIND, dao);
+            BoundCommand approval = BoundApproval.of(
+                    session, id, numbers == null ? List.of() : numbers, digests == null ? List.of() : digests);
+            output.print(Reports.applied(session.submit(key, id, approval)));
+        }
+        return 0;
     }
 
     @Command(

@@ -1,9 +1,12 @@
 package computer.autonet.cli.governance;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.codec.BoundCommand;
 import computer.autonet.codec.LawCodec;
+import computer.autonet.codec.kind.VoteDigests;
 import computer.autonet.protocol.constitution.ConstitutionCommand;
 import computer.autonet.protocol.constitution.ConstitutionEvent;
 import computer.autonet.protocol.constitution.ConstitutionState;
@@ -12,10 +15,12 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.dao.DaoRules;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Receipt;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayOptions;
+import computer.autonet.terminal.IdLookup;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Program;
 import computer.autonet.terminal.Report;
@@ -95,9 +100,36 @@ public final class LawCommands implements Runnable {
             output.print(report.with("enacted", enacted)
                     .with("governor", constitution.governor())
                     .with("court", constitution.court())
-                    .with("texts", texts));
+                    .with("texts", texts)
+                    .with("open amendments", openAmendments(constitution)));
         }
         return 0;
+    }
+
+    private static List<Report> openAmendments(ConstitutionState constitution) {
+        List<Report> rows = new ArrayList<>();
+        constitution.amendments().forEach((number, amendment) -> {
+            if (amendment.verdict() == ConstitutionState.Verdict.OPEN) {
+                rows.add(new Report()
+                        .with("amendment", number)
+                        .with("title", amendment.title())
+                        .with("changes", describe(amendment.changes()))
+                        .with("governor", amendment.governor().map(ProcessId::toString))
+                        .with("court", amendment.court().map(ProcessId::toString))
+                        .with("digest", VoteDigests.of(amendment).toHex())
+                        .with("text", amendment.text()));
+            }
+        });
+        return rows;
+    }
+
+    static String describe(Map<String, Long> changes) {
+        List<String> parts = new ArrayList<>();
+        changes.forEach((label, value) -> parts.add(label + "="
+                + Parameter.ofLabel(label)
+                        .map(parameter -> parameter.write(value))
+                        .orElse(Long.toString(value))));
+        return String.join(", ", parts);
     }
 
     static String told(ConstitutionState.Verdict verdict) {
@@ -207,7 +239,7 @@ public final class LawCommands implements Runnable {
                     .map(event -> ((ConstitutionEvent.AmendmentProposed) event).number())
                     .findFirst()
                     .orElseThrow();
-            output.print(Reports.applied(receipt).with("amendment", number));
+            output.print(Reports.applied(receipt).with("amendment", number).with("digest", VoteDigests.of(amendment)));
         }
         return 0;
     }
@@ -243,6 +275,7 @@ public final class LawCommands implements Runnable {
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
+            @Mixin DigestOption digest,
             @Option(names = "--support", required = true, paramLabel = "yes|no", description = "For or against it.")
                     String support,
             @Option(names = "--reason", defaultValue = "", paramLabel = "TEXT", description = "Why.") String reason,
@@ -252,13 +285,25 @@ public final class LawCommands implements Runnable {
         }
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
-            Receipt receipt = session.submit(
-                    key,
-                    constitution(session),
-                    new ConstitutionCommand.GiveOpinion(amendment, support.equals("yes"), reason));
+            Hash seen = DigestOption.confirm(session, digest.expected(), VoteDigests.of(amendment(session, amendment)));
+            var opinion = new ConstitutionCommand.GiveOpinion(amendment, support.equals("yes"), reason);
+            Receipt receipt = session.submit(key, constitution(session), new BoundCommand(opinion, seen));
             output.print(Reports.applied(receipt).with("amendment", amendment));
         }
         return 0;
+    }
+
+    /** A state has only the first rows of a long table, so later amendments are read from the log. */
+    private static ConstitutionState.Amendment amendment(Session session, long number) {
+        return Optional.ofNullable(constitutionOf(session).amendments().get(number))
+                .or(() -> Optional.ofNullable(new IdLookup(session)
+                        .wholeState(constitution(session), ConstitutionState.class)
+                        .amendments()
+                        .get(number)))
+                .orElseThrow(() -> CliException.users(
+                        Code.NO_SUCH_AMENDMENT.name(),
+                        "there is no amendment " + number,
+                        "see the open ones with law show"));
     }
 
     static ProcessId constitution(Session session) {

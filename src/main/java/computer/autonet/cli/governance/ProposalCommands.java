@@ -1,16 +1,22 @@
 package computer.autonet.cli.governance;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.program.MessageOptions;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
 import computer.autonet.client.RollBook;
+import computer.autonet.codec.BoundCommand;
+import computer.autonet.codec.kind.VoteDigests;
 import computer.autonet.protocol.charter.Alternative;
 import computer.autonet.protocol.charter.Charter;
 import computer.autonet.protocol.charter.Measure;
 import computer.autonet.protocol.charter.Procedure;
 import computer.autonet.protocol.charter.RollEntry;
+import computer.autonet.protocol.charter.RollRows;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.dao.DaoCommand;
@@ -143,6 +149,14 @@ public final class ProposalCommands implements Runnable {
         return 0;
     }
 
+    /** A proposal's verified content. Unlike {@link #read}, it does not wait for a checkpoint of the latest votes. */
+    static Motion motion(Session session, ProcessId proposal) {
+        return session.await(session.client()
+                        .at(Freshness.FIXED)
+                        .prove(proposal, ProposalState.Put.class, ProposalState.Put::motion))
+                .orElseGet(() -> read(session, proposal).motion());
+    }
+
     public static ProposalState.Put read(Session session, ProcessId proposal) {
         return session.created(proposal, ProposalState.Put.class)
                 .orElseThrow(() -> CliException.users(
@@ -257,7 +271,7 @@ public final class ProposalCommands implements Runnable {
             @Parameters(paramLabel = "ID", description = "The proposal.") String proposal) {
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(ProposalRules.KIND, proposal);
-            Motion motion = read(session, id).motion();
+            Motion motion = motion(session, id);
             SortedMap<Long, String> facts = ProposalFacts.of(motion);
             var told = CitedSummary.explaining(writer.open(equipment.writers()), motion.title(), facts);
             List<Report> listed = new ArrayList<>();
@@ -315,7 +329,7 @@ public final class ProposalCommands implements Runnable {
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(ProposalRules.KIND, proposal);
-            RollEntry entry = entry(book(session, read(session, id).motion()), key);
+            RollEntry entry = entry(book(session, motion(session, id)), key);
             output.print(
                     Reports.applied(session.submit(key, id, new ProposalCommand.Post(text, answers, entry, side))));
         }
@@ -323,7 +337,12 @@ public final class ProposalCommands implements Runnable {
     }
 
     static RollBook book(Session session, Motion motion) {
-        return session.await(RollBook.read(session.client(), motion));
+        // The motion's root proves the members, which is cheaper than proving the log.
+        RollBook book = session.await(RollBook.read(session.client().live().accept(Risk.OMISSION), motion));
+        if (!RollRows.roll(book.members(), motion.roll().weight()).equals(motion.roll())) {
+            throw session.client().lie("shows other members than the proposal's roll has");
+        }
+        return book;
     }
 
     static RollEntry entry(RollBook book, SigningKey key) {
@@ -378,6 +397,7 @@ public final class ProposalCommands implements Runnable {
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
+            @Mixin DigestOption digest,
             @Parameters(index = "0", paramLabel = "ID", description = "The proposal.") String proposal,
             @Parameters(
                             index = "1",
@@ -395,14 +415,20 @@ public final class ProposalCommands implements Runnable {
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(ProposalRules.KIND, proposal);
-            output.print(cast(session, key, id, vote));
+            output.print(cast(session, key, id, vote, digest.expected()));
         }
         return 0;
     }
 
-    /** Votes for the key and its delegators. The vote must match {@link #VOTE_SYNTAX}. */
     public static Report cast(Session session, SigningKey key, ProcessId id, String vote) {
-        Motion motion = read(session, id).motion();
+        return cast(session, key, id, vote, Optional.empty());
+    }
+
+    /** Votes for the key and its delegators. The vote must match {@link #VOTE_SYNTAX}. */
+    public static Report cast(
+            Session session, SigningKey key, ProcessId id, String vote, Optional<String> expectedDigest) {
+        Motion motion = motion(session, id);
+        Hash digest = DigestOption.confirm(session, expectedDigest, VoteDigests.of(motion));
         if (motion.charter().procedure() instanceof Procedure.Signatures) {
             throw CliException.users(
                     "NOT_A_VOTE",
@@ -411,7 +437,8 @@ public final class ProposalCommands implements Runnable {
         }
         RollBook book = book(session, motion);
         RollEntry entry = book.ballot(key.identity()).orElseGet(() -> entry(book, key));
-        Receipt receipt = session.submit(key, id, new ProposalCommand.Vote(ranked(vote), entry));
+        Receipt receipt =
+                session.submit(key, id, new BoundCommand(new ProposalCommand.Vote(ranked(vote), entry), digest));
         int others = represent(session, key, id, book.chains(key.identity()));
         return Reports.applied(receipt).with("vote", vote).with("also for", Report.count(others, "member"));
     }
@@ -507,9 +534,17 @@ public final class ProposalCommands implements Runnable {
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
+            @Mixin DigestOption digest,
             @Option(names = "--reason", required = true, paramLabel = "TEXT", description = "Why.") String reason,
             @Parameters(paramLabel = "ID", description = "The proposal.") String proposal) {
-        return act(output, gateway, signer, proposal, new ProposalCommand.Veto(reason));
+        SigningKey key = signer.key(equipment.keyFiles());
+        try (Session session = gateway.open(equipment.connector())) {
+            ProcessId id = session.process(ProposalRules.KIND, proposal);
+            Hash seen = DigestOption.confirm(session, digest.expected(), VoteDigests.of(motion(session, id)));
+            output.print(
+                    Reports.applied(session.submit(key, id, new BoundCommand(new ProposalCommand.Veto(reason), seen))));
+        }
+        return 0;
     }
 
     @Command(
@@ -542,24 +577,23 @@ public final class ProposalCommands implements Runnable {
                             paramLabel = "TIME",
                             description = "Maximum time to wait (default: ${DEFAULT-VALUE}).")
                     String within,
-            @Parameters(paramLabel = "ID", description = "The proposal.") String proposal)
-            throws InterruptedException {
+            @Parameters(paramLabel = "ID", description = "The proposal.") String proposal) {
         Duration patience = Parse.time("--within", within);
-        long began = System.nanoTime();
         try (Session session = gateway.open(equipment.connector())) {
+            long began = session.client().timer().millis();
             ProcessId id = session.process(ProposalRules.KIND, proposal);
             ProposalState.Put put = read(session, id);
             String told = "";
             while (!(put instanceof ProposalState.Closed)) {
                 String stage = ProposalReport.stage(put);
-                if (Duration.ofNanos(System.nanoTime() - began).compareTo(patience) >= 0) {
+                if (Duration.ofMillis(session.client().timer().millis() - began).compareTo(patience) >= 0) {
                     throw CliException.ours("NOT_YET", stage, "run the command again, or wait longer with --within");
                 }
                 if (!stage.equals(told)) {
                     output.progress(stage);
                     told = stage;
                 }
-                Thread.sleep(LOOK_AGAIN_MILLIS);
+                session.pause(LOOK_AGAIN_MILLIS);
                 put = read(session, id);
             }
             output.print(ProposalReport.done(id, (ProposalState.Closed) put));

@@ -66,7 +66,7 @@ final class ProposalFacts {
     }
 
     /** Each field with its value, as dao show lists them. */
-    private static List<String> fields(Charter charter) {
+    static List<String> fields(Charter charter) {
         return CharterFile.add(new Report(), charter)
                 .text()
                 .lines()

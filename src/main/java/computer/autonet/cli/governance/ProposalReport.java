@@ -5,6 +5,7 @@ import computer.autonet.base.Asset;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.program.ProgramReport;
+import computer.autonet.codec.kind.VoteDigests;
 import computer.autonet.protocol.bridge.BridgeCommand;
 import computer.autonet.protocol.bridge.BridgeMembers;
 import computer.autonet.protocol.bridge.EvmWords;
@@ -43,6 +44,7 @@ final class ProposalReport {
                 .with("title", motion.title())
                 .with("text", motion.text())
                 .with("author", motion.author())
+                .with("digest", VoteDigests.of(motion))
                 .with("stage", stage(put))
                 .with("review", motion.review().map(ProposalReport::finding))
                 .with("review trial", motion.review().map(ProposalReview::trial));
@@ -52,7 +54,8 @@ final class ProposalReport {
                         .with("against", DaoCommands.weight(asset, count.against()))
                         .with("abstained", DaoCommands.weight(asset, count.abstained())));
         report.with("of all", DaoCommands.weight(asset, motion.roll().weight()))
-                .with("alternatives", alternatives(motion));
+                .with("alternatives", alternatives(motion))
+                .with("details", MeasureDetails.of(motion));
         if (put instanceof ProposalState.Voting voting) {
             report.with("votes", votes(voting, asset));
         }
@@ -183,13 +186,7 @@ final class ProposalReport {
                                             + payment.owner().brief())
                                     .toList());
         } else if (measure instanceof Measure.ChangeLaw law) {
-            List<String> changes = new ArrayList<>();
-            law.changes()
-                    .forEach((label, value) -> changes.add(label + "="
-                            + computer.autonet.protocol.law.Parameter.ofLabel(label)
-                                    .map(parameter -> parameter.write(value))
-                                    .orElse(Long.toString(value))));
-            return "law " + String.join(", ", changes);
+            return "law " + LawCommands.describe(law.changes());
         } else if (measure instanceof Measure.Admit admit) {
             return "admit " + admit.member().brief();
         } else if (measure instanceof Measure.Expel expel) {

@@ -1,8 +1,10 @@
 package computer.autonet.cli.node;
 
 import computer.autonet.adapter.sandbox.Bubblewrap;
+import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.deployment.ReplicaEndpoint;
 import computer.autonet.service.cloud.ComputeOffer;
 import computer.autonet.terminal.CliException;
@@ -14,7 +16,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -30,7 +34,11 @@ final class ComputeOptions {
     @Option(names = "--compute", description = "Run approved workloads in sandboxes, instead of storing files.")
     boolean enabled;
 
-    @Option(names = "--circle", paramLabel = "ID", description = "Serve only this circle; repeatable. Default: any.")
+    @Option(
+            names = "--circle",
+            paramLabel = "ID",
+            description =
+                    "Serve only this circle; repeatable. With ID@PIN from circle pin, verify its hybrid signatures. Default: any.")
     List<String> circles = new ArrayList<>();
 
     @Option(
@@ -130,6 +138,14 @@ final class ComputeOptions {
                 !(enabled && given.has("--config")),
                 "--config with --compute",
                 "run storage and compute as two commands");
+        if (circles.stream().anyMatch(circle -> circle.contains("@"))) {
+            // A forged approval of an unpinned circle would run beside the pinned ones, with the same folders.
+            circles.forEach(circle -> require(
+                    circle.matches("(dao:)?[0-9a-fA-F]{64}@[0-9a-fA-F]{64}"),
+                    "--circle " + circle + " is not a whole pin",
+                    "pin every circle or none, each exactly as circle pin prints it"));
+            require(pins().size() == circles.size(), "--circle pins one circle twice", "give only its newest pin");
+        }
         require(!trustGateway || certificate == null, "--certificate with --trust-gateway", "give one of them");
         require(
                 replicas > 0 && memoryMiB > 0 && cpus > 0 && diskGiB > 0,
@@ -160,9 +176,24 @@ final class ComputeOptions {
         }
     }
 
+    Map<ProcessId, Hash> pins() {
+        Map<ProcessId, Hash> pins = new HashMap<>();
+        for (String circle : circles) {
+            String[] parts = circle.toLowerCase(Locale.ROOT).split("@", -1);
+            if (parts.length == 2) {
+                pins.put(Parse.process(Kind.DAO, parts[0]), Hash.ofHex(parts[1]));
+            }
+        }
+        return pins;
+    }
+
     ComputeOffer offer(GatewayAddress gateway) {
         return new ComputeOffer(
-                circles.stream().map(id -> gateway.process(Kind.DAO, id)).collect(Collectors.toSet()),
+                pins().isEmpty()
+                        ? circles.stream()
+                                .map(id -> gateway.process(Kind.DAO, id))
+                                .collect(Collectors.toSet())
+                        : pins().keySet(),
                 folders,
                 replicas,
                 memoryMiB,

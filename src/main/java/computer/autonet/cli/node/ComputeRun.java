@@ -2,7 +2,9 @@ package computer.autonet.cli.node;
 
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.adapter.sandbox.Bubblewrap;
+import computer.autonet.base.ProcessId;
 import computer.autonet.cli.progress.Stopping;
+import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.Timer;
 import computer.autonet.client.UnreachableException;
@@ -14,6 +16,7 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.service.cloud.CheckpointFindings;
 import computer.autonet.service.cloud.CloudClient;
 import computer.autonet.service.cloud.ComputeProvider;
+import computer.autonet.service.cloud.PinnedCircle;
 import computer.autonet.service.cloud.ReplicaIngress;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayAddress;
@@ -23,6 +26,8 @@ import computer.autonet.terminal.SignerOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -54,7 +59,10 @@ record ComputeRun(ComputeOptions options, GatewayAddress gateway, SignerOptions 
                         Timer.MACHINE::millis,
                         new CheckpointFindings(
                                 new ProfileCheckpoint(gateway).andThen(seen::write), unreliable::add, this::say));
-                var node = RemoteNode.connect(gateway, options.trustGateway ? Witness.NONE : past.witness());
+                var node = RemoteNode.connect(
+                        gateway,
+                        options.trustGateway ? Witness.NONE : past.witness(),
+                        options.certificate == null ? Optional.empty() : seen.trusted(options.certificate, gateway));
                 var ingress = new ReplicaIngress(options.listen(), Optional.ofNullable(options.tls))) {
             if (!options.trustGateway) {
                 seen.trusted(options.certificate, gateway).ifPresent(node.client()::trustCheckpoint);
@@ -73,9 +81,20 @@ record ComputeRun(ComputeOptions options, GatewayAddress gateway, SignerOptions 
                             options.offer(gateway),
                             folder,
                             options.trustGateway ? Optional.empty() : Optional.of(past::certifiedEntries),
+                            pinnedCircles(node.client(), folder),
                             this::say),
                     unreliable);
         }
+    }
+
+    private Map<ProcessId, PinnedCircle> pinnedCircles(NetworkClient network, Path folder) throws IOException {
+        Map<ProcessId, PinnedCircle> pinned = new HashMap<>();
+        for (var pin : options.pins().entrySet()) {
+            var circle = new PinnedCircle(network, pin.getKey(), pin.getValue(), folder, this::say);
+            circle.catchUp();
+            pinned.put(pin.getKey(), circle);
+        }
+        return pinned;
     }
 
     private CliException unreliable(String why) {

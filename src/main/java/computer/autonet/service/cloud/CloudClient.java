@@ -9,6 +9,8 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
+import computer.autonet.client.Timer;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.dao.DaoState;
 import computer.autonet.protocol.deployment.DeploymentRules;
@@ -26,6 +28,18 @@ import java.util.concurrent.ExecutionException;
 
 /** Blocking calls about deployments. */
 public record CloudClient(NetworkClient network) {
+    private <T> T result(CompletionStage<T> answer) {
+        return await(network, answer);
+    }
+
+    /** Waits by the client's timer, which may be simulated. */
+    static <T> T await(NetworkClient network, CompletionStage<T> answer) {
+        if (!network.timer().equals(Timer.MACHINE)) {
+            network.timer().await(answer.handle((value, failure) -> true).toCompletableFuture());
+        }
+        return await(answer);
+    }
+
     public static <T> T await(CompletionStage<T> answer) {
         try {
             return answer.toCompletableFuture().get();
@@ -37,27 +51,32 @@ public record CloudClient(NetworkClient network) {
         }
     }
 
+    /** For a provider's discovery and heartbeats, which cannot wait for checkpoints. A lie there can only keep a replica from running. */
+    CloudClient live() {
+        return new CloudClient(network.live().accept(Risk.OMISSION));
+    }
+
     public long nowMillis() {
-        return await(network.network()).nowMillis();
+        return result(network.network()).nowMillis();
     }
 
     public boolean hasValidators() {
-        return !await(network.committee()).state().electorate().isEmpty();
+        return !result(live().network().committee()).state().electorate().isEmpty();
     }
 
     public List<ProcessId> deployments() {
-        return await(network.processes(DeploymentRules.KIND));
+        return result(network.processes(DeploymentRules.KIND));
     }
 
     /** The deployments whose log has grown since a cursor. */
     Changes changedDeployments(Bytes cursor) {
-        return await(network.changes(cursor, DeploymentRules.KIND));
+        return result(network.changes(cursor, DeploymentRules.KIND));
     }
 
     /** Empty for a process that has a log but was never created. */
     public Optional<DeploymentState> find(ProcessId id) {
         try {
-            return await(network.state(id, DeploymentState.class))
+            return result(network.state(id, DeploymentState.class))
                     .filter(state -> state.circle().isPresent());
         } catch (RefusedException e) {
             if (e.is(Code.NO_SUCH_PROCESS)) {
@@ -76,7 +95,7 @@ public record CloudClient(NetworkClient network) {
     ReplicaEndpoint endpoint(ProcessId id, DeploymentState state, Identity provider) {
         DeploymentState holder = state.bills().containsKey(provider)
                 ? state
-                : (DeploymentState) await(network.proof(
+                : (DeploymentState) result(network.proof(
                                 id, "domain.bills", provider.address().bytes()))
                         .check()
                         .state()
@@ -86,7 +105,7 @@ public record CloudClient(NetworkClient network) {
 
     /** The organisation, if it decides by the signatures of named members (CHARTER-04). */
     public DaoState.Founded circle(ProcessId id) {
-        return await(network.state(id, DaoState.Founded.class))
+        return result(network.state(id, DaoState.Founded.class))
                 .filter(dao -> SignedVersions.isCircle(dao.charter()))
                 .orElseThrow(() -> new RefusedException(
                         "NOT_A_CIRCLE",
@@ -94,19 +113,29 @@ public record CloudClient(NetworkClient network) {
                         "create one with dao create --charter circle"));
     }
 
+    /** A circle's current signers, according to its log. */
+    public CircleSigners signers(ProcessId id) {
+        circle(id);
+        var log = new CircleLog();
+        result(network.entries(id, log::nextSlot, entry -> log.take(entry.draft())));
+        return log.signers();
+    }
+
     public Receipt submit(SigningKey key, ProcessId target, Command command) {
-        return await(network.submit(key, target, command));
+        return result(network.submit(key, target, command));
     }
 
     /** Sends to the signer's own account. */
     Receipt submit(SigningKey key, Command command) {
         return submit(
-                key, await(network.network()).owned(Kind.ACCOUNT, key.identity().address()), command);
+                key,
+                result(network.network()).owned(Kind.ACCOUNT, key.identity().address()),
+                command);
     }
 
     public byte[] fetch(BlobId id, int maxBytes) throws IOException {
         try {
-            return await(network.getBlob(id, maxBytes));
+            return result(network.getBlob(id, maxBytes));
         } catch (RuntimeException e) {
             throw new IOException(e.getMessage(), e);
         }

@@ -37,6 +37,7 @@ public final class ComputeProvider implements AutoCloseable {
      *
      * @param address where callers reach the ingress
      * @param certified how many entries of a followed log a trusted checkpoint covers; absent to trust the gateway
+     * @param pinned empty, or one for each circle of the offer
      */
     public record Setup(
             CloudClient cloud,
@@ -47,9 +48,18 @@ public final class ComputeProvider implements AutoCloseable {
             ComputeOffer offer,
             Path workDir,
             Optional<ToLongFunction<ProcessId>> certified,
+            Map<ProcessId, PinnedCircle> pinned,
             Consumer<String> events) {
         public ReplicaEndpoint endpoint() {
             return new ReplicaEndpoint(address.toString(), ingress.tlsKey(), sandbox.hasCgroups());
+        }
+
+        /** CLOUD-17: a signed version supersedes earlier ones even if this provider does not run it. */
+        void observe(ProcessId deployment, DeploymentState state) throws IOException {
+            PinnedCircle circle = pinned.get(state.circle().orElseThrow());
+            if (circle != null && state.active().isPresent() && state.version() > circle.newestVersion(deployment)) {
+                circle.observe(deployment, state);
+            }
         }
 
         /** Where a deployment's cached and unpacked files are. */
@@ -82,20 +92,23 @@ public final class ComputeProvider implements AutoCloseable {
 
     private void discover() {
         try {
+            followCircles();
             Changes changes = setup.cloud().changedDeployments(cursor);
             pending.addAll(changes.revisions().keySet());
             cursor = changes.cursor();
             for (ProcessId id : List.copyOf(pending)) {
                 if (!hosted.containsKey(id)) {
-                    Optional<DeploymentState> found = setup.cloud().find(id);
-                    found.ifPresent(state -> consider(id, state));
+                    Optional<DeploymentState> found = setup.cloud().live().find(id);
+                    if (found.isPresent()) {
+                        consider(id, found.get());
+                    }
                     if (found.filter(this::isCandidate).isEmpty() && !undeletable.contains(id)) {
                         pending.remove(id);
                     }
                 }
             }
             unreachable = false;
-        } catch (RuntimeException e) {
+        } catch (IOException | RuntimeException e) {
             if (!unreachable && !threads.isShutdown()) {
                 setup.events().accept("cannot list deployments (" + IoFailure.reason(e) + "); replicas keep running");
             }
@@ -103,7 +116,14 @@ public final class ComputeProvider implements AutoCloseable {
         }
     }
 
-    private void consider(ProcessId id, DeploymentState state) {
+    private void followCircles() throws IOException {
+        for (PinnedCircle circle : setup.pinned().values()) {
+            circle.catchUp();
+        }
+    }
+
+    private void consider(ProcessId id, DeploymentState state) throws IOException {
+        setup.observe(id, state);
         if (isCandidate(state)) {
             hosted.put(id, new HostedDeployment(setup, id));
         } else if (state.version() > 0 && state.active().isEmpty()) {

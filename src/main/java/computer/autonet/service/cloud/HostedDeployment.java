@@ -6,6 +6,8 @@ import computer.autonet.adapter.workload.WorkloadSettings;
 import computer.autonet.adapter.workload.WorkloadSupervisor;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.Replica;
 import computer.autonet.client.Subscription;
 import computer.autonet.port.file.Folders;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A provider's part in one deployment: it follows the log, takes a lease, runs the replica and sends heartbeats. Only an entry of
- * the log or the workload's own failure stops the replica, so it outlasts an outage of the network (CLOUD-14).
+ * the log, a lapsed {@link StartPermit} or the workload's own failure stops the replica, so it outlasts an outage of the network (CLOUD-14).
  */
 final class HostedDeployment implements AutoCloseable {
     private static final long RETRY_MILLIS = 2_000;
@@ -38,6 +40,10 @@ final class HostedDeployment implements AutoCloseable {
 
     private final ComputeProvider.Setup setup;
     private final CloudClient cloud;
+
+    /** Reads at the newest checkpoint. Waiting for the next would delay the heartbeats of all replicas. */
+    private final CloudClient recent;
+
     private final Identity me;
     private final ProcessId id;
     private final Replica log;
@@ -60,7 +66,8 @@ final class HostedDeployment implements AutoCloseable {
 
     HostedDeployment(ComputeProvider.Setup setup, ProcessId id) {
         this.setup = setup;
-        this.cloud = setup.cloud();
+        this.cloud = setup.cloud().live();
+        this.recent = new CloudClient(setup.cloud().network().at(Freshness.RECENT));
         this.me = setup.key().identity();
         this.id = id;
         this.log = Replica.of(id, CloudClient.await(cloud.network().genesis()));
@@ -117,6 +124,7 @@ final class HostedDeployment implements AutoCloseable {
             return false;
         }
         if (state.version() != version) {
+            setup.observe(id, state);
             version = state.version();
             leaseAfterMillis = 0;
         }
@@ -136,21 +144,29 @@ final class HostedDeployment implements AutoCloseable {
         return true;
     }
 
-    private WorkloadManifest admit(DeploymentState state) throws IOException {
+    private StartPermit permit(DeploymentState state) throws IOException {
         ProcessId circle = state.circle().orElseThrow();
         if (!setup.offer().serves(circle)) {
             throw new WorkloadException(
                     "DECLINED", "the log names another circle than the gateway did", "use another gateway");
         }
-        cloud.circle(circle);
+        if (!setup.pinned().isEmpty()) {
+            return Tables.at(setup.pinned(), circle).permit(id, state);
+        }
+        recent.circle(circle);
         ApprovedTerms terms = state.active().orElseThrow().terms();
-        signed.catchUp(cloud.network(), circle);
+        signed.catchUp(recent.network(), circle);
         if (!signed.contains(state.version(), terms)) {
             throw new WorkloadException(
                     "DECLINED",
                     "version " + state.version() + " was not approved by the signatures of named members",
                     "have the circle approve it with cloud propose --update");
         }
+        return StartPermit.UNLIMITED;
+    }
+
+    private WorkloadManifest admit(DeploymentState state) throws IOException {
+        ApprovedTerms terms = state.active().orElseThrow().terms();
         WorkloadManifest manifest = cache.manifest(terms.manifest());
         setup.offer().check(me, setup.endpoint(), terms, manifest);
         return manifest;
@@ -162,6 +178,10 @@ final class HostedDeployment implements AutoCloseable {
             say("standing by: " + against.get().detail());
             return;
         }
+        if (recent.network().verifies() && !isCertified(state)) {
+            say("standing by: no checkpoint covers version " + version + " yet");
+            return;
+        }
         // A request can bounce for good, as for a second provider of one owner, so there is at most one per period.
         leaseAfterMillis = now()
                 + Math.min(BACKOFF_MILLIS, state.active().orElseThrow().terms().periodMillis());
@@ -170,9 +190,20 @@ final class HostedDeployment implements AutoCloseable {
             say("standing by: the network has no validators");
             return;
         }
+        permit(state);
         admit(state);
         cloud.submit(setup.key(), DeploymentCommand.TakeLease.lock(id, state, setup.endpoint()));
         requestedUntilMillis = now() + LEASE_ANSWER_MILLIS;
+    }
+
+    /** Whether a checkpoint shows the terms for which a bond would be locked. */
+    private boolean isCertified(DeploymentState state) {
+        ActiveVersion shown = state.active().orElseThrow();
+        return recent.find(id)
+                .filter(proved -> proved.circle().equals(state.circle()) && proved.version() == state.version())
+                .flatMap(DeploymentState::active)
+                .filter(proved -> proved.terms().equals(shown.terms()) && proved.untilMillis() == shown.untilMillis())
+                .isPresent();
     }
 
     private void start(DeploymentState state, ReplicaLease lease, boolean hasRoom) throws IOException {
@@ -188,12 +219,13 @@ final class HostedDeployment implements AutoCloseable {
             say("leased version " + version + "; waiting for the validators' checkpoint");
             return;
         }
+        StartPermit permit = permit(state);
         WorkloadSettings settings = admit(state).settings();
         // A provider that was killed has left its unpacked files here.
         Path unpacked = folder.resolve("unpacked");
         Folders.delete(unpacked);
         workload = new WorkloadSupervisor(
-                        setup.sandbox(),
+                        permit.guard(setup.sandbox()),
                         cache,
                         state.active().orElseThrow().terms().manifest(),
                         unpacked,
@@ -203,7 +235,7 @@ final class HostedDeployment implements AutoCloseable {
         reported = ReplicaUsage.NONE;
         setup.ingress()
                 .add(new ReplicaRoute(
-                        cloud,
+                        setup.cloud(),
                         me,
                         id,
                         state.circle().orElseThrow(),

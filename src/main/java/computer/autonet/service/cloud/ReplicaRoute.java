@@ -63,7 +63,7 @@ public record ReplicaRoute(
     }
 
     private WorkloadResponse log(HttpExchange exchange) {
-        return header(exchange, LogToken.HEADER)
+        return Optional.ofNullable(exchange.getRequestHeaders().getFirst(LogToken.HEADER))
                 .flatMap(token -> LogToken.signer(token, deployment, provider, cloud.nowMillis()))
                 .filter(signer -> cloud.circle(circle).members().containsKey(signer))
                 .map(member -> WorkloadResponse.text(200, workload.log()))

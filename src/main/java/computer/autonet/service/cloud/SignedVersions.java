@@ -42,7 +42,7 @@ final class SignedVersions {
 
     /** Reads the entries that are new since the last call. */
     void catchUp(NetworkClient network, ProcessId circle) {
-        CloudClient.await(network.entries(circle, this::nextSlot, this::take));
+        CloudClient.await(network, network.entries(circle, this::nextSlot, this::take));
     }
 
     synchronized boolean contains(long version, ApprovedTerms terms) {

@@ -45,6 +45,7 @@ import computer.autonet.service.cloud.ReplicaProbe;
 import computer.autonet.service.cloud.ReplicaRoute;
 import computer.autonet.service.node.SiblingJvm;
 import computer.autonet.terminal.CliContext;
+import computer.autonet.testkit.HybridKeys;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.TestWorkloads;
 import io.grpc.Status;
@@ -401,6 +402,36 @@ class CloudCommandsTest {
     }
 
     @Test
+    void cloud15APinnedProviderRunsOnlyWhatHybridMembersSigned() throws Exception {
+        var store = Pkcs12Keys.open(keys.resolve("keys.p12"), "a long password".toCharArray());
+        List<String> members = List.of("pq1", "pq2");
+        for (String name : members) {
+            store.add(name, HybridKeys.of(name));
+            adopt(proposeMeasure("bob", new Measure.Admit(HybridKeys.of(name).identity())), List.of("alice", "bob"));
+        }
+        ok("account transfer --to pq1 10 --as alice");
+        TestWorkloads.write(folder.resolve("app"), TestWorkloads.EVALUATOR, "");
+        ProcessId id = approve(propose("~/app --budget 10"));
+
+        Process farm = launchProvider(
+                " --circle " + ok("circle pin " + cloud.circle()).get("pin").asText());
+        try {
+            awaitProviderOutput("DECLINED: version 1 lacks the hybrid signatures");
+            Files.writeString(folder.resolve("app/version"), "2");
+            String proposal = ok("cloud propose ~/app --budget 10 --update " + id + " --circle " + cloud.circle()
+                            + " --as pq1")
+                    .get("proposal")
+                    .asText();
+            String digest = ok("proposal show " + proposal).get("digest").asText();
+            members.forEach(name -> ok("circle approve " + proposal + " --digest " + digest + " --as " + name));
+            assertThat(cloud.post(cloud.awaitReplica(id, "farm1"), "6 * 7")).isEqualTo("42");
+            assertThat(run("cloud logs " + id + " --as pq1").out()).contains("started");
+        } finally {
+            farm.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
     void aProviderKeepsItsLimitsAndVacatesWhenItIsStopped() throws Exception {
         cloud.certify(false);
         TestWorkloads.write(folder.resolve("large"), TestWorkloads.EVALUATOR, ", 'cpus': 2");
@@ -483,6 +514,7 @@ class CloudCommandsTest {
                         new ComputeOffer(Set.of(), Map.of(), 4, 1_024, 2, 4, Amount.ZERO, Amount.ofTokens(1)),
                         work,
                         Optional.empty(),
+                        Map.of(),
                         event::complete))) {
             provider.start();
             return event.get(2, TimeUnit.MINUTES);
