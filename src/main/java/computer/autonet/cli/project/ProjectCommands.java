@@ -46,6 +46,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import computer.autonet.client.Risk;
 import picocli.CommandLine.Spec;
 
 /** {@code autonet project}: creates, funds, inspects and closes training projects. */
@@ -168,7 +169,7 @@ public final class ProjectCommands implements Runnable {
 
     /** Before the initial parameters are stored for nothing. */
     private static void requireBalance(Session session, Hash owner, Amount funds) {
-        Amount balance = session.await(session.client().account(owner)).state().balance();
+        Amount balance = session.await(session.client().live().accept(Risk.RECEIPT).account(owner)).state().balance();
         if (!balance.covers(funds)) {
             throw CliException.users(
                     "INSUFFICIENT_FUNDS",
@@ -218,7 +219,7 @@ public final class ProjectCommands implements Runnable {
         if (limit < 1) {
             throw CliException.users("LIMIT_INVALID", "--limit is " + limit, "give 1 or more");
         }
-        try (Session session = gateway.open(equipment.connector())) {
+        try (Session session = gateway.open(equipment.connector()).live().accept(Risk.DISPLAY)) {
             int from = (int) Math.min(Integer.MAX_VALUE, (page - 1L) * limit);
             ProjectPage found = ProjectPage.read(session, from, limit);
             Law law = session.await(session.client().law());
@@ -260,7 +261,7 @@ bounties.forEach(bounty -> output.raw("\nopen bounty\n" + bounty.text().indent(2
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(Kind.PROJECT, project);
-            if (session.await(session.client().project(id)).state() instanceof ProjectState.Founded founded
+            if (session.await(session.client().live().accept(Risk.RECEIPT).project(id)).state() instanceof ProjectState.Founded founded
                     && founded.stage() instanceof Stage.Complete) {
                 throw CliException.users(
                         "PROJECT_COMPLETE",
@@ -282,7 +283,7 @@ bounties.forEach(bounty -> output.raw("\nopen bounty\n" + bounty.text().indent(2
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Parameters(paramLabel = "ID", description = "The project.") String project) {
-        try (Session session = gateway.open(equipment.connector())) {
+        try (Session session = gateway.open(equipment.connector()).live().accept(Risk.DISPLAY)) {
             ProcessId id = session.process(Kind.PROJECT, project);
             ProjectState.Founded state = session.project(id);
             Amount escrow =
@@ -311,7 +312,7 @@ bounties.forEach(bounty -> output.raw("\nopen bounty\n" + bounty.text().indent(2
                     long from,
             @Option(names = "--no-follow", description = "Print the existing entries and exit.") boolean once,
             @Parameters(paramLabel = "ID", description = "The project.") String project) {
-        try (Session session = gateway.open(equipment.connector())) {
+        try (Session session = gateway.open(equipment.connector()).live().accept(Risk.DISPLAY)) {
             ProcessId id = session.process(Kind.PROJECT, project);
             ProjectState.Founded state = session.project(id);
             // Of one that is complete nothing is waited for: its last round may be before the first slot asked for.

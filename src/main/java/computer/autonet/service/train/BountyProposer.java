@@ -1,5 +1,6 @@
 package computer.autonet.service.train;
 
+import computer.autonet.client.Risk;
 import computer.autonet.terminal.BountyText;
 import computer.autonet.base.CodedException;
 import computer.autonet.support.DaemonThreads;
@@ -44,7 +45,7 @@ final class BountyProposer implements AutoCloseable {
     private final Thread onExit = new Thread(this::signOff, "autonet-bounty-stop");
 
     BountyProposer(Session session, ProcessId project, SigningKey owner, TrainWorkflow workflow, WorkStore store, WorkListener progress) {
-        this.session = session;
+        this.session = session.live().accept(Risk.ROUND_PHASE);
         this.project = project;
         this.owner = owner;
         this.listener = workflow.listener();

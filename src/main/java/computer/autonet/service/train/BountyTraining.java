@@ -1,5 +1,6 @@
 package computer.autonet.service.train;
 
+import computer.autonet.client.Freshness;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.base.Amount;
 import computer.autonet.client.BlobCipher;
@@ -48,7 +49,7 @@ record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
         ModelDelivery.LocalInputs inputs = inputs(offer.recipe().initial(), offer.rows(), offer.description());
         var launcher = new ProjectLauncher(session, owner, listener);
         var payments = new OwnerPayments(session, owner.identity());
-        Optional<ProcessId> earlier = payments.project(offer.key()).filter(id -> !endedWithoutModel(launcher.awaitCreation(id)));
+        Optional<ProcessId> earlier = payments.project(offer.key()).filter(id -> !launcher.holds(id, BountyTraining::endedWithoutModel));
         earlier.ifPresent(id -> listener.line("resuming   the bounty with the same rows and options; nothing is paid twice"));
         ProcessId project = earlier.orElseGet(() -> launch(launcher, payments, BountyPreview.of(offer, law, workflow)));
         new WorkFolder(folder(project)).save(rowsKey(project), offer.rows().toBytes());
@@ -59,7 +60,7 @@ record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
 
     /** {@code --resume}: continues with the test rows that the original command saved. Anybody else only follows. */
     Report resume(Session session, ProcessId project, Supplier<Optional<SigningKey>> key) throws IOException, InterruptedException {
-        ProjectState.Founded state = session.project(project);
+        ProjectState.Founded state = session.at(Freshness.RECENT).project(project);
         Optional<EncodedExamples> rows = new WorkFolder(folder(project)).load(rowsKey(project)).map(EncodedExamples::parse);
         Optional<SigningKey> owner = rows.flatMap(saved -> key.get()).filter(signer -> signer.identity().equals(state.owner()));
         if (owner.isEmpty() && !(state.stage() instanceof Stage.Complete)) {
@@ -94,8 +95,7 @@ record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
             throw new UserError("CONSENT_MISSING", "a bounty publishes your test rows, and nothing has been sent or paid yet",
                     "add --publish-data to let anyone read them");
         }
-        Session session = launcher.session();
-        AccountState account = session.await(session.client().account(launcher.owner().identity().address())).state();
+        AccountState account = launcher.account();
         if (!account.balance().covers(preview.cost()) || !StakeReuse.available(account, preview.law()).covers(preview.cost().plus(preview.stake()))) {
             throw new UserError("INSUFFICIENT_FUNDS",
                     "balance " + account.balance().brief() + " ATN, and the bounty, its fees and your stake need "
@@ -103,13 +103,12 @@ record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
                     "lower --bounty, or receive the difference first");
         }
         launcher.uploadModels(List.of(preview.offer().recipe().initial()), BlobCipher.PLAIN, ModelCache.ofUser());
-        return launcher.create(preview.terms(), preview.cost());
+        return launcher.launch(preview.terms(), preview.cost());
     }
 
     private void warnOfPublishedRows(ProjectLauncher launcher, List<ProcessId> withSameRows) {
         for (ProcessId other : withSameRows) {
-            ProjectState.Founded state = launcher.awaitCreation(other);
-            if (!state.truths().isEmpty() || !(state.stage() instanceof Stage.Complete)) {
+            if (launcher.holds(other, state -> !state.truths().isEmpty() || !(state.stage() instanceof Stage.Complete))) {
                 workflow.listener().warning("your bounty %s publishes the same test rows, so anybody can train on them and take this one;"
                         + " use new rows, and cancel an unwanted bounty with project close", other.brief());
                 return;

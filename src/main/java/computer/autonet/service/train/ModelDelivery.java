@@ -204,7 +204,7 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
                 inputs.isEmbedded(),
                 inputs.refit().isPresent());
         listener.status("the model is saved; exporting the project's logs");
-        new ProjectExport(new GatewayLogSource(session), export, this::warnOfMissingCheckpoints).write(exported);
+        new ProjectExport(GatewayLogSource.forExport(session), export, this::warnOfMissingCheckpoints).write(exported);
         listener.endStatus();
         return result;
     }

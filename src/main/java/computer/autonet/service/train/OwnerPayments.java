@@ -43,7 +43,7 @@ final class OwnerPayments {
     private boolean legacyLaw;
 
     OwnerPayments(Session session, Identity owner) {
-        this(new GatewayLogSource(session), session.account(owner.address()), AccountCache.ofUser());
+        this(GatewayLogSource.forCommands(session, session.account(owner.address())), session.account(owner.address()), AccountCache.ofUser());
     }
 
     OwnerPayments(LogSource logs, ProcessId account, AccountCache cache) {

@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import computer.autonet.client.Risk;
 import java.util.function.Consumer;
 
 /** Follows a project's log to its end, and reports each round. */
@@ -68,7 +69,7 @@ final class ProjectFollower {
             TrainingListener listener,
             TrainingProgress progress,
             String afterPause) {
-        this.session = session;
+        this.session = session.live().accept(Risk.DISPLAY);
         this.project = project;
         this.listener = listener;
         this.progress = progress;
@@ -110,6 +111,7 @@ final class ProjectFollower {
                 }
             }
         }
+        history.confirm(session);
         Finished run = history.finished(history.rounds(), encoder);
         int lost = history.state().countedRounds() - run.rounds().size();
         if (lost > 0) {

@@ -26,11 +26,14 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import computer.autonet.client.EntryChain;
+import computer.autonet.terminal.Session;
 import java.util.stream.Stream;
 
 /** A project's state, published rounds and pay, folded from its events. The state alone keeps only the latest rounds. */
 final class ProjectHistory {
     private final ProcessId project;
+    private final EntryChain chain = new EntryChain();
     private final List<RoundSummary> published = new ArrayList<>();
     private final SortedMap<MemberKey, Amount> pay = new TreeMap<>();
     private final Map<Integer, RecordedRound> recorded = new HashMap<>();
@@ -43,6 +46,7 @@ final class ProjectHistory {
 
     /** @param observer sees each event as soon as it is folded in */
     void add(SealedEntry entry, Consumer<Event> observer) {
+        chain.add(entry);
         for (Parcel parcel : entry.draft().outbox()) {
             if (parcel.payload() instanceof Payload.Ask request && request.command() instanceof TaskCommand.Open open) {
                 openTasks.put(parcel.receiver(), open.terms());
@@ -89,6 +93,11 @@ final class ProjectHistory {
 
     private void addPay(List<Earning> earnings) {
         earnings.forEach(earning -> pay.merge(earning.member(), earning.amount(), Amount::plus));
+    }
+
+    /** Waits until a checkpoint covers the entries so far, which name the model to deliver. */
+    void confirm(Session session) {
+        session.await(chain.confirm(session.client()));
     }
 
     /** Valid after the first event. */

@@ -1,5 +1,6 @@
 package computer.autonet.service.train;
 
+import computer.autonet.protocol.account.AccountState;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
@@ -34,6 +35,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
+import computer.autonet.protocol.process.Receipt;
+import computer.autonet.client.Risk;
+import computer.autonet.client.Freshness;
 import java.util.function.Predicate;
 
 /** Uploads an order and creates its funded projects, exactly once. The trials of a search are funded for their first rung. */
@@ -62,6 +66,7 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
                     "resuming   the %s with the same data and options; nothing is paid twice",
                     order.isSearch() ? "search" : "project");
         }
+        List<Receipt> receipts = new ArrayList<>();
         if (projects.size() < names.size()) {
             listener.status("checking the terms");
             TrainingQuote quote = quote(order, offer, waitsForWorkers || !projects.isEmpty());
@@ -77,10 +82,13 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
             }
             for (int index = projects.size(); index < names.size(); index++) {
                 String name = new ProjectName(used, names.get(index)).stored();
-                projects.add(create(quote, quote.terms(name, order.jobs().get(index), data, cipher)));
+                receipts.add(create(quote, quote.terms(name, order.jobs().get(index), data, cipher)));
             }
         }
+        receipts.forEach(receipt -> projects.add(receipt.created().get(0)));
         projects.forEach(this::awaitCreation);
+        // The checkpoint that shows the projects also covers their payments.
+        receipts.forEach(receipt -> session.await(session.client().confirm(receipt)));
         return projects;
     }
 
@@ -104,7 +112,7 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
                 CompletableFuture.runAsync(() -> {}, session.client().timer().after(millis)));
     }
 
-    private ProcessId create(TrainingQuote quote, ProjectTerms terms) {
+    private Receipt create(TrainingQuote quote, ProjectTerms terms) {
         
         Amount funds = quote.order().isSearch()
                 ? terms.reward().share(quote.order().schedule().rungs().get(0).lastRound(), 1)
@@ -112,21 +120,28 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
         return create(terms, funds);
 }
 
-ProcessId create(ProjectTerms terms, Amount funds) {
+/** Creates one funded project, and waits until it exists. */
+ProcessId launch(ProjectTerms terms, Amount funds) {
+Receipt receipt = create(terms, funds);
+ProcessId project = receipt.created().get(0);
+awaitCreation(project);
+session.await(session.client().confirm(receipt));
+return project;
+}
+
+private Receipt create(ProjectTerms terms, Amount funds) {
 listener.status("creating and funding the project");
 var founding = new ProjectCommand.Found(owner.identity(), terms);
-        return session.submit(owner, new AccountCommand.Create(founding, funds, Asset.ATN))
-                .created()
-                .get(0);
+        return session.live().accept(Risk.RECEIPT).submit(owner, new AccountCommand.Create(founding, funds, Asset.ATN));
     }
 
     /** The account has paid, so its message will create the project, however busy the network is. */
     ProjectState.Founded awaitCreation(ProcessId project) {
         listener.status("the budget is paid; waiting for the network to create %s", project);
-        Optional<ProjectState.Founded> state = session.created(project, ProjectState.Founded.class);
+        Optional<ProjectState.Founded> state = session.at(Freshness.FIXED).created(project, ProjectState.Founded.class);
         while (state.isEmpty()) {
             sleep(POLL_MILLIS);
-            state = session.created(project, ProjectState.Founded.class);
+            state = session.at(Freshness.FIXED).created(project, ProjectState.Founded.class);
         }
         return state.get();
     }
@@ -136,8 +151,14 @@ var founding = new ProjectCommand.Found(owner.identity(), terms);
         var payments = new OwnerPayments(session, owner.identity());
         return names.stream()
                 .flatMap(name -> payments.project(name).stream())
-                .filter(project -> order.isSearch() || !isAbandoned(awaitCreation(project)))
+                .filter(project -> order.isSearch() || !holds(project, ProjectLauncher::isAbandoned))
                 .toList();
+    }
+
+    /** Proves a fact about a launched project's current state. */
+boolean holds(ProcessId project, Predicate<ProjectState.Founded> fact) {
+        awaitCreation(project);
+        return session.await(session.client().prove(project, ProjectState.Founded.class, fact::test)).orElseThrow();
     }
 
     private static boolean isAbandoned(ProjectState.Founded state) {
@@ -157,8 +178,7 @@ var founding = new ProjectCommand.Found(owner.identity(), terms);
                     .ifPresent(terms ->
                             requireJurorsAreMembers(terms.court(), quote.offer().members()));
         }
-        Amount balance = session.await(session.client().account(owner.identity().address()))
-                .state()
+        Amount balance = account()
                 .balance();
         Amount budget = quote.offer().budget();
         Amount cost = quote.cost();
@@ -190,7 +210,11 @@ var founding = new ProjectCommand.Found(owner.identity(), terms);
         }
     }
 
-    /** The cipher of a launched project's models. */
+    AccountState account() {
+return session.await(session.client().live().accept(Risk.RECEIPT).account(owner.identity().address())).state();
+}
+
+/** The cipher of a launched project's models. */
     BlobCipher modelCipher(ProcessId project) {
         return modelCipher(RoundPolicies.access(awaitCreation(project)));
     }
@@ -203,7 +227,7 @@ var founding = new ProjectCommand.Found(owner.identity(), terms);
 
     /** OWNED-24: a panel of outsiders could examine nothing, so a forger would go free. */
     private void requireJurorsAreMembers(ProcessId court, List<Identity> members) {
-        List<String> outsiders = session.created(court, CourtState.Founded.class).stream()
+        List<String> outsiders = session.at(Freshness.RECENT).created(court, CourtState.Founded.class).stream()
                 .flatMap(state -> state.jurors().keySet().stream())
                 .filter(juror -> !members.contains(juror) && !juror.equals(owner.identity()))
                 .map(Identity::brief)

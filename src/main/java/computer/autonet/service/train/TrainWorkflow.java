@@ -40,6 +40,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import computer.autonet.client.Freshness;
 import java.util.stream.Stream;
 
 /** The steps of {@code train}: import the data, run or follow the project, and deliver the model. Returns the JSON result. */
@@ -292,8 +293,9 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
         SearchResult search = new ModelSearch(launcher, prepared.order(), projects, progress).run();
         search.report(listener);
         SearchTrial winner = search.winner();
-        var unused =
-                announce(launcher.session(), winner.project(), prepared.inputs().isEmbedded());
+        winner.history().confirm(launcher.session());
+var unused =
+        announce(launcher.session(), winner.project(), prepared.inputs().isEmbedded());
         TrainingResult result = new ModelDelivery(launcher.session(), trainer, listener, locations.out(), folder)
                 .deliver(
                         winner.history().finished(winner.rounds(), Optional.empty()),
@@ -410,7 +412,7 @@ var follower = new ProjectFollower(session, project, listener, progress, afterPa
     }
 
     private static ProjectState.Founded founded(Session session, ProcessId project) {
-        return session.created(project, ProjectState.Founded.class)
+        return session.at(Freshness.FIXED).created(project, ProjectState.Founded.class)
                 .orElseThrow(() -> new UserError(
                         "NO_SUCH_PROJECT",
                         "there is no " + project,

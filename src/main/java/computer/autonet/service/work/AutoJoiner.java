@@ -52,6 +52,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import computer.autonet.client.Risk;
+import computer.autonet.client.ProvedFacts;
+import computer.autonet.client.Freshness;
 import java.util.stream.Stream;
 
 /**
@@ -159,7 +162,7 @@ boolean retried;
             List<ParticipantConfig> jobs,
             JoinPolicy policy,
             Console console) {
-        this.client = client;
+        this.client = client.live().accept(Risk.ROUND_PHASE);
         this.work = work;
         this.keys = keys;
         this.policy = policy;
@@ -341,7 +344,7 @@ boolean retried;
     /** Empty for a log that was started by a message to a nonexistent project. */
     private Optional<Observed<ProjectState>> read(ProcessId project) {
         try {
-            return Optional.of(await(client.project(project)));
+            return Optional.of(await(ProvedFacts.projectForWork(client, project)));
         } catch (CompletionException e) {
             if (Causes.of(e) instanceof RefusedException refused && refused.is(Code.NO_SUCH_PROCESS)) {
                 return Optional.empty();
@@ -443,12 +446,12 @@ part.leaving |= !stays && nowMillis - part.activeMillis >= IDLE.toMillis();
         if (waiting.isEmpty()) {
             return;
         }
-        Law law = await(client.law());
+        Law law = await(client.at(Freshness.FIXED).law());
         Optional<String> objection = policy.objection(
                         project, account(id.hash()).balance(), law)
                 .or(() -> work.courtObjection(project.terms()))
                 .or(() ->
-                        policy.approvedBy().flatMap(court -> new ProjectReviews(client, court).objection(id, project)));
+                        policy.approvedBy().flatMap(court -> new ProjectReviews(client.at(Freshness.RECENT), court).objection(id, project)));
         if (objection.isPresent()) {
             say("skips", id, part, objection.get());
             return;

@@ -79,7 +79,8 @@ throw PrivateSolver.refusal(disclosure);
 Consumer<String> tell = line -> listener.discloses(project, job.identity(), line);
 var briefing = SolverBriefing.of(client, project, terms, job, tell);
 briefing.facts().values().forEach(tell);
-return engine.solver(key, project, job.stake(), briefing.examples(), terms.privateData() ? PrivateSolver.duties(terms) : Duties.OWED);
+Duties duties = terms.privateData() ? PrivateSolver.duties(terms) : Duties.OWED;
+return terms.bounty().isPresent() ? engine.holder(key, project, job.stake(), briefing.examples(), duties) : engine.solver(key, project, job.stake(), briefing.examples(), duties);
 }
 
     private void ignoreData(ParticipantConfig job, ProcessId project) {

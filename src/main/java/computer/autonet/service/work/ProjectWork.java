@@ -47,6 +47,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import computer.autonet.client.Risk;
+import computer.autonet.client.Freshness;
+import computer.autonet.client.ProvedFacts;
+import computer.autonet.client.Verification;
 import java.util.stream.Collectors;
 
 /**
@@ -151,9 +155,9 @@ default void awarded(ProcessId project, BountyRound round, HolderPay pay) {}
             Executor executor,
             Listener listener,
             int most) {
-        this.client = client;
+        this.client = client.live().accept(Risk.ROUND_PHASE);
         this.engine = engine;
-        this.starter = new ParticipantStarter(client, engine, keys, listener);
+        this.starter = new ParticipantStarter(client.at(Freshness.FIXED), engine, keys, listener);
         this.jobs = List.copyOf(jobs);
         this.participants = jobs.stream()
                 .map(job ->
@@ -168,7 +172,8 @@ default void awarded(ProcessId project, BountyRound round, HolderPay pay) {}
     public void sponsor(Hash address) {
         client.network().whenComplete((network, failure) -> {
             if (failure == null) {
-                keep(watch(network.owned(Kind.ACCOUNT, address), 0, this::founded));
+                ProcessId account = network.owned(Kind.ACCOUNT, address);
+                keep(new ResumingWatch(client.at(Freshness.NEXT), account, 0, this::founded, why -> listener.waiting(account, why)));
             } else if (!closed) {
                 later(() -> sponsor(address));
             }
@@ -259,7 +264,7 @@ default void awarded(ProcessId project, BountyRound round, HolderPay pay) {}
 
     /** Does not wait for a match to appear, because anyone can create a project whose id has a chosen prefix. */
     void projectByPrefix(String digits, Consumer<String> errors) {
-        client.processes(Kind.PROJECT, digits).whenComplete((matches, failure) -> {
+        client.at(Freshness.NEXT).processes(Kind.PROJECT, digits).whenComplete((matches, failure) -> {
             if (failure != null) {
                 later(() -> projectByPrefix(digits, errors));
                 return;
@@ -321,7 +326,7 @@ default void awarded(ProcessId project, BountyRound round, HolderPay pay) {}
 
     /** @param told why it is waited for, as far as that was said */
     private void await(ProcessId project, int look, String told) {
-        client.project(project)
+        ProvedFacts.projectForWork(client, project)
                 .thenAcceptAsync(
                         seen -> {
                             if (seen.state() instanceof ProjectState.Founded founded) {
@@ -332,7 +337,7 @@ default void awarded(ProcessId project, BountyRound round, HolderPay pay) {}
                         },
                         executor)
                 .exceptionally(notYet -> {
-                    String why = look < NEWBORN_LOOKS
+                    String why = look < NEWBORN_LOOKS && !Verification.failed(notYet)
                             ? told
                             : String.valueOf(Causes.of(notYet).getMessage());
                     if (!why.equals(told)) {

@@ -1,5 +1,6 @@
 package computer.autonet.service.work;
 
+import computer.autonet.client.ProvedFacts;
 import computer.autonet.protocol.project.BountyStatus;
 import computer.autonet.base.Amount;
 import computer.autonet.port.training.BoostedFamily;
@@ -71,10 +72,9 @@ public record SolverBriefing(Examples examples, Map<String, String> facts) {
         var model = (ModelManifest) ModelDefinition.of(terms.recipe());
         BountyRecipe.requireSupported(model);
         Examples examples = LocalData.of(data, terms.recipe(), client).withNotes(notes).training();
-        int distinct = examples.canonical().count();
-        if (distinct < BoostedFamily.MIN_PRIVATE_LEAF_ROWS) {
+        if (examples.count() < BoostedFamily.MIN_PRIVATE_LEAF_ROWS) {
             throw new UserError("DATASET_TOO_SMALL",
-                    data.set() + " has " + Report.count(distinct, "distinct row") + ", so an update would describe single rows",
+                    data.set() + " has " + Report.count(examples.count(), "row") + ", so an update would describe single rows",
                     "give at least " + BoostedFamily.MIN_PRIVATE_LEAF_ROWS);
         }
 ProjectState.Founded project = read(client, id);
@@ -92,7 +92,7 @@ ProjectState.Founded project = read(client, id);
     }
 
     private static ProjectState.Founded read(NetworkClient client, ProcessId id) {
-if (client.timer().await(client.project(id).toCompletableFuture()).state() instanceof ProjectState.Founded project) {
+if (client.timer().await(ProvedFacts.projectForWork(client, id).toCompletableFuture()).state() instanceof ProjectState.Founded project) {
 return project;
 }
 throw new UserError("NO_SUCH_PROJECT", "there is no " + id, "find an open bounty with project list");

@@ -163,7 +163,7 @@ assertThat(printed.toString()).contains(told).doesNotContain("locks");
 }
 
 @ParameterizedTest
-@CsvSource(delimiter = '|', value = {"years,shop,churned|50|1,s1,no|age", "age,shop,left|50|1,s1,no|churned", "age,shop,churned|50|old,s1,no|age", "age,shop,churned|50|1,s1,maybe|churned", "age,shop,churned|18|1,s1,no|19 distinct rows"})
+@CsvSource(delimiter = '|', value = {"years,shop,churned|50|1,s1,no|age", "age,shop,left|50|1,s1,no|churned", "age,shop,churned|50|old,s1,no|age", "age,shop,churned|50|1,s1,maybe|churned", "age,shop,churned|18|1,s1,no|19 rows"})
 void join01AFileThatDoesNotFitIsRefusedBeforeAnyStake(String header, int rows, String lastLine, String named) throws IOException {
 ParticipantConfig job = holder(table(header, rows, lastLine));
 
