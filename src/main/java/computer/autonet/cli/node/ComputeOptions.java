@@ -112,7 +112,8 @@ final class ComputeOptions {
 
     @Option(
             names = "--trust-gateway",
-            description = "Start without a validators' checkpoint. The gateway's operator can then run any code here.")
+            description =
+                    "Ask for no checkpoints or proofs. Unless circles are pinned, the gateway's operator can then run any code here.")
     boolean trustGateway;
 
     void check(GivenFlags given) {
@@ -130,8 +131,7 @@ final class ComputeOptions {
                         "--max-bond",
                         "--min-price",
                         "--work-dir",
-                        "--certificate",
-                        "--trust-gateway")
+                        "--certificate")
                 .onlyWith("--circle", "--folder")
                 .onlyWith("--tls", "--folder");
         require(

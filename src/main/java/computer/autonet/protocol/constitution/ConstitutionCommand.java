@@ -11,6 +11,7 @@ import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.charter.Majority;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.process.Act;
 import computer.autonet.protocol.process.BindableAct;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
@@ -111,7 +112,8 @@ public sealed interface ConstitutionCommand extends Command {
     }
 
     /** Signed by a guardian: for or against an amendment. */
-    record GiveOpinion(long amendment, boolean support, String reason) implements ConstitutionCommand, BindableAct {
+    record GiveOpinion(long amendment, boolean support, String reason)
+            implements ConstitutionCommand, Act, BindableAct {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.on(this);

@@ -204,7 +204,7 @@ public sealed interface DaoCommand extends Command {
      *
      * @param numbers of the proposals; 0: nothing shall change
      */
-    record Approve(List<Long> numbers) implements DaoCommand, BindableAct {
+    record Approve(List<Long> numbers) implements DaoCommand, Act, BindableAct {
         public Approve {
             numbers = List.copyOf(numbers);
         }

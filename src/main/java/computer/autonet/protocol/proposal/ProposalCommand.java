@@ -53,7 +53,7 @@ public sealed interface ProposalCommand extends Command {
      * @param ranking alternatives, the best first; 0 stands for leaving things as they are; empty: abstains
      * @param member the signer's own row; an agent shows that of a member who has named it
      */
-    record Vote(List<Integer> ranking, RollEntry member) implements ProposalCommand, BindableAct {
+    record Vote(List<Integer> ranking, RollEntry member) implements ProposalCommand, Act, BindableAct {
         public Vote {
             ranking = List.copyOf(ranking);
         }
@@ -82,7 +82,7 @@ public sealed interface ProposalCommand extends Command {
     }
 
     /** Signed by a holder of the veto: what was decided shall not take effect. */
-    record Veto(String reason) implements ProposalCommand, BindableAct {
+    record Veto(String reason) implements ProposalCommand, Act, BindableAct {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.on(this);
