@@ -32,6 +32,7 @@ import computer.autonet.service.serve.RemoteModel;
 import computer.autonet.service.serve.Samples;
 import computer.autonet.wire.WireMessage;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.Map;
@@ -41,7 +42,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.io.IOException;
 import picocli.CommandLine.Command;
 
 /** The directions between layers (docs/architecture.md), each as a rule that names what a layer may use. */

@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 final class GatewayRules {
     private static final Path LISTED = Path.of("src/test/resources/unproved-reads.txt");
 
-    private static final Set<String> LISTINGS = Set.of("processes", "revisions", "changes", "openProjects", "openMarkets");
+    private static final Set<String> LISTINGS =
+            Set.of("processes", "revisions", "changes", "openProjects", "openMarkets");
 
     /** Demos and benchmarks run their own nodes. */
     private static final Pattern OWN_NODES = Pattern.compile("computer\\.autonet\\.app\\.(demo|bench).*");
@@ -37,16 +38,26 @@ final class GatewayRules {
                 .toList();
         Path actual = Files.write(Files.createDirectories(Path.of("target")).resolve(LISTED.getFileName()), found);
         assertThat(found)
-                .as("unproved reads: use a proved view of NetworkClient. If docs/security.md covers the risk, copy %s to %s", actual, LISTED)
+                .as(
+                        "unproved reads: use a proved view of NetworkClient. If docs/security.md covers the risk, copy %s to %s",
+                        actual, LISTED)
                 .containsExactlyInAnyOrderElementsOf(Files.readAllLines(LISTED));
     }
 
     private static Stream<String> lines(JavaAccess<?> access) {
-        String caller = access.getOriginOwner().getName().replace("computer.autonet.", "").replaceAll("\\$\\d+", "") + "." + access.getOrigin().getName();
-        if (access.getTargetOwner().isEquivalentTo(Unverified.class) && access.getName().equals("accept")) {
-            return Stream.of(caller + " accepts " + access.getOrigin().getFieldAccesses().stream()
-                    .filter(field -> field.getTargetOwner().isEquivalentTo(Risk.class))
-                    .map(JavaAccess::getName).distinct().sorted().toList());
+        String caller = access.getOriginOwner()
+                        .getName()
+                        .replace("computer.autonet.", "")
+                        .replaceAll("\\$\\d+", "") + "." + access.getOrigin().getName();
+        if (access.getTargetOwner().isEquivalentTo(Unverified.class)
+                && access.getName().equals("accept")) {
+            return Stream.of(caller + " accepts "
+                    + access.getOrigin().getFieldAccesses().stream()
+                            .filter(field -> field.getTargetOwner().isEquivalentTo(Risk.class))
+                            .map(JavaAccess::getName)
+                            .distinct()
+                            .sorted()
+                            .toList());
         }
         if (access.getOriginOwner().getPackageName().equals(GatewayApi.class.getPackageName())
                 || access.getOriginOwner().isAssignableTo(GatewayApi.class)) {
@@ -55,8 +66,11 @@ final class GatewayRules {
         boolean unproved = access.getTargetOwner().isEquivalentTo(NetworkClient.class)
                 ? LISTINGS.contains(access.getName()) || access.getName().equals("<init>")
                 : access.getTargetOwner().isAssignableTo(GatewayApi.class)
-                        && Stream.of(GatewayApi.class.getMethods()).anyMatch(method -> method.getName().equals(access.getName()));
-        return unproved ? Stream.of(caller + " calls " + access.getTargetOwner().getSimpleName() + "." + access.getName()) : Stream.empty();
+                        && Stream.of(GatewayApi.class.getMethods())
+                                .anyMatch(method -> method.getName().equals(access.getName()));
+        return unproved
+                ? Stream.of(caller + " calls " + access.getTargetOwner().getSimpleName() + "." + access.getName())
+                : Stream.empty();
     }
 
     static void checkTable() throws IOException {
@@ -67,7 +81,10 @@ final class GatewayRules {
                 .filter(line -> line.startsWith("|"))
                 .skip(2)
                 .map(line -> line.substring(1, line.indexOf('|', 1)).strip());
-        assertThat(rows).as("the table under Gateways in docs/security.md").hasSizeLessThanOrEqualTo(5)
-                .containsExactlyElementsOf(Stream.of(Risk.values()).map(risk -> "`" + risk + "`").toList());
+        assertThat(rows)
+                .as("the table under Gateways in docs/security.md")
+                .hasSizeLessThanOrEqualTo(5)
+                .containsExactlyElementsOf(
+                        Stream.of(Risk.values()).map(risk -> "`" + risk + "`").toList());
     }
 }

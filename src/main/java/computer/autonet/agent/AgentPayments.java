@@ -5,6 +5,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Observed;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.Grant;
 import computer.autonet.protocol.account.Mandate;
@@ -21,7 +22,6 @@ import computer.autonet.terminal.Session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import computer.autonet.client.Risk;
 import java.util.function.Supplier;
 
 /** Spends an agent's allowance. The network decides; a refusal is given the command with which the owner can lift it. */
@@ -142,7 +142,7 @@ public final class AgentPayments {
         Optional<RefusedException> refusal = ids.awaitPayment(agent.id().tree(), payment.slot());
         if (refusal.isPresent()) {
             request.confirm(STEP, agent.id().tree(), payment);
-request.forget(STEP);
+            request.forget(STEP);
             throw refusal.get();
         }
         return payment;

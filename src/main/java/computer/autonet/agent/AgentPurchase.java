@@ -43,7 +43,8 @@ public record AgentPurchase(PaidRequest request, MarketClient market, AvoidedPro
     /** @param providers those that may get the request; any if empty */
     public PaidAnswer buy(Bytes question, int units, Set<Hash> providers, Optional<Amount> maxPrice) {
         SigningKey key = request.agent().key();
-        Optional<PaidAnswer> earlier = request.applied(ASK, market.id()).map(shown -> request.confirm(ASK, market.id(), shown))
+        Optional<PaidAnswer> earlier = request.applied(ASK, market.id())
+                .map(shown -> request.confirm(ASK, market.id(), shown))
                 .flatMap(LoggedRequest::of)
                 .flatMap(asked -> asked.answer(market, key));
         if (earlier.isPresent()) {

@@ -7,8 +7,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.Intent;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
 import computer.autonet.codec.Ids;
 import computer.autonet.ml.inference.MarketJson;
 import computer.autonet.port.file.OwnedFile;
@@ -35,8 +37,6 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import computer.autonet.client.Risk;
-import computer.autonet.client.Freshness;
 import java.util.function.Supplier;
 
 /**
@@ -196,13 +196,19 @@ public final class PaidRequest {
     }
 
     /** The certified entry of a step. Without this, another request's failure could pass for the step's, which would be paid again. */
-Draft confirm(String step, ProcessId target, Draft shown) {
-if (!session.client().verifies()) { return shown; }
-Draft certified = session.at(Freshness.NEXT).awaitEntry(target, shown.slot(), entry -> true);
-if (certified.input() instanceof Input.Signed signed && attempts(step).stream().anyMatch(attempt -> attempt.id().equals(signed.id()))) { return certified; }
-throw session.client().lie("names the entry of another message in " + target.brief()); }
+    Draft confirm(String step, ProcessId target, Draft shown) {
+        if (!session.client().verifies()) {
+            return shown;
+        }
+        Draft certified = session.at(Freshness.NEXT).awaitEntry(target, shown.slot(), entry -> true);
+        if (certified.input() instanceof Input.Signed signed
+                && attempts(step).stream().anyMatch(attempt -> attempt.id().equals(signed.id()))) {
+            return certified;
+        }
+        throw session.client().lie("names the entry of another message in " + target.brief());
+    }
 
-private Optional<Draft> resend(String step, ProcessId target) {
+    private Optional<Draft> resend(String step, ProcessId target) {
         JsonNode sent = saved.get(step);
         if (sent == null) {
             return Optional.empty();

@@ -71,7 +71,10 @@ public interface LogSource {
         return () -> blob(id);
     }
 
-/** The processes of a kind whose hash starts with these lower-case hexadecimal digits. */
-default List<ProcessId> processes(Kind kind, String prefix) {
-return processes(kind).stream().filter(id -> id.hash().toHex().startsWith(prefix)).toList(); }
+    /** The processes of a kind whose hash starts with these lower-case hexadecimal digits. */
+    default List<ProcessId> processes(Kind kind, String prefix) {
+        return processes(kind).stream()
+                .filter(id -> id.hash().toHex().startsWith(prefix))
+                .toList();
+    }
 }

@@ -1,9 +1,9 @@
 package computer.autonet.client;
 
-import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 import computer.autonet.codec.SealedEntry;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** The end of a log that is followed live. If its entries are linked, one checkpoint confirms them all. For one thread. */
 public final class EntryChain {
@@ -23,6 +23,7 @@ public final class EntryChain {
         }
         return linked
                 ? client.confirm(last)
-                : CompletableFuture.failedFuture(client.lie("shows unlinked entries of " + last.process().brief()));
+                : CompletableFuture.failedFuture(
+                        client.lie("shows unlinked entries of " + last.process().brief()));
     }
 }

@@ -90,8 +90,10 @@ public record ProjectReviews(NetworkClient client, ProcessId court) {
     /** No party is drawn as a judge, so only the claimant and its registered root may be parties. */
     private boolean excludesJudges(TrialState.Opened trial) {
         List<Hash> parties = trial.matter().parties();
-        Optional<Bytes> root =
-                await(client.at(Freshness.RECENT).account(parties.get(0))).state().keys(KeyUse.OWNER).now();
+        Optional<Bytes> root = await(client.at(Freshness.RECENT).account(parties.get(0)))
+                .state()
+                .keys(KeyUse.OWNER)
+                .now();
         return parties.stream().skip(1).anyMatch(party -> !root.equals(Optional.of(Bytes.of(party.toArray()))));
     }
 

@@ -1,15 +1,15 @@
 package computer.autonet.client;
 
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import computer.autonet.base.Identity;
-import java.util.Map;
-import java.util.Optional;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** Reads from busy logs, which are always ahead of their checkpoint. These wait only if the fact that matters is new. */
 public final class ProvedFacts {
@@ -33,10 +33,13 @@ public final class ProvedFacts {
 
     /** A project's live state. Its terms and owner are proved, unless it is complete and so needs no work. */
     public static CompletionStage<Observed<ProjectState>> projectForWork(NetworkClient client, ProcessId id) {
-        return client.live().accept(Risk.ROUND_PHASE).project(id)
-                .thenCompose(seen -> seen.state() instanceof ProjectState.Founded shown && !(shown.stage() instanceof Stage.Complete)
-                        ? confirmTerms(client, id, shown).thenApply(confirmed -> seen)
-                        : CompletableFuture.completedFuture(seen));
+        return client.live()
+                .accept(Risk.ROUND_PHASE)
+                .project(id)
+                .thenCompose(seen ->
+                        seen.state() instanceof ProjectState.Founded shown && !(shown.stage() instanceof Stage.Complete)
+                                ? confirmTerms(client, id, shown).thenApply(confirmed -> seen)
+                                : CompletableFuture.completedFuture(seen));
     }
 
     /** Fails unless a checkpoint shows the project with these terms and this owner. Neither ever changes. */
@@ -44,11 +47,13 @@ public final class ProvedFacts {
         if (!client.verifies()) {
             return CompletableFuture.completedFuture(null);
         }
-        return client.at(Freshness.FIXED).prove(id, ProjectState.Founded.class, ProvedFacts::founding).thenAccept(certified -> {
-            if (!certified.equals(Optional.of(founding(shown)))) {
-                throw client.lie("shows false terms for " + id.brief());
-            }
-        });
+        return client.at(Freshness.FIXED)
+                .prove(id, ProjectState.Founded.class, ProvedFacts::founding)
+                .thenAccept(certified -> {
+                    if (!certified.equals(Optional.of(founding(shown)))) {
+                        throw client.lie("shows false terms for " + id.brief());
+                    }
+                });
     }
 
     private static Map.Entry<Identity, ProjectTerms> founding(ProjectState.Founded project) {

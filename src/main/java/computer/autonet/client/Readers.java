@@ -24,16 +24,16 @@ public final class Readers {
     private Readers() {}
 
     /** Waits for a checkpoint only if the keys have just changed. */
-private static CompletionStage<KeyHistory> history(NetworkClient client, Hash owner) {
-return ProvedFacts.current(client, view -> read(view, owner), keys -> keys);
-}
+    private static CompletionStage<KeyHistory> history(NetworkClient client, Hash owner) {
+        return ProvedFacts.current(client, view -> read(view, owner), keys -> keys);
+    }
 
-/** For keys that the caller derives, or knows by their hash. */
-private static CompletionStage<KeyHistory> listed(NetworkClient client, Hash owner) {
-return read(client.live().accept(Risk.OMISSION), owner);
-}
+    /** For keys that the caller derives, or knows by their hash. */
+    private static CompletionStage<KeyHistory> listed(NetworkClient client, Hash owner) {
+        return read(client.live().accept(Risk.OMISSION), owner);
+    }
 
-private static CompletionStage<KeyHistory> read(NetworkClient client, Hash owner) {
+    private static CompletionStage<KeyHistory> read(NetworkClient client, Hash owner) {
         return client.account(owner).thenApply(seen -> seen.state().keys(KeyUse.ENCRYPTION));
     }
 

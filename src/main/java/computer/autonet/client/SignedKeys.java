@@ -58,7 +58,8 @@ public final class SignedKeys {
     private CompletionStage<Bytes> registered(RegisteredKey listed) {
         var registration = new AccountCommand.RegisterKey(KeyUse.ENCRYPTION, listed.key(), Optional.empty());
         return client.stored(account, listed.fromSlot(), 1, 0)
-                .thenApply(page -> !page.isEmpty() && isSigned(network.id(), owner, account, page.get(0), registration::equals))
+                .thenApply(page ->
+                        !page.isEmpty() && isSigned(network.id(), owner, account, page.get(0), registration::equals))
                 .thenApply(signed -> require(signed, listed.key()));
     }
 

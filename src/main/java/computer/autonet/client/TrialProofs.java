@@ -1,13 +1,13 @@
 package computer.autonet.client;
 
+import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.court.Docket;
-import computer.autonet.base.Identity;
 import computer.autonet.protocol.trial.JurySeat;
+import computer.autonet.protocol.trial.TrialState;
 import java.util.List;
 import java.util.Optional;
-import computer.autonet.base.ProcessId;
-import computer.autonet.protocol.trial.TrialState;
 import java.util.concurrent.CompletionException;
 
 /**
@@ -19,7 +19,10 @@ public final class TrialProofs {
 
     /** Returns the court as it was shown, if a checkpoint has the same terms. */
     public static CourtState.Founded confirmTerms(NetworkClient client, ProcessId court, CourtState.Founded shown) {
-        if (client.verifies() && certified(client, court, CourtState.Founded.class).filter(state -> state.terms().equals(shown.terms())).isEmpty()) {
+        if (client.verifies()
+                && certified(client, court, CourtState.Founded.class)
+                        .filter(state -> state.terms().equals(shown.terms()))
+                        .isEmpty()) {
             throw new CompletionException(client.lie("shows false terms for " + court.brief()));
         }
         return shown;
@@ -32,12 +35,16 @@ public final class TrialProofs {
         }
         boolean filed = certified(client, court, CourtState.Founded.class).stream()
                 .flatMap(state -> state.trials().values().stream())
-                .anyMatch(known -> known.trial().equals(docket.trial()) && known.challenge().equals(docket.challenge()));
-        Optional<TrialState.Opened> trial = filed ? certified(client, docket.trial(), TrialState.Opened.class) : Optional.empty();
+                .anyMatch(known -> known.trial().equals(docket.trial())
+                        && known.challenge().equals(docket.challenge()));
+        Optional<TrialState.Opened> trial =
+                filed ? certified(client, docket.trial(), TrialState.Opened.class) : Optional.empty();
         if (trial.filter(known -> !known.matter().equals(shown.matter())).isPresent()) {
-            throw new CompletionException(client.lie("shows a false claim for " + docket.trial().brief()));
+            throw new CompletionException(
+                    client.lie("shows a false claim for " + docket.trial().brief()));
         }
-        return trial.filter(known -> supports(known, shown, client.timer().millis())).isPresent();
+        return trial.filter(known -> supports(known, shown, client.timer().millis()))
+                .isPresent();
     }
 
     /** The juror's own clock also ends the sealing, so that a halt of checkpoints need not cost its bond. */
@@ -59,7 +66,9 @@ public final class TrialProofs {
     }
 
     private static List<List<Identity>> jurors(TrialState.Opened trial) {
-        return trial.panels().stream().map(panel -> panel.seats().stream().map(JurySeat::juror).toList()).toList();
+        return trial.panels().stream()
+                .map(panel -> panel.seats().stream().map(JurySeat::juror).toList())
+                .toList();
     }
 
     private static <S> Optional<S> certified(NetworkClient client, ProcessId id, Class<S> type) {

@@ -2,11 +2,11 @@ package computer.autonet.terminal;
 
 import computer.autonet.audit.LogSource;
 import computer.autonet.audit.bridge.BridgeLog;
+import computer.autonet.protocol.bridge.BridgeContracts;
 import computer.autonet.protocol.process.RulesFeature;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import computer.autonet.protocol.bridge.BridgeContracts;
 import picocli.CommandLine.Option;
 
 /** The flag that selects a bridge. */
@@ -27,12 +27,17 @@ public final class BridgeOption {
     public BridgeLog find(Session session) {
         session.require(RulesFeature.BRIDGES);
         BridgeLog log = find(new GatewayLogSource(session));
-if (id == null || id.isEmpty()) {
-// A listing can hide the bridge that was the default before.
-session.pins().require("bridge", log.id().toString()); }
-BridgeContracts contracts = log.last().contracts();
-session.pins().require("bridge/" + log.id().hash().toHex(), contracts.chainId() + ":0x" + contracts.anchor().toHex() + ":0x" + contracts.token().toHex());
-return log;
+        if (id == null || id.isEmpty()) {
+            // A listing can hide the bridge that was the default before.
+            session.pins().require("bridge", log.id().toString());
+        }
+        BridgeContracts contracts = log.last().contracts();
+        session.pins()
+                .require(
+                        "bridge/" + log.id().hash().toHex(),
+                        contracts.chainId() + ":0x" + contracts.anchor().toHex() + ":0x"
+                                + contracts.token().toHex());
+        return log;
     }
 
     public static BridgeLog find(LogSource source, String id) {

@@ -2,13 +2,13 @@ package computer.autonet.terminal;
 
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
 import computer.autonet.protocol.challenge.ChallengeTerms;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.law.Unit;
 import computer.autonet.protocol.trial.CourtTerms;
 import java.time.Duration;
 import java.util.Optional;
-import computer.autonet.client.Freshness;
 import java.util.function.Consumer;
 
 /** A project's {@code --court} and {@code --challenge-window}. */
@@ -32,7 +32,8 @@ public record CourtChoice(Optional<String> court, Optional<Duration> window) {
         }
         long millis = window.orElse(Duration.ofHours(1)).toMillis();
         ProcessId id = session.process(Kind.COURT, court.get());
-        CourtState.Founded state = session.at(Freshness.RECENT).created(id, CourtState.Founded.class)
+        CourtState.Founded state = session.at(Freshness.RECENT)
+                .created(id, CourtState.Founded.class)
                 .orElseThrow(() -> CliException.users("NO_SUCH_PROCESS", "there is no " + id, "see court list"));
         CourtTerms terms = state.terms();
         if (terms.models() > 0) {

@@ -7,15 +7,14 @@ import computer.autonet.base.Changes;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.GatewayApi;
+import computer.autonet.client.Risk;
+import computer.autonet.protocol.process.Input;
 import computer.autonet.v1.GetNetworkRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import computer.autonet.client.Freshness;
-import computer.autonet.protocol.process.Input;
-import computer.autonet.client.Risk;
-import computer.autonet.codec.GenesisCodec;
 import java.util.function.Supplier;
 
 /** Reads a network's logs through a gateway's public API. */
@@ -30,24 +29,32 @@ public final class GatewayLogSource implements LogSource {
     }
 
     /** For exports and backups, which must have the newest entries, also while checkpoints are halted. {@code verify} checks them. */
-public static GatewayLogSource forExport(Session session) { return new GatewayLogSource(session.live().accept(Risk.DISPLAY)); }
+    public static GatewayLogSource forExport(Session session) {
+        return new GatewayLogSource(session.live().accept(Risk.DISPLAY));
+    }
 
-/** For an account's signed commands. It waits for a checkpoint only if the newest lacks one of them. */
-public static GatewayLogSource forCommands(Session session, ProcessId account) {
-if (!session.client().verifies()) { return new GatewayLogSource(session); }
-Session recent = session.at(Freshness.RECENT);
-long certified = session.await(recent.client().process(account, 0, 1)).nextSlot();
-boolean pending = session.live().accept(Risk.STALE).entries(account, certified).stream().anyMatch(entry -> entry.draft().input() instanceof Input.Signed);
-return new GatewayLogSource(pending ? session.at(Freshness.NEXT) : recent); }
+    /** For an account's signed commands. It waits for a checkpoint only if the newest lacks one of them. */
+    public static GatewayLogSource forCommands(Session session, ProcessId account) {
+        if (!session.client().verifies()) {
+            return new GatewayLogSource(session);
+        }
+        Session recent = session.at(Freshness.RECENT);
+        long certified = session.await(recent.client().process(account, 0, 1)).nextSlot();
+        boolean pending = session.live().accept(Risk.STALE).entries(account, certified).stream()
+                .anyMatch(entry -> entry.draft().input() instanceof Input.Signed);
+        return new GatewayLogSource(pending ? session.at(Freshness.NEXT) : recent);
+    }
 
-/** Over a gateway that is open already, in this JVM or outside. */
+    /** Over a gateway that is open already, in this JVM or outside. */
     public static GatewayLogSource of(GatewayApi gateway) {
         return new GatewayLogSource(new Session(gateway, new HostPort("localhost", 0), PATIENCE, () -> {}));
     }
 
     @Override
     public String genesisJson() {
-        return session.await(session.gateway().getNetwork(GetNetworkRequest.getDefaultInstance())).getGenesis().toStringUtf8();
+        return session.await(session.gateway().getNetwork(GetNetworkRequest.getDefaultInstance()))
+                .getGenesis()
+                .toStringUtf8();
     }
 
     @Override
@@ -61,10 +68,11 @@ return new GatewayLogSource(pending ? session.at(Freshness.NEXT) : recent); }
     }
 
     @Override
-public List<ProcessId> processes(Kind kind, String prefix) {
-return prefix.matches("[0-9a-f]{0,64}") ? session.await(session.client().processes(kind, prefix)) : List.of(); }
+    public List<ProcessId> processes(Kind kind, String prefix) {
+        return prefix.matches("[0-9a-f]{0,64}") ? session.await(session.client().processes(kind, prefix)) : List.of();
+    }
 
-@Override
+    @Override
     public Changes changes(Bytes cursor) {
         return session.await(session.client().changes(cursor));
     }

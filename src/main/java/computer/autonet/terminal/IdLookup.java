@@ -2,8 +2,10 @@ package computer.autonet.terminal;
 
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.Replica;
+import computer.autonet.client.Risk;
 import computer.autonet.client.identity.IdDirectory;
 import computer.autonet.codec.KindCodec;
 import computer.autonet.protocol.account.Grant;
@@ -23,8 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import computer.autonet.client.Risk;
-import computer.autonet.client.Freshness;
 import java.util.function.Predicate;
 
 /** Resolves Auto IDs as users type them: a tree's id or short id, then the labels below its root. */
@@ -93,13 +93,18 @@ public final class IdLookup {
     /** Also accepts the label of a root in whose tree the key has an id. */
     public AutoId own(String text, Identity key) {
         AutoId id = resolve(text, tree -> directory.byKey(tree, key).isPresent());
-String root = text.split("/", 2)[0];
-if (!isTreeId(root)) {
-// A listing can hide the tree that the label meant before.
-session.pins().require("name/autoid/" + root + "/" + key.brief(), id.tree().toString()); }
-return id; }
+        String root = text.split("/", 2)[0];
+        if (!isTreeId(root)) {
+            // A listing can hide the tree that the label meant before.
+            session.pins()
+                    .require(
+                            "name/autoid/" + root + "/" + key.brief(), id.tree().toString());
+        }
+        return id;
+    }
 
-private static boolean isTreeId(String root) { return root.contains(":") || root.matches("[0-9a-fA-F]{8,64}");
+    private static boolean isTreeId(String root) {
+        return root.contains(":") || root.matches("[0-9a-fA-F]{8,64}");
     }
 
     /** Also accepts the label of a root if exactly one of the eligible trees has it. */
@@ -171,21 +176,26 @@ private static boolean isTreeId(String root) { return root.contains(":") || root
 
     /** The mandate behind an allowance, unless it was revoked. */
     public Optional<Grant> grant(IdAllowance allowance) {
-        return Optional.ofNullable(
-                session.await(session.client().live().accept(Risk.RECEIPT).account(allowance.payer().address()))
-                        .state()
-                        .mandates()
-                        .get(allowance.mandate()));
+        return Optional.ofNullable(session.await(session.client()
+                        .live()
+                        .accept(Risk.RECEIPT)
+                        .account(allowance.payer().address()))
+                .state()
+                .mandates()
+                .get(allowance.mandate()));
     }
 
     /** Waits until the payer's account has sent the money, or returns why the payment ended without. */
     public Optional<RefusedException> awaitPayment(ProcessId tree, long number) {
         // A failure is proved, because the caller may pay again.
-Optional<RefusedException> shown = new IdLookup(session.live().accept(Risk.RECEIPT)).failure(tree, number);
-return shown.isPresent() && session.client().verifies() ? new IdLookup(session.at(Freshness.NEXT)).failure(tree, number) : shown; }
+        Optional<RefusedException> shown = new IdLookup(session.live().accept(Risk.RECEIPT)).failure(tree, number);
+        return shown.isPresent() && session.client().verifies()
+                ? new IdLookup(session.at(Freshness.NEXT)).failure(tree, number)
+                : shown;
+    }
 
-private Optional<RefusedException> failure(ProcessId tree, long number) {
-return Optional.of(awaitEvent(tree, number, AutoidEvent.PaymentEnded.class, event -> event.number() == number))
+    private Optional<RefusedException> failure(ProcessId tree, long number) {
+        return Optional.of(awaitEvent(tree, number, AutoidEvent.PaymentEnded.class, event -> event.number() == number))
                 .filter(end -> !end.code().isEmpty())
                 .map(end -> new RefusedException(end.code(), end.detail(), end.remedy()));
     }

@@ -40,7 +40,6 @@ public final class BridgeLog {
 
     private static List<BridgeLog> startingWith(LogSource source, String digits) {
         return source.processes(BridgeRules.KIND, digits).stream()
-                
                 .map(id -> new BridgeLog(source, id))
                 .filter(log -> log.read().terms().isPresent())
                 .toList();

@@ -4,6 +4,8 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
+import computer.autonet.client.RefusedException;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.Lock;
@@ -35,8 +37,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import computer.autonet.client.Freshness;
-import computer.autonet.client.RefusedException;
 import picocli.CommandLine.Spec;
 
 /** {@code autonet account}: balances, transfers and stakes. */
@@ -201,7 +201,7 @@ public final class AccountCommands implements Runnable {
                             description = "An address, a name in the keystore, or project:HEX.")
                     String to,
             @Option(names = "--confirm", description = "Wait until a checkpoint shows the transfer.") boolean confirm,
-@Parameters(
+            @Parameters(
                             paramLabel = "AMOUNT",
                             description = "Amount in ATN, such as 12.5, or in the smallest units of another asset.")
                     String amount) {
@@ -210,23 +210,37 @@ public final class AccountCommands implements Runnable {
         Hash receiver = signer.owner(equipment, gateway, to);
         try (Session session = gateway.open(equipment.connector())) {
             boolean verifies = session.client().verifies();
-if (confirm && !verifies) { throw CliException.users("FLAG_INVALID", "--confirm needs a trusted checkpoint, and nothing was sent", "use a profile that verifies its gateway; see status"); }
-Receipt receipt = session.submit(key, new AccountCommand.Transfer(receiver, sum, asset.asset()));
-            if (confirm) { confirm(session, receipt); }
-Report report = Reports.applied(receipt)
+            if (confirm && !verifies) {
+                throw CliException.users(
+                        "FLAG_INVALID",
+                        "--confirm needs a trusted checkpoint, and nothing was sent",
+                        "use a profile that verifies its gateway; see status");
+            }
+            Receipt receipt = session.submit(key, new AccountCommand.Transfer(receiver, sum, asset.asset()));
+            if (confirm) {
+                confirm(session, receipt);
+            }
+            Report report = Reports.applied(receipt)
                     .with("to", receiver)
                     .with("sent", AssetOptions.told(asset.asset(), sum))
                     .with("asset", AssetOptions.named(asset.asset()));
-output.print(verifies ? report.with("receipt", confirm ? "confirmed" : "unconfirmed") : report);
+            output.print(verifies ? report.with("receipt", confirm ? "confirmed" : "unconfirmed") : report);
         }
         return 0;
     }
 
     private static void confirm(Session session, Receipt receipt) {
-try { session.await(session.client().confirm(receipt)); } catch (RefusedException e) {
-throw new RefusedException(e.code(), e.detail(), "the transfer may have been applied, so check the account before you repeat it"); } }
+        try {
+            session.await(session.client().confirm(receipt));
+        } catch (RefusedException e) {
+            throw new RefusedException(
+                    e.code(),
+                    e.detail(),
+                    "the transfer may have been applied, so check the account before you repeat it");
+        }
+    }
 
-@Command(
+    @Command(
             name = "stake",
             mixinStandardHelpOptions = true,
             description = {"Lock ATN for a role in a project and join it.", "See law show for the minimum stake."},
@@ -265,7 +279,9 @@ throw new RefusedException(e.code(), e.detail(), "the transfer may have been app
     /** PROJ-24: where data is public, a solver joins with what only its worker knows. */
     private static void requireNoPledge(Session session, ProcessId project, Role role) {
         if (role == Role.SOLVER
-                && session.await(session.client().at(Freshness.FIXED).project(project)).state() instanceof ProjectState.Founded founded
+                && session.await(session.client().at(Freshness.FIXED).project(project))
+                                .state()
+                        instanceof ProjectState.Founded founded
                 && !founded.terms().privateData()) {
             throw CliException.users(
                     "DATA_UNKNOWN",

@@ -101,7 +101,8 @@ public final class BackupCommand implements Callable<Integer> {
         try (Session session = gateway.open(equipment.connector())) {
             Path unfinished = Files.createTempDirectory(parent, whole.getFileName() + ".unfinished-");
             var exported = exported(
-                    unfinished, () -> new Exporter(GatewayLogSource.forExport(session), output::progress).write(unfinished));
+                    unfinished,
+                    () -> new Exporter(GatewayLogSource.forExport(session), output::progress).write(unfinished));
             requireHolds(output, unfinished);
             UserFiles files = addFiles(unfinished);
             keepKeys(unfinished.resolve("keys"));
@@ -116,10 +117,11 @@ public final class BackupCommand implements Callable<Integer> {
         try (Session session = gateway.open(equipment.connector());
                 BackupSeries series = BackupSeries.open(out)) {
             var files = new AtomicReference<UserFiles>();
-            BackupSeries.Added added = series.add(GatewayLogSource.forExport(session), output::progress, (part, stored) -> {
-                files.set(UserFiles.addTo(stored, zone, gateway, equipment, output));
-                keepKeys(part.resolve("keys"));
-            });
+            BackupSeries.Added added =
+                    series.add(GatewayLogSource.forExport(session), output::progress, (part, stored) -> {
+                        files.set(UserFiles.addTo(stored, zone, gateway, equipment, output));
+                        keepKeys(part.resolve("keys"));
+                    });
             warn(output, added.notCovered());
             UserFiles saved = Objects.requireNonNull(files.get());
             if (saved.earlier().kept() > 0) {

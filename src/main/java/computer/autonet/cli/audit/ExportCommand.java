@@ -2,6 +2,7 @@ package computer.autonet.cli.audit;
 
 import computer.autonet.audit.Exporter;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Risk;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.terminal.GatewayOptions;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import computer.autonet.client.Risk;
 import picocli.CommandLine.Option;
 
 /** {@code autonet export}: writes all logs and the blobs that they reference to a folder. */

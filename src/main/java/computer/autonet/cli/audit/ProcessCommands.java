@@ -4,6 +4,7 @@ import com.google.protobuf.Message;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Observed;
+import computer.autonet.client.Risk;
 import computer.autonet.codec.KindCodec;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Receipt;
@@ -23,7 +24,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import computer.autonet.client.Risk;
 import picocli.CommandLine.Spec;
 
 /** {@code autonet process}: generic commands for processes of any kind. */

@@ -8,6 +8,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.cli.ClientCommands;
+import computer.autonet.client.Risk;
 import computer.autonet.port.BridgeChain;
 import computer.autonet.protocol.bridge.BridgeCommand;
 import computer.autonet.protocol.bridge.BridgeContracts;
@@ -18,6 +19,7 @@ import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.service.bridge.BridgeProofs;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.terminal.KeystoreOptions;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.SignerOptions;
@@ -37,8 +39,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import computer.autonet.terminal.GatewayLogSource;
-import computer.autonet.client.Risk;
 import picocli.CommandLine.Spec;
 
 /** {@code autonet bridge}, with the commands that move ATN. */
@@ -179,8 +179,10 @@ public final class BridgeCommands implements Runnable {
                         "give your wallet's address");
             }
             session.submit(key, BridgeCommand.Withdraw.transfer(log.id(), wanted.recipient(), wanted.amount()));
-            BridgeLog live = session.client().verifies() ? new BridgeLog(new GatewayLogSource(session.live().accept(Risk.RECEIPT)), log.id()) : log;
-long index = awaitLeaf(live, before.leafCount(), wanted, common.gateway.timeout());
+            BridgeLog live = session.client().verifies()
+                    ? new BridgeLog(new GatewayLogSource(session.live().accept(Risk.RECEIPT)), log.id())
+                    : log;
+            long index = awaitLeaf(live, before.leafCount(), wanted, common.gateway.timeout());
             return new BridgeReport(live, Optional.empty()).withdrawal(index);
         });
     }

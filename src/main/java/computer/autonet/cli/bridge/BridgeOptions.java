@@ -3,6 +3,7 @@ package computer.autonet.cli.bridge;
 import computer.autonet.audit.ExportFolder;
 import computer.autonet.audit.ExportSource;
 import computer.autonet.audit.bridge.BridgeLog;
+import computer.autonet.client.Freshness;
 import computer.autonet.terminal.BridgeOption;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.GatewayOptions;
@@ -13,7 +14,6 @@ import java.nio.file.Path;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import computer.autonet.client.Freshness;
 import picocli.CommandLine.Mixin;
 
 /** The flags that most bridge commands share. */
@@ -39,8 +39,10 @@ final class BridgeOptions {
     int run(CliContext context, @Nullable Path export, Function<BridgeLog, Report> action) {
         if (export == null) {
             // The chain checks claims and exits, which must work long after the last checkpoint.
-try (Session session = gateway.open(context.connector()).at(Freshness.FIXED)) { output.print(action.apply(bridge.find(session))); }
-return 0;
+            try (Session session = gateway.open(context.connector()).at(Freshness.FIXED)) {
+                output.print(action.apply(bridge.find(session)));
+            }
+            return 0;
         }
         output.print(action.apply(in(export)));
         return 0;

@@ -3,6 +3,7 @@ package computer.autonet.cli.bridge;
 import computer.autonet.adapter.chain.AnchorClient;
 import computer.autonet.adapter.chain.BridgeConnection;
 import computer.autonet.audit.bridge.BridgeLog;
+import computer.autonet.client.Freshness;
 import computer.autonet.engine.bridge.BridgeLoop;
 import computer.autonet.engine.bridge.BridgeRelayer;
 import computer.autonet.protocol.bridge.EvmWords;
@@ -13,7 +14,6 @@ import computer.autonet.terminal.Session;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
-import computer.autonet.client.Freshness;
 import picocli.CommandLine.Mixin;
 
 /** {@code autonet bridge relay}. */

@@ -6,6 +6,7 @@ import computer.autonet.adapter.chain.BridgeFunds;
 import computer.autonet.audit.bridge.BridgeLog;
 import computer.autonet.audit.bridge.CheckpointAuditor;
 import computer.autonet.base.Bytes;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.engine.bridge.BridgeLoop;
 import computer.autonet.engine.bridge.BridgeReferee;
@@ -31,7 +32,6 @@ import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import computer.autonet.client.Freshness;
 import picocli.CommandLine.Option;
 
 /** {@code autonet bridge watch}. */

@@ -403,9 +403,10 @@ public final class JuryCommands implements Runnable {
                             key.identity().brief() + " has not committed a vote in this round",
                             "vote first, during the commit phase"));
             if (state.stage() == Stage.SEALING) {
-// Even a refused reveal would show the vote to the gateway.
-throw CliException.users("WRONG_PHASE", stage(state), "reveal once all jurors have committed"); }
-return Reports.applied(session.submit(
+                // Even a refused reveal would show the vote to the gateway.
+                throw CliException.users("WRONG_PHASE", stage(state), "reveal once all jurors have committed");
+            }
+            return Reports.applied(session.submit(
                             key, id, new TrialCommand.Reveal(choice, salt(key, id, state), Optional.empty())))
                     .with("vote", ruling(state, choice));
         });

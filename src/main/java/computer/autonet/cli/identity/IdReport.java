@@ -5,6 +5,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
 import computer.autonet.client.identity.IdChainVerifier;
 import computer.autonet.protocol.autoid.AutoId;
 import computer.autonet.protocol.autoid.IdLineage;
@@ -17,7 +18,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import computer.autonet.client.Risk;
 import java.util.Optional;
 
 /** Formats Auto IDs for display. */
@@ -77,7 +77,9 @@ public final class IdReport {
     /** The same with its latest payments, unless it is a root, which has no allowance. */
     public static Report withSpending(Session session, AutoId id) {
         Report report = of(session, id);
-        return id.path().isEmpty() ? report : IdSpending.addTo(report, session.live().accept(Risk.DISPLAY), id);
+        return id.path().isEmpty()
+                ? report
+                : IdSpending.addTo(report, session.live().accept(Risk.DISPLAY), id);
     }
 
     /** The holder of a valid chain. */

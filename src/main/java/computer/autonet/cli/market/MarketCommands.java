@@ -5,6 +5,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.cli.ClientCommands;
 import computer.autonet.cli.bridge.ChainOptions;
+import computer.autonet.client.Risk;
 import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.challenge.ChallengeFiler;
@@ -42,7 +43,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import computer.autonet.client.Risk;
 import picocli.CommandLine.Spec;
 
 /** {@code autonet market}: paid inference. */

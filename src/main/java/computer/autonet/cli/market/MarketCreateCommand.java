@@ -6,6 +6,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.bridge.ChainOptions;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.ProjectCiphers;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.protocol.court.CourtState;
@@ -33,7 +34,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Mixin;
-import computer.autonet.client.Freshness;
 import picocli.CommandLine.Option;
 
 /** {@code autonet market create}. */
@@ -115,7 +115,8 @@ final class MarketCreateCommand implements Callable<Integer> {
         try (Session session = gateway.open(context.connector())) {
             session.require(RulesFeature.MARKETS);
             ProcessId projectId = session.process(Kind.PROJECT, project);
-            ProjectState.Founded state = session.at(Freshness.RECENT).created(projectId, ProjectState.Founded.class)
+            ProjectState.Founded state = session.at(Freshness.RECENT)
+                    .created(projectId, ProjectState.Founded.class)
                     .orElseThrow(() ->
                             CliException.users("NO_SUCH_PROCESS", "there is no " + projectId, "see project list"));
             if (RoundPolicies.access(state).isConfidential()) {
@@ -142,7 +143,8 @@ final class MarketCreateCommand implements Callable<Integer> {
 
     /** The stake at which half a slash repays a challenger's fees. */
     private Amount deterrentStake(Session session, ProcessId id) {
-        CourtState.Founded state = session.at(Freshness.RECENT).created(id, CourtState.Founded.class)
+        CourtState.Founded state = session.at(Freshness.RECENT)
+                .created(id, CourtState.Founded.class)
                 .orElseThrow(() -> CliException.users("NO_SUCH_PROCESS", "there is no " + id, "see court list"));
         CourtTerms terms = state.terms();
         if (terms.models() > 0) {

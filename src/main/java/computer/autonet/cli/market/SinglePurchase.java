@@ -8,7 +8,6 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.TerminalText;
 import computer.autonet.client.RefusedException;
-import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.client.market.PaidAnswer;
@@ -85,8 +84,7 @@ record SinglePurchase(BatchPurchase purchase, JobModel model, OutputOptions outp
 
     private void check(MarketClient market, MarketBuyer buyer, PaidAnswer answer) {
         SigningKey key = purchase.order().payer().key();
-        MarketCommand.ChallengeAnswer challenge =
-                buyer.challenge(answer.request());
+        MarketCommand.ChallengeAnswer challenge = buyer.challenge(answer.request());
         MarketTerms terms = market.terms();
         Optional<String> fault;
         try (var models = new PublishedModels(

@@ -19,6 +19,7 @@ import computer.autonet.cli.identity.IdReport;
 import computer.autonet.cli.market.MarketCommands;
 import computer.autonet.cli.market.MarketReport;
 import computer.autonet.cli.market.MarketRequests;
+import computer.autonet.client.Risk;
 import computer.autonet.client.market.AvoidedProviders;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.client.market.PaidAnswer;
@@ -28,7 +29,6 @@ import computer.autonet.terminal.Report;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
 import java.util.List;
-import computer.autonet.client.Risk;
 import java.util.Set;
 
 /** The tools with which an agent checks peers, buys answers and pays. */

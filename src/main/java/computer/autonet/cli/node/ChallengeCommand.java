@@ -3,18 +3,22 @@ package computer.autonet.cli.node;
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.RefusedException;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.engine.challenge.ChallengeFiler;
 import computer.autonet.engine.work.training.RoundAuditor;
 import computer.autonet.engine.work.training.TaskHistory;
 import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.port.keys.KeyFiles;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.project.ContestedWork;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.RoundChallenges;
 import computer.autonet.support.Cores;
+import computer.autonet.terminal.CliContext;
+import computer.autonet.terminal.Connector;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.GrpcConnector;
 import computer.autonet.terminal.OutputOptions;
@@ -30,10 +34,6 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import computer.autonet.terminal.Connector;
-import computer.autonet.port.keys.KeyFiles;
-import computer.autonet.terminal.CliContext;
-import computer.autonet.client.Freshness;
 import picocli.CommandLine.Parameters;
 
 /** {@code ./autonet task challenge}: contests an accepted update or a published average at the project's court (CHAL-03). */
@@ -50,8 +50,8 @@ import picocli.CommandLine.Parameters;
             "         autonet task challenge HEX --average --as carol"
         })
 public final class ChallengeCommand implements Callable<Integer> {
-private final Connector connector;
-private final KeyFiles keyFiles;
+    private final Connector connector;
+    private final KeyFiles keyFiles;
 
     @Mixin
     OutputOptions output = new OutputOptions();
@@ -85,9 +85,15 @@ private final KeyFiles keyFiles;
     @Option(names = "--force", description = "File without checking that the work is false.")
     boolean force;
 
-public ChallengeCommand() { this.connector = new GrpcConnector(); this.keyFiles = new Pkcs12KeyFiles(); }
+    public ChallengeCommand() {
+        this.connector = new GrpcConnector();
+        this.keyFiles = new Pkcs12KeyFiles();
+    }
 
-public ChallengeCommand(CliContext context) { this.connector = context.connector(); this.keyFiles = context.keyFiles(); }
+    public ChallengeCommand(CliContext context) {
+        this.connector = context.connector();
+        this.keyFiles = context.keyFiles();
+    }
 
     @Override
     public Integer call() {
@@ -110,7 +116,10 @@ public ChallengeCommand(CliContext context) { this.connector = context.connector
             output.progress("preparing a challenge of " + work.describe() + " with a bond of "
                     + filer.requireBond(court).briefUp() + " ATN");
             ProjectCommand.ChallengeWork challenge = prepare(
-                    new RoundAuditor(session.client().at(Freshness.RECENT), DispatchingTrainer.withThreads(Cores.DEFAULT_THREADS), key),
+                    new RoundAuditor(
+                            session.client().at(Freshness.RECENT),
+                            DispatchingTrainer.withThreads(Cores.DEFAULT_THREADS),
+                            key),
                     work);
             ChallengeFiler.Filed filed = filer.file(court, history.project(), challenge);
             output.print(new Report()

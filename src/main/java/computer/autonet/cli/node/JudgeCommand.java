@@ -8,6 +8,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Readers;
 import computer.autonet.client.Witness;
@@ -45,7 +46,6 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import computer.autonet.client.Freshness;
 import picocli.CommandLine.ParameterException;
 
 /** {@code ./autonet judge serve}: a juror that votes as a language model says, or by computation. */
@@ -191,8 +191,8 @@ public final class JudgeCommand implements Callable<Integer> {
                     Runtime.getRuntime().maxMemory(),
                     Runnable::run);
             NetworkClient certified = client.at(Freshness.FIXED);
-List<ChallengeExaminer> examiners =
-                    List.of(new RoundAuditor(certified, trainer, key).examiner(limit), models.examiner(certified, limit));
+            List<ChallengeExaminer> examiners = List.of(
+                    new RoundAuditor(certified, trainer, key).examiner(limit), models.examiner(certified, limit));
             return serve(id, "by computation", new ComputingJuror(client, key, id, examiners, this::print)::turn);
         }
     }

@@ -2,8 +2,10 @@ package computer.autonet.cli.program;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.codec.Ids;
+import computer.autonet.port.Evaluators;
 import computer.autonet.port.file.FileFormat;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.message.DataItem;
@@ -20,8 +22,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import computer.autonet.port.Evaluators;
-import computer.autonet.base.Hash;
 import java.util.Optional;
 
 /** The module, source and tags from which a program is created. */
@@ -38,8 +38,7 @@ final class NewProgram {
      */
     static DataItem item(
             Session session, SigningKey key, Optional<String> module, Optional<Bytes> source, List<Tag> own) {
-        String runs = module.orElseGet(() -> ProgramState.text(
-                luaModule(session)));
+        String runs = module.orElseGet(() -> ProgramState.text(luaModule(session)));
         List<Tag> tags = new ArrayList<>(List.of(new Tag("Module", runs)));
         if (source.isPresent()) {
             tags.add(new Tag("On-Boot", "Data"));
@@ -49,11 +48,15 @@ final class NewProgram {
     }
 
     /** A node without proofs may have an older module. It can choose only among those that come with this program. */
-private static Hash luaModule(Session session) {
-Hash named = Ids.hash(session.await(session.gateway().getNetwork(GetNetworkRequest.getDefaultInstance())).getLuaModule());
-return !session.client().verifies() && Evaluators.isBundled(new BlobId(named)) ? named : Evaluators.library("lua").orElseThrow().hash(); }
+    private static Hash luaModule(Session session) {
+        Hash named = Ids.hash(session.await(session.gateway().getNetwork(GetNetworkRequest.getDefaultInstance()))
+                .getLuaModule());
+        return !session.client().verifies() && Evaluators.isBundled(new BlobId(named))
+                ? named
+                : Evaluators.library("lua").orElseThrow().hash();
+    }
 
-/** The model that it can ask, if it names a project. */
+    /** The model that it can ask, if it names a project. */
     static TrainedModel newestModel(Session session, String project) {
         Model model = session.await(session.gateway()
                         .getModel(GetModelRequest.newBuilder()

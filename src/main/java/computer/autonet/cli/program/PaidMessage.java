@@ -2,6 +2,8 @@ package computer.autonet.cli.program;
 
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.Risk;
 import computer.autonet.client.Subscription;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.SealedEntry;
@@ -16,8 +18,6 @@ import computer.autonet.protocol.program.ProgramRequest;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Session;
 import java.util.Optional;
-import computer.autonet.client.NetworkClient;
-import computer.autonet.client.Risk;
 import java.util.concurrent.CompletableFuture;
 
 /** Sends a message with a payment to a program, and waits until the program's log records it. */
@@ -25,7 +25,7 @@ record PaidMessage(ProcessId program, Post post, Money money) {
     /** The message's number among those of the program. */
     long send(Session session, SigningKey key) {
         NetworkClient live = session.client().live().accept(Risk.RECEIPT);
-long from = session.await(live.process(program, 0, 1)).nextSlot();
+        long from = session.await(live.process(program, 0, 1)).nextSlot();
         Receipt receipt = session.submit(
                 key,
                 new AccountCommand.Transfer(

@@ -6,6 +6,7 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Risk;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.message.DataItem;
@@ -48,7 +49,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import computer.autonet.client.Risk;
 import picocli.CommandLine.Spec;
 
 /** {@code autonet program}: creates, calls and inspects programs that run on the network. */

@@ -6,6 +6,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Risk;
 import computer.autonet.codec.Ids;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.file.PrivateFolder;
@@ -48,7 +49,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import computer.autonet.client.Risk;
 import picocli.CommandLine.Spec;
 
 /** {@code autonet blob}: uploads, downloads and manages stored files. */
@@ -398,9 +398,12 @@ public final class BlobCommands implements Runnable {
     /** The blob under each policy by which it is stored. */
     private static List<SpreadBlob> forms(Session session, BlobId id) {
         var request = StatBlobRequest.newBuilder().setId(Ids.bytes(id.hash())).build();
-        List<SpreadBlob> forms = session.await(session.gateway().statBlob(request)).getBlobsList();
-if (!forms.stream().allMatch(form -> form.getId().equals(request.getId()))) { throw session.client().lie("describes another blob than " + id); }
-return forms;
+        List<SpreadBlob> forms =
+                session.await(session.gateway().statBlob(request)).getBlobsList();
+        if (!forms.stream().allMatch(form -> form.getId().equals(request.getId()))) {
+            throw session.client().lie("describes another blob than " + id);
+        }
+        return forms;
     }
 
     private static List<SpreadBlob> known(Session session, BlobId id) {

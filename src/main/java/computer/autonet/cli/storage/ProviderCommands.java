@@ -5,6 +5,7 @@ import computer.autonet.base.HostPort;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.TerminalText;
+import computer.autonet.client.Risk;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.OverlayCodec;
 import computer.autonet.protocol.account.AccountState;
@@ -47,7 +48,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import computer.autonet.client.Risk;
 import picocli.CommandLine.Spec;
 
 /** {@code autonet provider}: paid storage providers (docs/spec/agreement.md). */

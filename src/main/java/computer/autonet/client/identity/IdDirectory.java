@@ -6,6 +6,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NetworkInfo;
+import computer.autonet.client.ProvedFacts;
 import computer.autonet.client.RefusedException;
 import computer.autonet.codec.StateProof;
 import computer.autonet.protocol.autoid.AutoId;
@@ -14,11 +15,10 @@ import computer.autonet.protocol.autoid.IdLineage;
 import computer.autonet.protocol.process.Code;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import computer.autonet.client.ProvedFacts;
-import java.util.Map;
 import java.util.function.Function;
 
 /** Reads single Auto IDs from a gateway, at a cost that hardly depends on the size of their tree. Calls block. */
@@ -60,14 +60,19 @@ public final class IdDirectory {
         return new IdChainVerifier(network.id(), this::lineage).verify(chain, network.nowMillis());
     }
 
-    private static AutoidState state(StateProof proof) { return (AutoidState) proof.check().state().domain(); }
+    private static AutoidState state(StateProof proof) {
+        return (AutoidState) proof.check().state().domain();
+    }
 
-private static List<Map<?, ?>> ids(AutoidState state) { return List.of(state.rows(), state.keys()); }
+    private static List<Map<?, ?>> ids(AutoidState state) {
+        return List.of(state.rows(), state.keys());
+    }
 
-private AutoidState read(ProcessId tree, String table, Hash key) {
+    private AutoidState read(ProcessId tree, String table, Hash key) {
         try {
             // Payments keep a tree's log busy, and change no id.
-return state(await.apply(ProvedFacts.current(client, view -> view.proof(tree, table, key.bytes()), proof -> ids(state(proof)))));
+            return state(await.apply(ProvedFacts.current(
+                    client, view -> view.proof(tree, table, key.bytes()), proof -> ids(state(proof)))));
         } catch (RefusedException | CompletionException e) {
             if (Causes.of(e) instanceof RefusedException refused && refused.is(Code.NO_SUCH_PROCESS)) {
                 return AutoidState.NONE;

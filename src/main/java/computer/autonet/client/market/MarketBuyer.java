@@ -8,8 +8,10 @@ import computer.autonet.base.LruMap;
 import computer.autonet.client.Intent;
 import computer.autonet.client.Observed;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
 import computer.autonet.client.SignedKeys;
 import computer.autonet.client.Subscription;
+import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.crypto.HybridKey;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.market.MarketCommand;
@@ -20,6 +22,7 @@ import computer.autonet.protocol.market.MarketRequest;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.market.MarketTab;
+import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.market.RequestSecret;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Event;
@@ -35,21 +38,18 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
-import computer.autonet.codec.SealedEntry;
-import computer.autonet.protocol.market.MarketTerms;
-import computer.autonet.client.Risk;
 import java.util.function.Consumer;
 
 /** Buys answers on one tab from the cheapest provider that gives them (MARKET-11). Thread-safe; only {@link #send} does not block. */
 public final class MarketBuyer implements AutoCloseable {
     private static final long REFRESH_MILLIS = 5_000;
 
-/** Far more than a job buys while it checks one answer. */
-private static final int MAX_REMEMBERED = 16_384;
+    /** Far more than a job buys while it checks one answer. */
+    private static final int MAX_REMEMBERED = 16_384;
 
-private record Asked(SealedEntry entry, MarketRequest request) {}
+    private record Asked(SealedEntry entry, MarketRequest request) {}
 
-private record Position(long slot, Hash entry) {}
+    private record Position(long slot, Hash entry) {}
 
     /** After these, another provider may still take the request. */
     private static final Set<String> FREE_REFUSALS =
@@ -70,10 +70,10 @@ private record Position(long slot, Hash entry) {}
 
     private final Map<Long, Asked> pending = new ConcurrentHashMap<>();
 
-/** Where the gateway showed each request's outcome. */
-private final Map<Long, Position> outcomes = Collections.synchronizedMap(new LruMap<>(MAX_REMEMBERED));
+    /** Where the gateway showed each request's outcome. */
+    private final Map<Long, Position> outcomes = Collections.synchronizedMap(new LruMap<>(MAX_REMEMBERED));
 
-private final ProvedOffers proofs;
+    private final ProvedOffers proofs;
     private final AvoidedProviders avoided = new AvoidedProviders();
     private final Map<Map.Entry<Hash, MarketOffer>, Bytes> signedKeys =
             Collections.synchronizedMap(new LruMap<>(MarketRules.MAX_PROVIDERS));
@@ -90,11 +90,14 @@ private final ProvedOffers proofs;
         MarketTab open = now.state().tabs().get(tab);
         account = open == null ? key.identity().address() : open.buyer();
         MarketTerms terms = market.confirmTerms(now.state());
-proofs = new ProvedOffers(market);
-blobs = terms.blobPayloads();
+        proofs = new ProvedOffers(market);
+        blobs = terms.blobPayloads();
         windowMillis = terms.windowMillis();
         timeoutMillis = terms.answerMillis() + MarketClient.PATIENCE_MILLIS;
-        watch = market.client().live().accept(Risk.OMISSION).watch(
+        watch = market.client()
+                .live()
+                .accept(Risk.OMISSION)
+                .watch(
                         market.id(),
                         now.nextSlot(),
                         entry -> entry.draft().events().forEach(event -> observe(entry, event)));
@@ -121,15 +124,20 @@ blobs = terms.blobPayloads();
     }
 
     /** The active providers of a live state whose offers are certified. It never waits: a new offer appears with the next checkpoint. */
-public List<Map.Entry<Hash, MarketProvider>> ranking(Observed<MarketState> live) { return proofs.ranking(live, certified -> true); }
+    public List<Map.Entry<Hash, MarketProvider>> ranking(Observed<MarketState> live) {
+        return proofs.ranking(live, certified -> true);
+    }
 
-/** Prepares a challenge, which publishes the request, once a checkpoint shows the answer that this buyer got. */
-public MarketCommand.ChallengeAnswer challenge(long request) {
-Position shown = outcomes.get(request);
-if (shown != null) { market.await(market.client().confirm(market.id(), shown.slot() + 1, shown.entry())); }
-return LoggedRequest.read(market, request).challenge(market, key); }
+    /** Prepares a challenge, which publishes the request, once a checkpoint shows the answer that this buyer got. */
+    public MarketCommand.ChallengeAnswer challenge(long request) {
+        Position shown = outcomes.get(request);
+        if (shown != null) {
+            market.await(market.client().confirm(market.id(), shown.slot() + 1, shown.entry()));
+        }
+        return LoggedRequest.read(market, request).challenge(market, key);
+    }
 
-private void observe(SealedEntry entry, Event event) {
+    private void observe(SealedEntry entry, Event event) {
         if (event instanceof MarketEvent.Asked asked && asked.state().tab() == tab) {
             pending.put(asked.request(), new Asked(entry, asked.state()));
         }
@@ -138,10 +146,17 @@ private void observe(SealedEntry entry, Event event) {
         }
         Asked ended = pending.remove(LoggedRequest.endedBy(event));
         if (ended != null) {
-            boolean first = outcomes.putIfAbsent(LoggedRequest.endedBy(event), new Position(entry.draft().slot(), entry.hash())) == null;
-ended.request().saltHash().map(waiting::get).ifPresent(outcome -> {
-if (first) { outcome.complete(new ShownOutcome(ended.entry(), entry, new EndedRequest(ended.request(), event))); }
-else { outcome.completeExceptionally(market.client().lie("shows two requests with one number")); } });
+            boolean first = outcomes.putIfAbsent(
+                            LoggedRequest.endedBy(event),
+                            new Position(entry.draft().slot(), entry.hash()))
+                    == null;
+            ended.request().saltHash().map(waiting::get).ifPresent(outcome -> {
+                if (first) {
+                    outcome.complete(new ShownOutcome(ended.entry(), entry, new EndedRequest(ended.request(), event)));
+                } else {
+                    outcome.completeExceptionally(market.client().lie("shows two requests with one number"));
+                }
+            });
         }
     }
 
@@ -184,7 +199,11 @@ else { outcome.completeExceptionally(market.client().lie("shows two requests wit
             // Set first, so that an offer made during the read causes another.
             refreshMillis = now + REFRESH_MILLIS;
             try {
-                cached = Optional.of(market.catalogue(proofs, certified -> cached.isPresent() && certified.stream().anyMatch(row -> providers.isEmpty() || providers.contains(row.getKey()))));
+                cached = Optional.of(market.catalogue(
+                        proofs,
+                        certified -> cached.isPresent()
+                                && certified.stream()
+                                        .anyMatch(row -> providers.isEmpty() || providers.contains(row.getKey()))));
             } catch (RuntimeException e) {
                 refreshMillis = 0;
                 throw e;
@@ -318,9 +337,13 @@ else { outcome.completeExceptionally(market.client().lie("shows two requests wit
     }
 
     private CompletionStage<RequestOutcome> open(ShownOutcome shown, MarketCommand.Ask ask, RequestSecret secret) {
-return shown.request().open(market.client(), secret, windowMillis).thenCompose(outcome -> shown.check(market.client(), ask, secret, outcome).thenApply(checked -> outcome)); }
+        return shown.request()
+                .open(market.client(), secret, windowMillis)
+                .thenCompose(outcome ->
+                        shown.check(market.client(), ask, secret, outcome).thenApply(checked -> outcome));
+    }
 
-private CompletionStage<ShownOutcome> submit(MarketCommand.Ask ask, Intent intent) {
+    private CompletionStage<ShownOutcome> submit(MarketCommand.Ask ask, Intent intent) {
         requireFollowing();
         var outcome = new CompletableFuture<ShownOutcome>();
         waiting.put(ask.saltHash(), outcome);

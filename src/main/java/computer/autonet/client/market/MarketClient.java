@@ -5,9 +5,12 @@ import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Observed;
+import computer.autonet.client.ProvedFacts;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
 import computer.autonet.client.Subscription;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.KindCodec;
@@ -38,11 +41,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.IntPredicate;
-import computer.autonet.client.Risk;
-import computer.autonet.client.Freshness;
 import java.util.function.Function;
-import computer.autonet.client.ProvedFacts;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /** Reads one market and sends commands to it. Its methods block, and throw {@link RefusedException} for refusals. */
@@ -60,8 +60,8 @@ public record MarketClient(NetworkClient client, ProcessId id) {
         ProcessId account = await(client, client.network())
                 .owned(Kind.ACCOUNT, founder.identity().address());
         Receipt receipt = await(client, client.submit(founder, account, create));
-await(client, client.confirm(receipt));
-var market = new MarketClient(client, receipt.created().get(0));
+        await(client, client.confirm(receipt));
+        var market = new MarketClient(client, receipt.created().get(0));
         long end = client.timer().millis() + PATIENCE_MILLIS;
         while (!market.exists()) {
             if (client.timer().millis() > end) {
@@ -84,12 +84,17 @@ var market = new MarketClient(client, receipt.created().get(0));
     }
 
     /** For tabs and requests in progress, which cannot wait for checkpoints. */
-private MarketClient live() { return new MarketClient(client.live().accept(Risk.RECEIPT), id); }
+    private MarketClient live() {
+        return new MarketClient(client.live().accept(Risk.RECEIPT), id);
+    }
 
-/** The live state with at most {@code maxRows} of each table; 0 for a full page. Only {@link #terms} and {@link #offers} are proved. */
-public Observed<MarketState> observe(int maxRows) { return read(live().client, maxRows); }
+    /** The live state with at most {@code maxRows} of each table; 0 for a full page. Only {@link #terms} and {@link #offers} are proved. */
+    public Observed<MarketState> observe(int maxRows) {
+        return read(live().client, maxRows);
+    }
 
-Observed<MarketState> read(NetworkClient view, int maxRows) { var seen = await(view.process(id, 0, maxRows));
+    Observed<MarketState> read(NetworkClient view, int maxRows) {
+        var seen = await(view.process(id, 0, maxRows));
         var state = (MarketState) KindCodec.of(MarketRules.KIND).stateFromProto(seen.state());
         if (state.terms().isEmpty()) {
             throw new RefusedException(Code.NO_SUCH_PROCESS.name(), "there is no " + id, "see market list");
@@ -103,19 +108,28 @@ Observed<MarketState> read(NetworkClient view, int maxRows) { var seen = await(v
     }
 
     public MarketTerms terms() {
-        return read(client.at(Freshness.FIXED), 1).state().terms().orElseThrow(); }
+        return read(client.at(Freshness.FIXED), 1).state().terms().orElseThrow();
+    }
 
-/** The terms of a live state, if a checkpoint has the same. */
-public MarketTerms confirmTerms(MarketState shown) {
-MarketTerms terms = shown.terms().orElseThrow();
-if (client.verifies() && !terms.equals(terms())) { throw client.lie("shows false terms for " + id.brief()); }
-return terms; }
+    /** The terms of a live state, if a checkpoint has the same. */
+    public MarketTerms confirmTerms(MarketState shown) {
+        MarketTerms terms = shown.terms().orElseThrow();
+        if (client.verifies() && !terms.equals(terms())) {
+            throw client.lie("shows false terms for " + id.brief());
+        }
+        return terms;
+    }
 
     /** The project whose models are sold, with all that it has published. */
-public ProjectState.Founded project() { return project(projectId(), sold -> List.of(sold.models(), sold.nonFinal().withdrawn())); }
+    public ProjectState.Founded project() {
+        return project(
+                projectId(), sold -> List.of(sold.models(), sold.nonFinal().withdrawn()));
+    }
 
-/** Whether the round's model is {@linkplain #isUsable usable}. Later rounds cause no wait for a checkpoint. */
-public boolean sells(int round) { return isUsable(project(projectId(), sold -> isUsable(sold, round)), round); }
+    /** Whether the round's model is {@linkplain #isUsable usable}. Later rounds cause no wait for a checkpoint. */
+    public boolean sells(int round) {
+        return isUsable(project(projectId(), sold -> isUsable(sold, round)), round);
+    }
 
     /** The id of {@link #project}. Both refuse with MODEL_UNSUPPORTED if the market sells a function. */
     public ProcessId projectId() {
@@ -127,9 +141,11 @@ public boolean sells(int round) { return isUsable(project(projectId(), sold -> i
     }
 
     private ProjectState.Founded project(ProcessId project, Function<ProjectState.Founded, Object> fact) {
-Observed<ProjectState> proved = await(ProvedFacts.current(client, view -> view.project(project),
-seen -> seen.state() instanceof ProjectState.Founded sold ? fact.apply(sold) : seen.state()));
-if (proved.state() instanceof ProjectState.Founded founded) {
+        Observed<ProjectState> proved = await(ProvedFacts.current(
+                client,
+                view -> view.project(project),
+                seen -> seen.state() instanceof ProjectState.Founded sold ? fact.apply(sold) : seen.state()));
+        if (proved.state() instanceof ProjectState.Founded founded) {
             return founded;
         }
         throw new RefusedException(Code.NO_SUCH_PROCESS.name(), "there is no " + project, "use another market");
@@ -155,12 +171,15 @@ if (proved.state() instanceof ProjectState.Founded founded) {
     }
 
     Catalogue catalogue() {
-        return catalogue(new ProvedOffers(this), certified -> false); }
+        return catalogue(new ProvedOffers(this), certified -> false);
+    }
 
-Catalogue catalogue(ProvedOffers proofs, Predicate<List<Map.Entry<Hash, MarketProvider>>> suffice) {
-Observed<MarketState> seen = observe(MarketRules.MAX_PROVIDERS);
-List<Map.Entry<Hash, MarketProvider>> ranking = proofs.ranking(seen, suffice);
-Optional<ProjectState.Founded> project = confirmTerms(seen.state()).soldProject().map(sold -> project(sold, state -> state.nonFinal().withdrawn()));
+    Catalogue catalogue(ProvedOffers proofs, Predicate<List<Map.Entry<Hash, MarketProvider>>> suffice) {
+        Observed<MarketState> seen = observe(MarketRules.MAX_PROVIDERS);
+        List<Map.Entry<Hash, MarketProvider>> ranking = proofs.ranking(seen, suffice);
+        Optional<ProjectState.Founded> project = confirmTerms(seen.state())
+                .soldProject()
+                .map(sold -> project(sold, state -> state.nonFinal().withdrawn()));
         IntPredicate usable =
                 round -> project.map(sold -> isUsable(sold, round)).orElse(round == SoldFunction.ROUND);
         return new Catalogue(
@@ -221,11 +240,12 @@ Optional<ProjectState.Founded> project = confirmTerms(seen.state()).soldProject(
 
     /** Waits for the entry in which the market accepts or bounces the lock that an account made at a slot. */
     public Draft awaitLock(long fromSlot, ProcessId account, long slot) {
-        return live().awaitEntry(fromSlot,
-                PATIENCE_MILLIS,
-                draft -> draft.input() instanceof Input.FromProcess message
-                        && message.source().equals(account)
-                        && message.slot() == slot);
+        return live().awaitEntry(
+                        fromSlot,
+                        PATIENCE_MILLIS,
+                        draft -> draft.input() instanceof Input.FromProcess message
+                                && message.source().equals(account)
+                                && message.slot() == slot);
     }
 
     /** The error for an answer that cannot be read, which says how to be refunded. */
@@ -239,7 +259,8 @@ Optional<ProjectState.Founded> project = confirmTerms(seen.state()).soldProject(
     /** Closes a tab, and returns the unspent budget. */
     public Amount closeTab(SigningKey key, long tab) {
         return event(
-                        live().entry(submit(key, new MarketCommand.CloseTab(tab)).slot())
+                        live().entry(submit(key, new MarketCommand.CloseTab(tab))
+                                        .slot())
                                 .orElseThrow(),
                         MarketEvent.TabRefunded.class)
                 .orElseThrow()

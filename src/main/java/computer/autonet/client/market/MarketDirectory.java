@@ -5,6 +5,7 @@ import computer.autonet.base.Changes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.LruMap;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
 import computer.autonet.protocol.court.CourtState;
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import computer.autonet.client.Freshness;
 import java.util.TreeSet;
 
 /** Follows the open markets of one court (MARKET-21). After its first call it reads only those that changed. It blocks; for one thread. */
@@ -43,8 +43,10 @@ public final class MarketDirectory {
             return state.terms().orElseThrow();
         }
 
-/** Listings are live, so call this before staking or paying. */
-public void confirmTerms() { market.confirmTerms(state); }
+        /** Listings are live, so call this before staking or paying. */
+        public void confirmTerms() {
+            market.confirmTerms(state);
+        }
     }
 
     private final NetworkClient client;

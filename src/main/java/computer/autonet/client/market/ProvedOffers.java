@@ -1,18 +1,18 @@
 package computer.autonet.client.market;
 
-import java.util.stream.Collectors;
-import computer.autonet.client.Freshness;
+import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
-import java.util.List;
-import java.util.Map;
+import computer.autonet.client.Freshness;
+import computer.autonet.client.Observed;
 import computer.autonet.protocol.market.MarketOffer;
 import computer.autonet.protocol.market.MarketProvider;
 import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.market.MarketState;
-import computer.autonet.client.Observed;
-import java.util.function.Predicate;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import computer.autonet.base.Amount;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Keeps a buyer to the offers that a checkpoint shows (MARKET-24). While they stay the same, it asks for one proof a minute. */
 final class ProvedOffers {
@@ -22,7 +22,11 @@ final class ProvedOffers {
     private record Listing(Hash provider, MarketOffer offer, Amount stake, long convictions) {
         static Listing of(Map.Entry<Hash, MarketProvider> row) {
             MarketProvider provider = row.getValue();
-            return new Listing(row.getKey(), provider.offer(), provider.stake(), provider.history().convicted());
+            return new Listing(
+                    row.getKey(),
+                    provider.offer(),
+                    provider.stake(),
+                    provider.history().convicted());
         }
     }
 
@@ -50,8 +54,11 @@ final class ProvedOffers {
         if (certified.nextSlot() >= live.nextSlot()) {
             return certified.state().ranking();
         }
-        var confirmed = shown.stream().filter(row -> proved.contains(Listing.of(row))).toList();
-        return proved.equals(listings(live)) || suffice.test(confirmed) ? confirmed : prove(Freshness.NEXT).state().ranking();
+        var confirmed =
+                shown.stream().filter(row -> proved.contains(Listing.of(row))).toList();
+        return proved.equals(listings(live)) || suffice.test(confirmed)
+                ? confirmed
+                : prove(Freshness.NEXT).state().ranking();
     }
 
     private Observed<MarketState> prove(Freshness freshness) {

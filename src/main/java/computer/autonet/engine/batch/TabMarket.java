@@ -6,7 +6,6 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Observed;
 import computer.autonet.client.RefusedException;
-import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.client.market.RequestOutcome;
@@ -110,10 +109,7 @@ public final class TabMarket implements PieceMarket, AutoCloseable {
     @Override
     public ProcessId challenge(long request) {
         return new ChallengeFiler(market.client(), key)
-                .file(
-                        terms.court(),
-                        market.id(),
-                        buyer.challenge(request))
+                .file(terms.court(), market.id(), buyer.challenge(request))
                 .trial();
     }
 

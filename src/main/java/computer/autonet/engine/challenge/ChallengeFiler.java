@@ -4,9 +4,11 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.protocol.account.Backed;
 import computer.autonet.protocol.account.Backing;
@@ -27,8 +29,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import computer.autonet.client.Freshness;
-import computer.autonet.client.Risk;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Files a challenge at a court, and waits until it is admitted or refused. Its methods block. */
@@ -96,9 +96,11 @@ public record ChallengeFiler(NetworkClient client, SigningKey key) {
         return new Filed(await(answer.trial), fees);
     }
 
-    private NetworkClient live() { return client.live().accept(Risk.RECEIPT); }
+    private NetworkClient live() {
+        return client.live().accept(Risk.RECEIPT);
+    }
 
-/** Follows one filing through the court's log. */
+    /** Follows one filing through the court's log. */
     private static final class Answer {
         final CompletableFuture<ProcessId> trial = new CompletableFuture<>();
         private final Receipt locked;

@@ -4,6 +4,9 @@ import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.client.Risk;
+import computer.autonet.client.TrialProofs;
+import computer.autonet.client.Verification;
 import computer.autonet.engine.stake.JurorPosition;
 import computer.autonet.engine.stake.RenewalListener;
 import computer.autonet.engine.stake.StakeRenewal;
@@ -22,9 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import computer.autonet.client.Risk;
-import computer.autonet.client.TrialProofs;
-import computer.autonet.client.Verification;
 import java.util.function.Consumer;
 
 /** A juror that votes on challenges by computation, and abstains from all other trials (CHAL-04). It stores nothing. */
@@ -60,7 +60,8 @@ public final class ComputingJuror {
     public void turn() {
         CourtState.Founded state =
                 await(client.state(court, CourtState.Founded.class)).orElseThrow();
-        await(renewal.step(new JurorPosition(court, TrialProofs.confirmTerms(client, court, state), key.identity(), "")));
+        await(renewal.step(
+                new JurorPosition(court, TrialProofs.confirmTerms(client, court, state), key.identity(), "")));
         List<Docket> seated = state.trials().values().stream()
                 .filter(docket -> docket.seated().contains(key.identity()))
                 .toList();
@@ -82,7 +83,9 @@ public final class ComputingJuror {
                 await(client.state(docket.trial(), TrialState.Opened.class)).orElseThrow();
         Optional<JurySeat> seat =
                 trial.panels().isEmpty() ? Optional.empty() : trial.panel().seat(key.identity());
-        if (seat.isEmpty() || seat.get().choice() != JurySeat.SILENT || !TrialProofs.supports(client, court, docket, trial)) {
+        if (seat.isEmpty()
+                || seat.get().choice() != JurySeat.SILENT
+                || !TrialProofs.supports(client, court, docket, trial)) {
             return false;
         }
         if (trial.stage() == TrialState.Stage.OPENING) {
@@ -126,7 +129,9 @@ public final class ComputingJuror {
                             .findFirst())
                     .orElseGet(() -> Examination.of(ChallengeOutcome.UNDECIDED, "this question cannot be computed"));
         } catch (RuntimeException e) {
-if (Verification.failed(e)) { throw new CompletionException(Causes.of(e)); }
+            if (Verification.failed(e)) {
+                throw new CompletionException(Causes.of(e));
+            }
             // Anyone can bring a subject that makes an examiner fail, and silence would cost the bond.
             return Examination.missing(
                     ChallengeOutcome.UNDECIDED, String.valueOf(Causes.of(e).getMessage()));

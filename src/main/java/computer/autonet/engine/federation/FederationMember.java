@@ -5,6 +5,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
 import computer.autonet.port.federation.SecureSums;
 import computer.autonet.port.training.WorkStore;
 import computer.autonet.process.host.Request;
@@ -24,7 +25,6 @@ import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import computer.autonet.client.Risk;
 import java.util.function.Supplier;
 
 /**
@@ -71,7 +71,8 @@ public final class FederationMember implements SecureSums, AutoCloseable {
     public static FederationMember open(
             NetworkClient client, SigningKey key, Study study, WorkStore store, FederationListener listener) {
         requireMember(study, key.identity());
-        Law law = client.timer().await(client.live().accept(Risk.ROUND_PHASE).law().toCompletableFuture());
+        Law law = client.timer()
+                .await(client.live().accept(Risk.ROUND_PHASE).law().toCompletableFuture());
         RulesFeature.FEDERATIONS.unlessEnacted(law).ifPresent(refusal -> {
             throw new RefusedException(refusal.code().name(), refusal.detail(), refusal.remedy());
         });

@@ -5,6 +5,7 @@ import computer.autonet.base.Causes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
 import computer.autonet.client.Subscription;
 import computer.autonet.client.UnreachableException;
 import computer.autonet.codec.SealedEntry;
@@ -23,7 +24,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
-import computer.autonet.client.Risk;
 import org.jspecify.annotations.Nullable;
 
 /** Reaches a federation through a gateway, by outgoing calls only. It waits for as long as the gateway is away. */

@@ -9,6 +9,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.Observed;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
 import computer.autonet.client.Subscription;
 import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.client.market.MarketClient;
@@ -43,7 +44,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import computer.autonet.client.Risk;
 import org.jspecify.annotations.Nullable;
 
 /** Answers a market's requests (MARKET-13). It follows the log, so it needs no open port and stores nothing. */

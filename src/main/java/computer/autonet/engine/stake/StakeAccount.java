@@ -4,6 +4,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Kind;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Observed;
+import computer.autonet.client.Risk;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.Lock;
@@ -13,13 +14,15 @@ import java.time.Instant;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import computer.autonet.client.Risk;
 import java.util.concurrent.CompletionStage;
 
 /** The account from which an identity locks its stakes. */
 record StakeAccount(NetworkClient network, SigningKey key) {
     CompletionStage<AccountState> read() {
-        return network.live().accept(Risk.RECEIPT).account(key.identity().address()).thenApply(Observed::state);
+        return network.live()
+                .accept(Risk.RECEIPT)
+                .account(key.identity().address())
+                .thenApply(Observed::state);
     }
 
     CompletionStage<Void> submit(AccountCommand command) {

@@ -3,7 +3,9 @@ package computer.autonet.engine.stake;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Causes;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.client.Risk;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
@@ -12,8 +14,6 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import computer.autonet.client.Risk;
-import computer.autonet.client.Freshness;
 import org.jspecify.annotations.Nullable;
 
 /**

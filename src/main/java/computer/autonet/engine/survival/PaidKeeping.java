@@ -4,9 +4,12 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
+import computer.autonet.base.LruMap;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
 import computer.autonet.codec.KindCodec;
 import computer.autonet.port.storage.KeptShards;
 import computer.autonet.protocol.agreement.AgreementCommand;
@@ -14,6 +17,7 @@ import computer.autonet.protocol.agreement.AgreementRules;
 import computer.autonet.protocol.agreement.AgreementState;
 import computer.autonet.protocol.agreement.AgreementState.Keeper;
 import computer.autonet.protocol.agreement.AgreementState.Standing;
+import computer.autonet.protocol.agreement.AgreementTerms;
 import computer.autonet.protocol.agreement.Audit;
 import computer.autonet.protocol.agreement.KeptBlob;
 import computer.autonet.protocol.agreement.ShardSample;
@@ -26,20 +30,16 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
-import computer.autonet.client.Risk;
-import computer.autonet.protocol.agreement.AgreementTerms;
-import java.util.concurrent.CompletableFuture;
-import computer.autonet.base.LruMap;
-import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import computer.autonet.client.Freshness;
 import org.slf4j.LoggerFactory;
 
 /** Earns a node its pay for the shards that it keeps: takes places of agreements, and answers their audits (AGREE-02, AGREE-06). */
@@ -61,9 +61,9 @@ public final class PaidKeeping implements AutoCloseable {
 
     private static final int MAX_PROOFS = 4_096;
 
-private final Map<ProcessId, CompletableFuture<Optional<AgreementTerms>>> provedTerms = new LruMap<>(MAX_PROOFS);
+    private final Map<ProcessId, CompletableFuture<Optional<AgreementTerms>>> provedTerms = new LruMap<>(MAX_PROOFS);
 
-private final NetworkClient network;
+    private final NetworkClient network;
     private final SigningKey key;
     private final KeptShards shards;
     private final BooleanSupplier fresh;
@@ -174,7 +174,7 @@ private final NetworkClient network;
             return;
         }
         boolean proved = isProved(id, standing.terms());
-boolean again = standing.awaiting() || !proved;
+        boolean again = standing.awaiting() || !proved;
         for (int place = 0; place < standing.terms().places(); place++) {
             try {
                 if ((proved || standing.keepers().get(place) != null) && shards.keeps(standing.terms(), place)) {
@@ -191,14 +191,27 @@ boolean again = standing.awaiting() || !proved;
     }
 
     /** A bond needs certified terms. This does not wait for them, because audits of other agreements may be due. */
-private boolean isProved(ProcessId id, AgreementTerms shown) {
-if (!network.verifies()) { return true; }
-var proof = provedTerms.computeIfAbsent(id, absent -> network.at(Freshness.FIXED).state(id, AgreementState.class)
-.thenApply(state -> state.flatMap(AgreementState::standing).map(Standing::terms)).toCompletableFuture());
-try { return proof.getNow(Optional.empty()).equals(Optional.of(shown)); }
-catch (CompletionException e) { provedTerms.remove(id); tell(id.hash(), e); return false; } }
+    private boolean isProved(ProcessId id, AgreementTerms shown) {
+        if (!network.verifies()) {
+            return true;
+        }
+        var proof = provedTerms.computeIfAbsent(
+                id,
+                absent -> network.at(Freshness.FIXED)
+                        .state(id, AgreementState.class)
+                        .thenApply(
+                                state -> state.flatMap(AgreementState::standing).map(Standing::terms))
+                        .toCompletableFuture());
+        try {
+            return proof.getNow(Optional.empty()).equals(Optional.of(shown));
+        } catch (CompletionException e) {
+            provedTerms.remove(id);
+            tell(id.hash(), e);
+            return false;
+        }
+    }
 
-private void act(ProcessId agreement, Standing standing, int place, long now) {
+    private void act(ProcessId agreement, Standing standing, int place, long now) {
         Keeper keeper = standing.keepers().get(place);
         if (keeper == null && offers.include(agreement.hash(), place, standing)) {
             bonded.add(agreement.hash());

@@ -13,6 +13,7 @@ import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.engine.work.training.ProjectView;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.aggregator.AggregatorState;
+import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundPolicies;
@@ -25,7 +26,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import computer.autonet.protocol.process.ProcessState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +42,7 @@ public final class Participant implements AutoCloseable {
     private final FollowedLog aggregator;
     private final Routine routine;
     private final PhaseWatch phase;
-private final RoundProofs proofs;
+    private final RoundProofs proofs;
     private final CheckRunner checks;
     private final EarlyTraining early;
     private volatile @Nullable Replica latest;
@@ -74,7 +74,7 @@ private final RoundProofs proofs;
         this.early = early;
         this.open = open;
         this.phase = phase;
-this.proofs = new RoundProofs(context);
+        this.proofs = new RoundProofs(context);
         this.routine = new Routine(
                 context.role().label() + " " + context.me().brief(),
                 context.network().timer(),
@@ -183,12 +183,12 @@ this.proofs = new RoundProofs(context);
             return Duty.done(context.network().project(context.project()));
         }
         return proofs.confirmTerms(founded).thenCompose(confirmed -> step(seen, founded));
-}
+    }
 
-private CompletionStage<Void> step(Replica seen, ProjectState.Founded founded) {
-latest = seen;
-checks.wake(seen);
-if (founded.stage() instanceof Stage.Complete) {
+    private CompletionStage<Void> step(Replica seen, ProjectState.Founded founded) {
+        latest = seen;
+        checks.wake(seen);
+        if (founded.stage() instanceof Stage.Complete) {
             return finished
                     ? Duty.NOTHING
                     : duty.conclude(founded).thenRun(() -> {
@@ -263,11 +263,14 @@ if (founded.stage() instanceof Stage.Complete) {
                 new ProjectView(context.project(), founded, Optional.empty(), Optional.empty()));
     }
 
-    private CompletionStage<ProjectView.Running> running(ProjectState.Founded founded, ProcessId id) { return task.follow(id).thenCompose(seen -> {
-ProcessState<?> shown = phase.watch(seen);
-return proofs.confirmTask(founded, shown).thenApply(confirmed -> {
-var state = (TaskState) shown.domain();
-context.outcomes().remember(id, state); return new ProjectView.Running(id, state); });
+    private CompletionStage<ProjectView.Running> running(ProjectState.Founded founded, ProcessId id) {
+        return task.follow(id).thenCompose(seen -> {
+            ProcessState<?> shown = phase.watch(seen);
+            return proofs.confirmTask(founded, shown).thenApply(confirmed -> {
+                var state = (TaskState) shown.domain();
+                context.outcomes().remember(id, state);
+                return new ProjectView.Running(id, state);
+            });
         });
     }
 

@@ -1,7 +1,6 @@
 package computer.autonet.engine.work;
 
 import computer.autonet.client.Replica;
-import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.process.ProcessState;
 import java.util.function.BooleanSupplier;
 
@@ -10,7 +9,9 @@ final class PhaseWatch {
     private volatile BooleanSupplier current = () -> true;
 
     /** Returns the task's state, and watches its phase from now on. */
-    ProcessState<?> watch(Replica task) { ProcessState<?> state = task.process(); current = () -> state.domain().getClass().isInstance(task.state());
+    ProcessState<?> watch(Replica task) {
+        ProcessState<?> state = task.process();
+        current = () -> state.domain().getClass().isInstance(task.state());
         return state;
     }
 

@@ -1,33 +1,36 @@
 package computer.autonet.engine.work;
 
-import computer.autonet.engine.work.training.Duty;
-import computer.autonet.client.Freshness;
 import computer.autonet.base.Hash;
-import java.util.HashMap;
 import computer.autonet.base.Identity;
-import java.util.Map;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
+import computer.autonet.client.ProvedFacts;
+import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.ParticipantContext;
 import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.client.ProvedFacts;
-import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.project.RoundPolicies;
+import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Safeguards;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
-import computer.autonet.engine.work.training.TrainingSource;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks what decides who can read a participant's work (WORK-34). The participant follows its logs live, and waits for a checkpoint
  * only for a new project, and for seats that have not had its data before.
  */
 final class RoundProofs {
-private enum Source { OWNER, SHARED, PRIVATE }
+    private enum Source {
+        OWNER,
+        SHARED,
+        PRIVATE
+    }
 
     private final ParticipantContext context;
     private final NetworkClient network;
@@ -44,7 +47,9 @@ private enum Source { OWNER, SHARED, PRIVATE }
 
     CompletionStage<Void> confirmTerms(ProjectState.Founded shown) {
         ProjectState.Founded known = proved;
-        return known != null && known.terms().equals(shown.terms()) && known.owner().equals(shown.owner())
+        return known != null
+                        && known.terms().equals(shown.terms())
+                        && known.owner().equals(shown.owner())
                 ? Duty.NOTHING
                 : ProvedFacts.confirmTerms(network, context.project(), shown).thenRun(() -> proved = shown);
     }
@@ -71,13 +76,17 @@ private enum Source { OWNER, SHARED, PRIVATE }
 
     /** The draw decides nothing if it seats every coordinator. In a short phase there is no time to prove it. */
     private CompletionStage<Void> confirmSeats(ProjectTerms terms, ProcessState<?> task, Map<Identity, Hash> seats) {
-        return network.at(Freshness.RECENT).state(context.project(), ProjectState.Founded.class).thenCompose(certified -> {
-            Map<Identity, Hash> staked = certified.map(RoundProofs::coordinators).orElse(Map.of());
-            boolean suffices = staked.size() <= terms.coordinators() || terms.phases().revealMillis() < ProvedFacts.MIN_PHASE_MILLIS;
-            return suffices && staked.entrySet().containsAll(seats.entrySet())
-                    ? Duty.NOTHING
-                    : network.confirm(task.id(), task.nextSlot(), task.head());
-        });
+        return network.at(Freshness.RECENT)
+                .state(context.project(), ProjectState.Founded.class)
+                .thenCompose(certified -> {
+                    Map<Identity, Hash> staked =
+                            certified.map(RoundProofs::coordinators).orElse(Map.of());
+                    boolean suffices = staked.size() <= terms.coordinators()
+                            || terms.phases().revealMillis() < ProvedFacts.MIN_PHASE_MILLIS;
+                    return suffices && staked.entrySet().containsAll(seats.entrySet())
+                            ? Duty.NOTHING
+                            : network.confirm(task.id(), task.nextSlot(), task.head());
+                });
     }
 
     /** The hash of each coordinator's encryption key. */
@@ -108,10 +117,16 @@ private enum Source { OWNER, SHARED, PRIVATE }
                 && task.safeguards().equals(terms.safeguards().map(Safeguards::forTask))
                 && task.samples() == terms.samples()
                 && task.recipe().model().equals(terms.recipe().model())
-&& task.recipe().manifest().equals(terms.recipe().manifest())
-&& task.recipe().steps() == terms.recipe().steps() && task.recipe().batch() == terms.recipe().batch(); }
+                && task.recipe().manifest().equals(terms.recipe().manifest())
+                && task.recipe().steps() == terms.recipe().steps()
+                && task.recipe().batch() == terms.recipe().batch();
+    }
 
-private static Source source(ProjectTerms terms) { return RoundPolicies.select(terms, () -> Source.OWNER, () -> Source.SHARED, () -> Source.PRIVATE); }
+    private static Source source(ProjectTerms terms) {
+        return RoundPolicies.select(terms, () -> Source.OWNER, () -> Source.SHARED, () -> Source.PRIVATE);
+    }
 
-private static Source source(TaskTerms terms) { return RoundPolicies.select(terms, () -> Source.OWNER, () -> Source.SHARED, () -> Source.PRIVATE); }
+    private static Source source(TaskTerms terms) {
+        return RoundPolicies.select(terms, () -> Source.OWNER, () -> Source.SHARED, () -> Source.PRIVATE);
+    }
 }

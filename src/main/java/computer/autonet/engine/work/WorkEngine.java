@@ -5,6 +5,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
 import computer.autonet.engine.sync.CommitteeFeed;
 import computer.autonet.engine.work.training.CachingTrainer;
 import computer.autonet.engine.work.training.Duties;
@@ -37,7 +38,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import computer.autonet.client.Risk;
 import java.util.function.Function;
 
 /** The Work engine of one node or laptop: all its participants, one trainer, one way to the network. */
@@ -78,7 +78,7 @@ public final class WorkEngine implements AutoCloseable {
             BooleanSupplier fresh,
             WorkListener listener) {
         this.network = network.live().accept(Risk.ROUND_PHASE);
-this.logs = new SharedLogs(this.network);
+        this.logs = new SharedLogs(this.network);
         this.trainer = trainer instanceof CachingTrainer caching
                 ? caching
                 : new CachingTrainer(trainer.withBlobs(new LocalBlobs(store).orElse(network, executor)));

@@ -3,6 +3,7 @@ package computer.autonet.service.batch;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.batch.BatchJournal;
@@ -26,7 +27,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import computer.autonet.client.Freshness;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a job, from its market and tab to its results. Its journal remains unless they are {@link #delivered}. */

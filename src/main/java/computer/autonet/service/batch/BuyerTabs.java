@@ -3,6 +3,7 @@ package computer.autonet.service.batch;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.engine.batch.BatchJournal;
 import computer.autonet.protocol.account.AccountCommand;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import computer.autonet.client.Risk;
 import java.util.function.Consumer;
 
 /** Opens, finds and closes the tabs of one buyer at one market. */
@@ -96,7 +96,11 @@ public record BuyerTabs(Session session, MarketClient market, BatchOrder order, 
     }
 
     private AccountState account() {
-        return session.await(session.client().live().accept(Risk.RECEIPT).account(order.payer().owner())).state();
+        return session.await(session.client()
+                        .live()
+                        .accept(Risk.RECEIPT)
+                        .account(order.payer().owner()))
+                .state();
     }
 
     private Funds lock(Amount amount, Optional<String> purpose) {

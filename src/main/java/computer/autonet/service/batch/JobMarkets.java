@@ -72,7 +72,10 @@ record JobMarkets(Session session, BatchOrder order, SoldWork work) {
     Optional<MarketClient> existing() {
         return named().or(() -> {
             var directory = new MarketDirectory(session.client(), court());
-            return directory.matching(terms(directory)).stream().findFirst().map(listed -> { listed.confirmTerms(); return listed.market(); });
+            return directory.matching(terms(directory)).stream().findFirst().map(listed -> {
+                listed.confirmTerms();
+                return listed.market();
+            });
         });
     }
 

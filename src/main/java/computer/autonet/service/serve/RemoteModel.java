@@ -4,6 +4,7 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.BlobCipher;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.ProjectCiphers;
 import computer.autonet.codec.Ids;
 import computer.autonet.port.file.BoundedInput;
@@ -42,7 +43,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import computer.autonet.client.Freshness;
 import java.util.stream.IntStream;
 
 /** One published model, reached through a gateway. Its round is fixed, so that all batches are answered by the same model. */

@@ -2,6 +2,7 @@ package computer.autonet.service.train;
 
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.base.Amount;
+import computer.autonet.client.Risk;
 import computer.autonet.engine.federation.FederationMember;
 import computer.autonet.engine.federation.Study;
 import computer.autonet.engine.federation.StudyHistory;
@@ -21,7 +22,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import computer.autonet.client.Risk;
 import java.util.function.Supplier;
 
 /** One member's {@code train --federation}: checks its data, says what it will share, takes part, and saves the joint model. */
@@ -101,7 +101,10 @@ final class FederatedTraining {
     }
 
     private void requireQuota(Session session, SigningKey key, Optional<StudyQuota> needed) {
-        Amount balance = session.await(session.client().live().accept(Risk.RECEIPT).account(key.identity().address()))
+        Amount balance = session.await(session.client()
+                        .live()
+                        .accept(Risk.RECEIPT)
+                        .account(key.identity().address()))
                 .state()
                 .total();
         if (balance.isZero()) {

@@ -4,6 +4,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Risk;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.AwardLock;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import computer.autonet.client.Risk;
 import java.util.stream.IntStream;
 
 /**
@@ -47,7 +47,7 @@ record KnownWorkers(List<Amount> solvers, List<Amount> coordinators, Optional<Kn
 
     /** Reads workers until they suffice, because a network remembers all that ever announced themselves. */
     static KnownWorkers on(Session verified, Law law, Predicate<KnownWorkers> suffice) {
-Session session = verified.live().accept(Risk.OMISSION);
+        Session session = verified.live().accept(Risk.OMISSION);
         return sample(
                 accounts(
                         session,

@@ -3,6 +3,7 @@ package computer.autonet.service.train;
 import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.account.AccountCommand;
@@ -14,7 +15,6 @@ import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.terminal.Session;
 import java.util.List;
-import computer.autonet.client.Risk;
 import java.util.Optional;
 
 /** One trial of a search: a project that is funded rung by rung, and pauses whenever its escrow is empty. */

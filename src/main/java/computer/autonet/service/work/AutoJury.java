@@ -9,6 +9,8 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
+import computer.autonet.client.TrialProofs;
 import computer.autonet.engine.challenge.ChallengeExaminer;
 import computer.autonet.engine.challenge.ComputingJuror;
 import computer.autonet.engine.challenge.Examination;
@@ -35,8 +37,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import computer.autonet.client.Risk;
-import computer.autonet.client.TrialProofs;
 import org.jspecify.annotations.Nullable;
 
 /** Makes a machine's keys computing jurors of one court (SELL-06). Without a trial it only listens to the court's log. Its methods block. */

@@ -3,6 +3,7 @@ package computer.autonet.service.work;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.engine.market.ModelPool;
 import computer.autonet.engine.market.SellerPolicy;
@@ -23,7 +24,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
-import computer.autonet.client.Freshness;
 import java.util.concurrent.TimeUnit;
 
 /** The part of {@code --auto} that sells computation and judges its disputes, each on its own thread. */
@@ -74,8 +74,9 @@ public final class AutoMarkets implements AutoCloseable {
                 policy.court(),
                 stakes,
                 work,
-                (key, limit) ->
-                        List.of(models.examiner(client.at(Freshness.FIXED), limit), new RoundAuditor(client.at(Freshness.FIXED), trainer, key).examiner(limit)),
+                (key, limit) -> List.of(
+                        models.examiner(client.at(Freshness.FIXED), limit),
+                        new RoundAuditor(client.at(Freshness.FIXED), trainer, key).examiner(limit)),
                 seller::stop,
                 console);
     }

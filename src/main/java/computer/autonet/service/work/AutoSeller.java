@@ -7,6 +7,7 @@ import computer.autonet.base.LruMap;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
 import computer.autonet.client.UnreachableException;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.client.market.MarketDirectory;
@@ -31,7 +32,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
-import computer.autonet.client.Risk;
 import java.util.concurrent.Executor;
 
 /** Serves the funded markets of one court with one key, and leaves them again (SELL-02, SELL-05). It stores nothing. Its methods block. */
@@ -123,7 +123,8 @@ final class AutoSeller implements AutoCloseable {
     void turn() {
         long now = nowMillis();
         if (now >= nextResumeMillis) {
-            AccountState account = await(client.live().accept(Risk.RECEIPT).account(address)).state();
+            AccountState account =
+                    await(client.live().accept(Risk.RECEIPT).account(address)).state();
             uploadsPerDay = Allowance.ofDay(account.total(), UPLOAD_BYTES_PER_ATN);
             resume(account);
             nextResumeMillis = now + AutoJoiner.IDLE.toMillis();
@@ -233,7 +234,7 @@ final class AutoSeller implements AutoCloseable {
         InferenceProvider provider = null;
         try {
             listed.confirmTerms();
-lease = models.open(market);
+            lease = models.open(market);
             provider = new InferenceProvider(
                     market, key, listing, lease.models(), executor, line -> print("in", market.id(), line));
             provider.start();

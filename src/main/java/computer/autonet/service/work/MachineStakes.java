@@ -4,7 +4,9 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.client.Risk;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
@@ -14,8 +16,6 @@ import computer.autonet.protocol.role.Role;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
-import computer.autonet.client.Risk;
-import computer.autonet.client.Freshness;
 import java.util.stream.Collectors;
 
 /** A machine's keys, and their stakes in markets and at a court, which share one budget with its training (SELL-03). Its methods block. */
@@ -68,7 +68,13 @@ record MachineStakes(NetworkClient client, Map<MemberKey, SigningKey> members, J
     /** Runs {@code staking}, which locks the stake or gives up, if the budget has room for it. */
     boolean ifGranted(ProcessId holder, SigningKey key, Amount stake, Runnable staking) {
         MemberKey member = member(key.identity());
-        if (!budget.grantBesideTraining(holder, member, stake, members.keySet(), accounts(), await(client.at(Freshness.FIXED).law()))) {
+        if (!budget.grantBesideTraining(
+                holder,
+                member,
+                stake,
+                members.keySet(),
+                accounts(),
+                await(client.at(Freshness.FIXED).law()))) {
             return false;
         }
         try {
@@ -97,7 +103,10 @@ record MachineStakes(NetworkClient client, Map<MemberKey, SigningKey> members, J
         return keys().stream()
                 .collect(Collectors.toMap(
                         SigningKey::identity,
-                        key -> await(client.live().accept(Risk.RECEIPT).account(key.identity().address())).state()));
+                        key -> await(client.live()
+                                        .accept(Risk.RECEIPT)
+                                        .account(key.identity().address()))
+                                .state()));
     }
 
     private <T> T await(CompletionStage<T> answer) {

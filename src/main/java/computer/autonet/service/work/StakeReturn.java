@@ -8,6 +8,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AwardLock;
 import computer.autonet.protocol.account.Lock;
@@ -31,7 +32,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import computer.autonet.client.Risk;
 import java.util.stream.Stream;
 
 /** Gets one participant's stakes back, and names the commands for those that are still locked (JOIN-09). Its methods block. */

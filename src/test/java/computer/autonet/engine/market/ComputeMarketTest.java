@@ -14,8 +14,10 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NetworkInfo;
+import computer.autonet.client.Verification;
 import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.client.market.MarketClient;
@@ -38,6 +40,7 @@ import computer.autonet.port.market.Pieces;
 import computer.autonet.port.market.ProgramLogs;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.challenge.ChallengeOutcome;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.protocol.crypto.HybridKey;
@@ -51,7 +54,10 @@ import computer.autonet.protocol.message.DataItem;
 import computer.autonet.protocol.message.Tag;
 import computer.autonet.protocol.program.Letter;
 import computer.autonet.protocol.program.ProgramState;
+import computer.autonet.protocol.trial.JurySeat;
+import computer.autonet.protocol.trial.TrialState;
 import computer.autonet.testkit.VirtualNetwork;
+import computer.autonet.testkit.VirtualValidators;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,16 +65,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import computer.autonet.protocol.challenge.ChallengeOutcome;
-import computer.autonet.client.Freshness;
-import computer.autonet.protocol.trial.JurySeat;
-import java.util.function.Supplier;
-import computer.autonet.protocol.trial.TrialState;
-import computer.autonet.client.Verification;
-import computer.autonet.testkit.VirtualValidators;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Markets for a Lua function and for the resolution of logs, with real providers and jurors on virtual time. */
@@ -178,7 +178,7 @@ class ComputeMarketTest {
     @ParameterizedTest
     @CsvSource({"map, output", "map, gas", "log, output", "log, gas"})
     void func04Func05TheCheaperProviderAnswersAndIsSlashedOnlyForALie(String function, String lie) {
-enlistJurors();
+        enlistJurors();
         boolean maps = function.equals("map");
         MarketClient market = market(
                 maps ? square() : new LocalFunction(new MarketFunction.LogResolution(), BlobSource.of(List.of())));
@@ -239,61 +239,66 @@ enlistJurors();
                             court, CourtCommand.Enlist.PURPOSE, STAKE, info.nowMillis(), new CourtCommand.Enlist(""))));
         }
         network.elapse(10_000);
-}
+    }
 
-@Test
-void market24Market25AVerifyingBuyerNeedsCheckpointsForNewOffersAndNotForAnswers() {
-    var validators = new VirtualValidators(network, JURORS);
-    enlistJurors();
-    MarketClient market = market(square());
-    serve(verifying(validators, market), DEAR, "0.002");
-    MarketClient verified = verifying(validators, market);
-    validators.pause(true);
-    MarketBuyer buyer = MarketBuyer.open(verified, BUYER, Amount.ofTokens(1));
-    byte[] piece = Pieces.request(List.of(PieceRows.text("12"))).toArray();
-    assertThat(buyer.ask(piece, UNITS).provider()).isEqualTo(DEAR.identity().address());
+    @Test
+    void market24Market25AVerifyingBuyerNeedsCheckpointsForNewOffersAndNotForAnswers() {
+        var validators = new VirtualValidators(network, JURORS);
+        enlistJurors();
+        MarketClient market = market(square());
+        serve(verifying(validators, market), DEAR, "0.002");
+        MarketClient verified = verifying(validators, market);
+        validators.pause(true);
+        MarketBuyer buyer = MarketBuyer.open(verified, BUYER, Amount.ofTokens(1));
+        byte[] piece = Pieces.request(List.of(PieceRows.text("12"))).toArray();
+        assertThat(buyer.ask(piece, UNITS).provider()).isEqualTo(DEAR.identity().address());
 
-    serve(market, CHEAP, "0.001");
-    assertThat(buyer.ranking(verified.observe(0))).hasSize(1);
-    assertThat(buyer.ask(piece, UNITS).provider()).isEqualTo(DEAR.identity().address());
+        serve(market, CHEAP, "0.001");
+        assertThat(buyer.ranking(verified.observe(0))).hasSize(1);
+        assertThat(buyer.ask(piece, UNITS).provider()).isEqualTo(DEAR.identity().address());
 
-    validators.pause(false);
-    network.elapse(30_000);
-    assertThat(buyer.ask(piece, UNITS).provider()).isEqualTo(CHEAP.identity().address());
-}
+        validators.pause(false);
+        network.elapse(30_000);
+        assertThat(buyer.ask(piece, UNITS).provider())
+                .isEqualTo(CHEAP.identity().address());
+    }
 
-@Test
-void work35VerifyingJurorsRevealOnlyOnceACheckpointShowsThePhase() {
-    var validators = new VirtualValidators(network, JURORS);
-    enlistJurors();
-    MarketClient market = verifying(validators, market(square()));
-    serve(market, CHEAP, "0.001");
-    MarketBuyer buyer = MarketBuyer.open(market, BUYER, Amount.ofTokens(1));
-    PaidAnswer answer = buyer.ask(Pieces.request(List.of(PieceRows.text("12"))).toArray(), UNITS);
-    ProcessId id = new ChallengeFiler(market.client(), BUYER).file(court, market.id(), buyer.challenge(answer.request())).trial();
-    Supplier<TrialState.Opened> trial = () -> (TrialState.Opened) network.state(id);
-    var examiner = new AnswerExaminer(market.client().at(Freshness.FIXED), models(), Duration.ofHours(1));
-    Runnable turn = () -> JURORS.forEach(key -> new ComputingJuror(market.client(), key, court, List.of(examiner), line -> {}).turn());
-    network.run("the draw", () -> trial.get().stage() == TrialState.Stage.SEALING);
-    validators.certify();
-    validators.pause(true);
+    @Test
+    void work35VerifyingJurorsRevealOnlyOnceACheckpointShowsThePhase() {
+        var validators = new VirtualValidators(network, JURORS);
+        enlistJurors();
+        MarketClient market = verifying(validators, market(square()));
+        serve(market, CHEAP, "0.001");
+        MarketBuyer buyer = MarketBuyer.open(market, BUYER, Amount.ofTokens(1));
+        PaidAnswer answer =
+                buyer.ask(Pieces.request(List.of(PieceRows.text("12"))).toArray(), UNITS);
+        ProcessId id = new ChallengeFiler(market.client(), BUYER)
+                .file(court, market.id(), buyer.challenge(answer.request()))
+                .trial();
+        Supplier<TrialState.Opened> trial = () -> (TrialState.Opened) network.state(id);
+        var examiner = new AnswerExaminer(market.client().at(Freshness.FIXED), models(), Duration.ofHours(1));
+        Runnable turn = () -> JURORS.forEach(
+                key -> new ComputingJuror(market.client(), key, court, List.of(examiner), line -> {}).turn());
+        network.run("the draw", () -> trial.get().stage() == TrialState.Stage.SEALING);
+        validators.certify();
+        validators.pause(true);
 
-    turn.run();
-    turn.run();
-    assertThat(trial.get().stage()).isEqualTo(TrialState.Stage.OPENING);
-    assertThat(trial.get().panel().seats()).allMatch(seat -> seat.choice() == JurySeat.SILENT);
+        turn.run();
+        turn.run();
+        assertThat(trial.get().stage()).isEqualTo(TrialState.Stage.OPENING);
+        assertThat(trial.get().panel().seats()).allMatch(seat -> seat.choice() == JurySeat.SILENT);
 
-    validators.pause(false);
-    network.elapse(30_000);
-    turn.run();
-    assertThat(trial.get().ruling()).isEqualTo(ChallengeOutcome.STANDS.ruling());
-}
+        validators.pause(false);
+        network.elapse(30_000);
+        turn.run();
+        assertThat(trial.get().ruling()).isEqualTo(ChallengeOutcome.STANDS.ruling());
+    }
 
-private MarketClient verifying(VirtualValidators validators, MarketClient market) {
-    return new MarketClient(validators.client(network.gateway(), Verification.Listener.NONE), market.id());
-}
+    private MarketClient verifying(VirtualValidators validators, MarketClient market) {
+        return new MarketClient(validators.client(network.gateway(), Verification.Listener.NONE), market.id());
+    }
 
-private Amount stakeAfterTrial(MarketClient market, long request) {
+    private Amount stakeAfterTrial(MarketClient market, long request) {
         new ChallengeFiler(client, BUYER)
                 .file(court, market.id(), LoggedRequest.read(market, request).challenge(market, BUYER));
         var examiner = new AnswerExaminer(client, models(), Duration.ofHours(1));

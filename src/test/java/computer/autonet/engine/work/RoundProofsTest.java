@@ -3,43 +3,47 @@ package computer.autonet.engine.work;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import computer.autonet.engine.adversary.Behaviour;
-import org.junit.jupiter.params.provider.CsvSource;
-import computer.autonet.engine.work.training.Duties;
-import computer.autonet.client.EntryChain;
-import computer.autonet.codec.EntryCodec;
 import computer.autonet.base.Hash;
-import java.util.stream.IntStream;
 import computer.autonet.base.Kind;
-import java.util.List;
-import computer.autonet.client.NetworkClient;
-import org.junit.jupiter.params.ParameterizedTest;
-import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.base.ProcessId;
-import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.client.EntryChain;
+import computer.autonet.client.NetworkClient;
 import computer.autonet.client.ProvedFacts;
-import computer.autonet.protocol.role.Role;
-import computer.autonet.codec.SealedEntry;
-import computer.autonet.protocol.project.Stage;
-import java.util.stream.Stream;
-import computer.autonet.protocol.task.TaskState;
-import org.junit.jupiter.api.Test;
 import computer.autonet.client.Verification;
+import computer.autonet.codec.EntryCodec;
+import computer.autonet.codec.SealedEntry;
+import computer.autonet.engine.adversary.Behaviour;
+import computer.autonet.engine.work.training.Duties;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.protocol.task.TaskState;
 import computer.autonet.testkit.VirtualValidators;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("faults")
 class RoundProofsTest {
     private static VirtualValidators validators(Town town, int count) {
-        return new VirtualValidators(town.network, IntStream.range(13, 13 + count).mapToObj(Town::key).toList());
+        return new VirtualValidators(
+                town.network,
+                IntStream.range(13, 13 + count).mapToObj(Town::key).toList());
     }
 
     private static WorkEngine verifying(Town town, VirtualValidators validators) {
-        return town.engine(validators.client(town.network.gateway(), Verification.Listener.NONE), new Town.Folder(), town.trainer);
+        return town.engine(
+                validators.client(town.network.gateway(), Verification.Listener.NONE), new Town.Folder(), town.trainer);
     }
 
     private static boolean isSharing(Town town) {
-        return town.state().stage() instanceof Stage.Running running && town.network.state(running.task()) instanceof TaskState.Sharing;
+        return town.state().stage() instanceof Stage.Running running
+                && town.network.state(running.task()) instanceof TaskState.Sharing;
     }
 
     @ParameterizedTest
@@ -48,7 +52,8 @@ class RoundProofsTest {
         try (var town = new Town(2, 2, 3)) {
             VirtualValidators validators = validators(town, coordinators);
             WorkEngine engine = verifying(town, validators);
-            IntStream.range(13, 13 + coordinators).forEach(person -> town.coordinator(engine, person, Behaviour.HONEST));
+            IntStream.range(13, 13 + coordinators)
+                    .forEach(person -> town.coordinator(engine, person, Behaviour.HONEST));
             town.run(state -> state.roster().size() == coordinators);
             validators.certify();
             town.staff(engine, 2, 0);
@@ -58,7 +63,10 @@ class RoundProofsTest {
 
             town.network.elapse(30_000);
 
-            assertThat(TaskState.evidenceOf((TaskState) town.network.state(task)).orElseThrow().data()).hasSize(waits ? 0 : 2);
+            assertThat(TaskState.evidenceOf((TaskState) town.network.state(task))
+                            .orElseThrow()
+                            .data())
+                    .hasSize(waits ? 0 : 2);
             validators.pause(false);
             town.finishes();
             Stream.of(Role.values()).forEach(town::chargedNobody);
@@ -75,13 +83,16 @@ class RoundProofsTest {
             engine.aggregator(Town.key(2), project, Town.STAKE, Duties.OWED);
 
             town.network.elapse(30_000);
-            assertThat(((ProjectState.Founded) town.network.state(project)).roster()).isEmpty();
+            assertThat(((ProjectState.Founded) town.network.state(project)).roster())
+                    .isEmpty();
 
             validators.pause(false);
             town.network.elapse(30_000);
-            assertThat(((ProjectState.Founded) town.network.state(project)).roster()).hasSize(1);
+            assertThat(((ProjectState.Founded) town.network.state(project)).roster())
+                    .hasSize(1);
             NetworkClient client = validators.client(town.network.gateway(), Verification.Listener.NONE);
-            assertThatThrownBy(() -> town.network.clock.await(ProvedFacts.confirmTerms(client, project, town.state()).toCompletableFuture()))
+            assertThatThrownBy(() -> town.network.clock.await(ProvedFacts.confirmTerms(client, project, town.state())
+                            .toCompletableFuture()))
                     .hasMessageContaining("GATEWAY_LIED");
         }
     }
@@ -98,7 +109,9 @@ class RoundProofsTest {
             log.stream().skip(1).forEach(forged::add);
 
             town.network.result(honest.confirm(client));
-            assertThatThrownBy(() -> forged.confirm(client).toCompletableFuture().join()).hasMessageContaining("GATEWAY_LIED");
+            assertThatThrownBy(
+                            () -> forged.confirm(client).toCompletableFuture().join())
+                    .hasMessageContaining("GATEWAY_LIED");
         }
     }
 }

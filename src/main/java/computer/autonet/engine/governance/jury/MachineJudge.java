@@ -4,11 +4,14 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.JudgeNote;
 import computer.autonet.client.ModelReview;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Readers;
+import computer.autonet.client.Risk;
 import computer.autonet.client.SealedContent;
+import computer.autonet.client.TrialProofs;
 import computer.autonet.engine.stake.JurorPosition;
 import computer.autonet.engine.stake.RenewalListener;
 import computer.autonet.engine.stake.StakeRenewal;
@@ -37,9 +40,6 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import computer.autonet.client.Risk;
-import computer.autonet.client.Freshness;
-import computer.autonet.client.TrialProofs;
 import java.util.stream.Stream;
 
 /**
@@ -113,7 +113,8 @@ public final class MachineJudge {
         backoffs.values().removeIf(backoff -> backoff.until() + MAX_PAUSE_TURNS < turns);
         if (founded != null) {
             verified.keySet().retainAll(backoffs.keySet());
-            await(renewal.step(new JurorPosition(court, TrialProofs.confirmTerms(client, court, founded), key.identity(), judge.model())));
+            await(renewal.step(new JurorPosition(
+                    court, TrialProofs.confirmTerms(client, court, founded), key.identity(), judge.model())));
             founded.trials().values().stream()
                     .filter(docket -> !docket.over() && docket.seated().contains(key.identity()))
                     .forEach(docket -> {
@@ -134,14 +135,14 @@ public final class MachineJudge {
             return;
         }
         Optional<JurySeat> seat = trial.panel().seat(key.identity());
-        if (seat.isEmpty() || seat.get().choice() != JurySeat.SILENT || !TrialProofs.supports(client, court, docket, trial)) {
+        if (seat.isEmpty()
+                || seat.get().choice() != JurySeat.SILENT
+                || !TrialProofs.supports(client, court, docket, trial)) {
             return;
         }
         if (trial.stage() == Stage.SEALING && seat.get().seal().isEmpty()) {
             seal(docket.trial(), trial);
-        } else if (trial.stage() == Stage.OPENING
-                && seat.get().seal().isPresent()
-                ) {
+        } else if (trial.stage() == Stage.OPENING && seat.get().seal().isPresent()) {
             open(docket.trial(), trial);
         }
     }

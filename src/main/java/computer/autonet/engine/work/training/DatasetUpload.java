@@ -6,6 +6,7 @@ import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.ProjectCiphers;
 import computer.autonet.client.Readers;
@@ -26,7 +27,6 @@ import java.util.concurrent.Executor;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import computer.autonet.client.Freshness;
 import java.util.stream.Stream;
 
 /** Stores an owner's data set in the network, and returns the terms that name it (OWNED-01, OWNED-17). */

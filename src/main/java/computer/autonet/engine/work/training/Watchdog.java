@@ -2,6 +2,7 @@ package computer.autonet.engine.work.training;
 
 import computer.autonet.base.Causes;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
 import computer.autonet.engine.challenge.ChallengeFiler;
@@ -34,7 +35,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
-import computer.autonet.client.Freshness;
 import java.util.stream.Stream;
 
 /** Recomputes every pending average and a secret share of the accepted updates, and challenges what fails (CHAL-08). */
