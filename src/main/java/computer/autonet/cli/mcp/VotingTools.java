@@ -17,6 +17,8 @@ record VotingTools(AgentConnection network) {
     private static final String MEMBERS = "an organisation's members";
     private static final ToolParameter ORGANISATION = ToolParameter.text("organisation", "An organisation's id.");
     private static final ToolParameter PROPOSAL = ToolParameter.text("proposal", "A proposal's id.");
+    private static final ToolParameter DIGEST =
+            ToolParameter.text("digest", "From read_proposal; nothing is signed if the proposal differs.");
     private static final ToolParameter VOTE = ToolParameter.matching(
             "vote",
             ProposalCommands.VOTE_SYNTAX,
@@ -47,7 +49,7 @@ record VotingTools(AgentConnection network) {
                         AgentTool.Effect.SIGNS,
                         "",
                         List.of(PROPOSAL, VOTE),
-                        List.of(),
+                        List.of(DIGEST),
                         arguments -> network.report(session -> vote(session, arguments))));
     }
 
@@ -67,7 +69,7 @@ record VotingTools(AgentConnection network) {
         agent.requireActive();
         ProcessId proposal = session.process(ProposalRules.KIND, arguments.text(PROPOSAL));
         try {
-            return ProposalCommands.cast(session, agent.key(), proposal, arguments.text(VOTE));
+            return ProposalCommands.cast(session, agent.key(), proposal, arguments.text(VOTE), arguments.find(DIGEST));
         } catch (CliException e) {
             if (!e.code().equals(Code.NOT_A_MEMBER.name())) {
                 throw e;
