@@ -113,7 +113,7 @@ public final class WorkerCommand implements Callable<Integer> {
     @Option(
             names = "--auto",
             description =
-                    "Instead of --project: join funded projects that supply their own data and that this machine can compute in time, and leave idle ones.")
+                    "Instead of --project: join funded projects that supply their own data and that this machine can compute in time, and leave idle ones. Coordinators and aggregators also join bounties.")
     boolean auto;
 
     @Option(

@@ -1,5 +1,6 @@
 package computer.autonet.service.work;
 
+import computer.autonet.engine.work.Town;
 import computer.autonet.protocol.account.AccountCommand;
 import org.junit.jupiter.api.AfterEach;
 import computer.autonet.protocol.learning.Aggregation;
@@ -182,6 +183,18 @@ assertThatThrownBy(() -> work.join(other, uploading, job)).hasMessageStartingWit
 work.join(other, state(bounty).terms(), job);
 network.await("a refusal", () -> printed.toString().contains("DATA_WOULD_BE_SHARED"));
 assertThat(state(other).roster()).isEmpty();
+}
+
+@Test
+void join02APrivateSolverCommitsNothingToATaskThatAsksForItsRows() {
+try (var town = new Town(1, 1, 3)) {
+WorkEngine engine = town.engine();
+town.staff(engine, 0, 3);
+town.solver(engine, 3, PrivateSolver.duties(((ProjectState.Founded) town.network.state(town.project)).terms()));
+
+town.network.run("a refusal", () -> town.events.toString().contains("a task asks for more"));
+assertThat(town.events).noneMatch(event -> event.contains("Committed"));
+}
 }
 
 private ProjectTerms uploadingTerms() {
