@@ -1,7 +1,5 @@
 package computer.autonet.api;
 
-import computer.autonet.base.Hash;
-import computer.autonet.client.RemoteGateway;
 import computer.autonet.ml.data.column.DateOrder;
 import computer.autonet.ml.data.dataset.LearningTask;
 import computer.autonet.ml.data.table.DecimalMark;
@@ -11,7 +9,6 @@ import computer.autonet.service.train.TrainOption;
 import computer.autonet.service.train.TrainSettings;
 import computer.autonet.service.train.TrainingEngine;
 import computer.autonet.support.UserError;
-import computer.autonet.terminal.Session;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;

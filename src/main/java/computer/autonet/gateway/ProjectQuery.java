@@ -21,7 +21,8 @@ record ProjectQuery(
         Optional<Hash> owner,
         Optional<Hash> member,
         Set<ProcessId> named,
-        boolean open, boolean openBounties,
+        boolean open,
+        boolean openBounties,
         String search,
         int fromRow,
         int maxRows) {
@@ -46,7 +47,8 @@ record ProjectQuery(
                 request.getProjectsList().stream()
                         .map(project -> Queries.idOf(Kind.PROJECT, project))
                         .collect(Collectors.toSet()),
-                request.getOpen(), request.getOpenBounties(),
+                request.getOpen(),
+                request.getOpenBounties(),
                 request.getSearch().strip().toLowerCase(Locale.ROOT),
                 request.getFromRow(),
                 request.getMaxRows() == 0 ? DEFAULT_ROWS : Math.min(request.getMaxRows(), MAX_ROWS));
@@ -64,7 +66,8 @@ record ProjectQuery(
     /** Applies the filters other than the owner. */
     boolean matches(ProjectRow row) {
         return (named.isEmpty() || named.contains(row.project()))
-                && (!open || row.summary().getOpen()) && (!openBounties || row.summary().getBounty().getOpen())
+                && (!open || row.summary().getOpen())
+                && (!openBounties || row.summary().getBounty().getOpen())
                 && member.map(row.members()::contains).orElse(true)
                 && (search.isEmpty() || matchesSearch(row));
     }

@@ -1,6 +1,5 @@
 package computer.autonet.gateway;
 
-import computer.autonet.protocol.project.BountyStatus;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
@@ -14,6 +13,7 @@ import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Event;
+import computer.autonet.protocol.project.BountyStatus;
 import computer.autonet.protocol.project.OpenProjects;
 import computer.autonet.protocol.project.ProjectStaffing;
 import computer.autonet.protocol.project.ProjectState;
@@ -21,9 +21,9 @@ import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.v1.BountySummary;
 import computer.autonet.v1.GetProjectStatusResponse;
 import computer.autonet.v1.ProjectPhase;
-import computer.autonet.v1.BountySummary;
 import computer.autonet.v1.ProjectSummary;
 import java.math.BigInteger;
 import java.time.InstantSource;
@@ -122,14 +122,24 @@ record ProjectSummaries(Queries queries, ProcessAccess log, Materializer materia
                 .addAllMissing(missing)
                 .setMembersOnly(!terms.admits(Role.SOLVER, STRANGER));
         RoundPolicies.settlement(terms).court().map(Ids::toProto).ifPresent(summary::setCourt);
-        BountyStatus.of(state).ifPresent(status -> summary.setBounty(bounty(status, summary.getOpen())).setOpen(false).setUpdatePay("0"));
-return summary.build();
+        BountyStatus.of(state)
+                .ifPresent(status -> summary.setBounty(bounty(status, summary.getOpen()))
+                        .setOpen(false)
+                        .setUpdatePay("0"));
+        return summary.build();
     }
 
-private static BountySummary bounty(BountyStatus status, boolean open) {
-return BountySummary.newBuilder().setAmount(status.terms().amount().units().toString()).setRemainder(status.remainder().units().toString())
-.setLabel(TerminalText.escape(status.terms().label())).addAllColumns(status.terms().columns().stream().map(TerminalText::escape).toList()).setOpen(open).build();
-}
+    private static BountySummary bounty(BountyStatus status, boolean open) {
+        return BountySummary.newBuilder()
+                .setAmount(status.terms().amount().units().toString())
+                .setRemainder(status.remainder().units().toString())
+                .setLabel(TerminalText.escape(status.terms().label()))
+                .addAllColumns(status.terms().columns().stream()
+                        .map(TerminalText::escape)
+                        .toList())
+                .setOpen(open)
+                .build();
+    }
 
     private static ProjectPhase phase(ProjectState.Founded state, List<String> missing) {
         if (state.stage() instanceof Stage.Complete) {

@@ -1,11 +1,12 @@
 package computer.autonet.terminal;
 
+import computer.autonet.base.Amount;
+import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.project.BountyRound;
 import computer.autonet.protocol.project.HolderPay;
-import computer.autonet.base.Amount;
-import computer.autonet.protocol.law.Law;
 import java.util.Locale;
-import computer.autonet.base.ProcessId;
+
 /** The wording that a bounty's owner, its holders and the listings share. */
 public final class BountyText {
     private BountyText() {}
@@ -23,12 +24,14 @@ public final class BountyText {
     /** How a round's total pay comes about. */
     public static String award(BountyRound round) {
         return "removed " + percent((double) round.removedMicros() / Law.WHOLE) + " of the loss, which pays "
-                + round.awarded().brief() + " of the remaining " + round.offered().brief() + " ATN";
+                + round.awarded().brief() + " of the remaining "
+                + round.offered().brief() + " ATN";
     }
 
     /** A holder's part of that, with the reason. */
     public static String pay(BountyRound round, HolderPay pay) {
-        String part = pay.amount().isZero() ? "nothing"
+        String part = pay.amount().isZero()
+                ? "nothing"
                 : pay.amount().brief() + " ATN (" + percent(share(pay.amount(), round.awarded())) + ")";
         return part + ": " + pay.outcome().meaning();
     }

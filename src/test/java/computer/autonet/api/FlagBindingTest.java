@@ -55,7 +55,9 @@ class FlagBindingTest {
         if (flag.type() == boolean.class) {
             return "true";
         }
-        return List.of("--challenge-window", "--piece-time", "--joining-time").contains(flag.longestName()) ? "7m" : "7";
+        return List.of("--challenge-window", "--piece-time", "--joining-time").contains(flag.longestName())
+                ? "7m"
+                : "7";
     }
 
     @Test

@@ -146,30 +146,34 @@ class GuidesTest {
     }
 
     @Test
-@Tag("faults")
-void theBountyGuidePaysHoldersOnAPlainNodeAndEndsWithAVerifiedModel() throws Exception {
-GuidePage page = read("docs/guides/bounty.md");
-startNodeAndJoin(page);
-Forked owner = terminal.start(page.commands().strip());
-String project = owner.await("project ", SECONDS).strip();
-page.assertShows(owner.text());
+    @Tag("faults")
+    void theBountyGuidePaysHoldersOnAPlainNodeAndEndsWithAVerifiedModel() throws Exception {
+        GuidePage page = read("docs/guides/bounty.md");
+        startNodeAndJoin(page);
+        Forked owner = terminal.start(page.commands().strip());
+        String project = owner.await("project ", SECONDS).strip();
+        page.assertShows(owner.text());
 
-List<String> checks = page.commands().replace("PROJECT", project).lines().toList();
-assertThat(terminal.type(checks.get(0))).contains("bill_length_mm", project + " --data mine.csv --keep-data-private");
-assertThat(GuideTerminal.finish(terminal.start(checks.get(1)))).contains("readable by anyone", "the data fits");
-List<Forked> holders = new ArrayList<>();
-for (String line : page.commands().replace("PROJECT", project).lines().toList()) {
-holders.add(terminal.start(line));
-}
+        List<String> checks =
+                page.commands().replace("PROJECT", project).lines().toList();
+        assertThat(terminal.type(checks.get(0)))
+                .contains("bill_length_mm", project + " --data mine.csv --keep-data-private");
+        assertThat(GuideTerminal.finish(terminal.start(checks.get(1)))).contains("readable by anyone", "the data fits");
+        List<Forked> holders = new ArrayList<>();
+        for (String line : page.commands().replace("PROJECT", project).lines().toList()) {
+            holders.add(terminal.start(line));
+        }
 
-page.assertShows(GuideTerminal.finish(holders.get(0)));
-GuideTerminal.finish(holders.get(1));
-page.assertShows(GuideTerminal.finish(owner));
-assertThat(terminal.type(page.commands())).contains("Adelie", "Chinstrap", "Gentoo").containsPattern("holds +true");
-page.assertFinished();
-}
+        page.assertShows(GuideTerminal.finish(holders.get(0)));
+        GuideTerminal.finish(holders.get(1));
+        page.assertShows(GuideTerminal.finish(owner));
+        assertThat(terminal.type(page.commands()))
+                .contains("Adelie", "Chinstrap", "Gentoo")
+                .containsPattern("holds +true");
+        page.assertFinished();
+    }
 
-private void startNodeAndJoin(GuidePage page) throws Exception {
+    private void startNodeAndJoin(GuidePage page) throws Exception {
         terminal.type(page.commands());
         assertThat(terminal.type(page.commands()))
                 .as("an invitation to loopback")

@@ -1,9 +1,5 @@
 package computer.autonet.cli.node;
 
-import computer.autonet.protocol.project.BountyRound;
-import computer.autonet.protocol.project.HolderPay;
-import computer.autonet.service.work.SolverBriefing;
-import computer.autonet.client.Witness;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import computer.autonet.adapter.journal.SnapshotDatabase;
@@ -15,7 +11,9 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Risk;
 import computer.autonet.client.Timer;
+import computer.autonet.client.Witness;
 import computer.autonet.engine.governance.CertifiedPast;
 import computer.autonet.engine.governance.Certifier;
 import computer.autonet.engine.market.SellerPolicy;
@@ -27,6 +25,8 @@ import computer.autonet.port.file.ModelCache;
 import computer.autonet.port.keys.KeyFiles;
 import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.project.BountyRound;
+import computer.autonet.protocol.project.HolderPay;
 import computer.autonet.protocol.project.Member;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectState;
@@ -39,6 +39,7 @@ import computer.autonet.service.work.Console;
 import computer.autonet.service.work.JoinPolicy;
 import computer.autonet.service.work.ParticipantConfig;
 import computer.autonet.service.work.ProjectWork;
+import computer.autonet.service.work.SolverBriefing;
 import computer.autonet.service.work.StakeReturn;
 import computer.autonet.service.work.WorkReporter;
 import computer.autonet.support.DaemonThreads;
@@ -67,7 +68,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import computer.autonet.client.Risk;
 import picocli.CommandLine.Spec;
 
 /** {@code ./autonet worker}: one participant outside the cluster, with the engine of a node (NODE-06). */
@@ -81,7 +81,7 @@ import picocli.CommandLine.Spec;
             "           --keystore me.p12 --password-file me.password --as me --data digits --share 6/7",
             "         autonet worker --gateway 127.0.0.1:9090 --as bob --auto --min-pay 1 --max-stake 500",
             "After network join: autonet worker --auto",
-"For a bounty: autonet worker --project project:HEX --data mine.csv --keep-data-private"
+            "For a bounty: autonet worker --project project:HEX --data mine.csv --keep-data-private"
         })
 public final class WorkerCommand implements Callable<Integer> {
     private static final long REPORT_SECONDS = 3;
@@ -140,8 +140,11 @@ public final class WorkerCommand implements Callable<Integer> {
             description = "Refuse a project in which examples from --data would leave this machine.")
     boolean keepDataPrivate;
 
-@Option(names = "--dry-run", description = "Only check --data against the project, and say what would be disclosed. Stakes and uploads nothing.")
-boolean dryRun;
+    @Option(
+            names = "--dry-run",
+            description =
+                    "Only check --data against the project, and say what would be disclosed. Stakes and uploads nothing.")
+    boolean dryRun;
 
     @Option(
             names = "--accept-court",
@@ -196,9 +199,9 @@ boolean dryRun;
         ParticipantConfig job = job();
         int trainingThreads = cores.count();
         job.requireReadable();
-if (dryRun) {
-return checkData(job);
-}
+        if (dryRun) {
+            return checkData(job);
+        }
         JoinPolicy policy = JoinPolicy.parse(minPay, maxStake)
                 .withApproval(
                         approvedBy.isEmpty()
@@ -231,7 +234,9 @@ return checkData(job);
         try (var outside = RemoteNode.connect(gateway, past.witness(), seen.trusted(certificate, gateway));
                 past) {
             var client = outside.client();
-            compute.checkProject(() -> client.live().accept(Risk.DISPLAY).project(target.orElseThrow())
+            compute.checkProject(() -> client.live()
+                    .accept(Risk.DISPLAY)
+                    .project(target.orElseThrow())
                     .toCompletableFuture()
                     .join()
                     .state());
@@ -307,17 +312,20 @@ return checkData(job);
     }
 
     private int checkData(ParticipantConfig job) {
-if (auto || job.role() != Role.SOLVER) {
-throw new UserError("FLAG_INVALID", "--dry-run checks a solver's data for one project", "give --project, --data and --keep-data-private, without --auto or --role");
-}
-ProcessId id = gateway.process(Kind.PROJECT, project);
-try (var node = RemoteNode.connect(gateway, Witness.NONE)) {
-output.print(SolverBriefing.dryRun(node.client(), id, job, output::progress));
-}
-return 0;
-}
+        if (auto || job.role() != Role.SOLVER) {
+            throw new UserError(
+                    "FLAG_INVALID",
+                    "--dry-run checks a solver's data for one project",
+                    "give --project, --data and --keep-data-private, without --auto or --role");
+        }
+        ProcessId id = gateway.process(Kind.PROJECT, project);
+        try (var node = RemoteNode.connect(gateway, Witness.NONE)) {
+            output.print(SolverBriefing.dryRun(node.client(), id, job, output::progress));
+        }
+        return 0;
+    }
 
-private static void start(AutoJoiner joiner, @Nullable AutoMarkets markets) {
+    private static void start(AutoJoiner joiner, @Nullable AutoMarkets markets) {
         joiner.start();
         Optional.ofNullable(markets).ifPresent(AutoMarkets::start);
     }
@@ -483,10 +491,10 @@ private static void start(AutoJoiner joiner, @Nullable AutoMarkets markets) {
             console.discloses(project, identity, what);
         }
 
-@Override
-public void awarded(ProcessId project, BountyRound round, HolderPay pay) {
-console.awarded(project, round, pay);
-}
+        @Override
+        public void awarded(ProcessId project, BountyRound round, HolderPay pay) {
+            console.awarded(project, round, pay);
+        }
 
         @Override
         public void moved(ProcessId holder, MemberKey member, ProjectWork.Flow flow, Amount amount) {

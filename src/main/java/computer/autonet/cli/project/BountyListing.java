@@ -1,22 +1,26 @@
 package computer.autonet.cli.project;
 
-import computer.autonet.protocol.project.BountyStatus;
-import computer.autonet.terminal.BountyText;
-import computer.autonet.codec.Ids;
-import java.util.List;
-import computer.autonet.v1.ListProjectsRequest;
-import java.util.Optional;
 import computer.autonet.base.ProcessId;
+import computer.autonet.codec.Ids;
 import computer.autonet.port.training.ProjectName;
+import computer.autonet.protocol.project.BountyStatus;
 import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.Stage;
+import computer.autonet.terminal.BountyText;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
-import computer.autonet.protocol.project.Stage;
+import computer.autonet.v1.ListProjectsRequest;
+import java.util.List;
+import java.util.Optional;
+
 /** An open bounty in {@code project list}. Its name and columns are a stranger's text, which the output escapes. */
 record BountyListing(ProcessId id, ProjectState.Founded state, BountyStatus status) {
     /** The newest open bounties, however many other projects are newer. The index only names them; the figures come from their states. */
     static List<BountyListing> open(Session session, int limit) {
-        var request = ListProjectsRequest.newBuilder().setOpenBounties(true).setMaxRows(limit).build();
+        var request = ListProjectsRequest.newBuilder()
+                .setOpenBounties(true)
+                .setMaxRows(limit)
+                .build();
         return ProjectPage.ask(session, request).stream()
                 .flatMap(page -> page.getProjectsList().stream())
                 // An earlier release ignores the filter.
@@ -32,7 +36,10 @@ record BountyListing(ProcessId id, ProjectState.Founded state, BountyStatus stat
     }
 
     Report offer() {
-        return addOffer(new Report().with("project", id).with("name", ProjectName.displayOrKind(state.terms())).with("round", ProjectReport.position(state)));
+        return addOffer(new Report()
+                .with("project", id)
+                .with("name", ProjectName.displayOrKind(state.terms()))
+                .with("round", ProjectReport.position(state)));
     }
 
     private Report addOffer(Report report) {
@@ -47,12 +54,19 @@ record BountyListing(ProcessId id, ProjectState.Founded state, BountyStatus stat
 
     /** Adds the offer and every holder's pay to the output of {@code project show}. */
     void addTo(Report report) {
-        addOffer(report).with("data", "private to its holders; each round publishes some of the owner's test rows")
-                .with("holders", status.rounds().stream()
-                        .filter(round -> !state.isWithdrawn(round.round()))
-                        .flatMap(round -> round.holders().stream().map(pay -> new Report()
-                                .with("round", round.round()).with("holder", pay.holder()).with("earned", pay.amount())
-                                .with("why", pay.outcome().meaning()).withCode("outcome", Optional.of(pay.outcome()))))
-                        .toList());
+        addOffer(report)
+                .with("data", "private to its holders; each round publishes some of the owner's test rows")
+                .with(
+                        "holders",
+                        status.rounds().stream()
+                                .filter(round -> !state.isWithdrawn(round.round()))
+                                .flatMap(round -> round.holders().stream()
+                                        .map(pay -> new Report()
+                                                .with("round", round.round())
+                                                .with("holder", pay.holder())
+                                                .with("earned", pay.amount())
+                                                .with("why", pay.outcome().meaning())
+                                                .withCode("outcome", Optional.of(pay.outcome()))))
+                                .toList());
     }
 }

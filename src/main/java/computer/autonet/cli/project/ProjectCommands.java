@@ -7,6 +7,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.audit.CommitteeCommands;
 import computer.autonet.cli.governance.ModelReviewReport;
+import computer.autonet.client.Risk;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.port.training.ModelDefinition;
@@ -46,7 +47,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import computer.autonet.client.Risk;
 import picocli.CommandLine.Spec;
 
 /** {@code autonet project}: creates, funds, inspects and closes training projects. */
@@ -169,7 +169,10 @@ public final class ProjectCommands implements Runnable {
 
     /** Before the initial parameters are stored for nothing. */
     private static void requireBalance(Session session, Hash owner, Amount funds) {
-        Amount balance = session.await(session.client().live().accept(Risk.RECEIPT).account(owner)).state().balance();
+        Amount balance = session.await(
+                        session.client().live().accept(Risk.RECEIPT).account(owner))
+                .state()
+                .balance();
         if (!balance.covers(funds)) {
             throw CliException.users(
                     "INSUFFICIENT_FUNDS",
@@ -195,7 +198,8 @@ public final class ProjectCommands implements Runnable {
     @Command(
             name = "list",
             mixinStandardHelpOptions = true,
-            description = "List the network's projects with their stages, the newest first, and the open bounties with their columns.",
+            description =
+                    "List the network's projects with their stages, the newest first, and the open bounties with their columns.",
             footer = "Example: autonet project list --limit 20")
     int list(
             @Mixin OutputOptions output,
@@ -235,13 +239,18 @@ public final class ProjectCommands implements Runnable {
                 output.progress("the node has not read every project yet, so some may be missing");
             }
             Report listing = new Report().with("projects", rows).with("total", found.total());
-List<Report> bounties = page > 1 ? List.of() : BountyListing.open(session, limit).stream().map(BountyListing::offer).toList();
-if (output.json()) {
-output.print(listing.with("bounties", bounties));
-} else {
-output.print(listing);
-bounties.forEach(bounty -> output.raw("\nopen bounty\n" + bounty.text().indent(2)));
-}
+            List<Report> bounties = page > 1
+                    ? List.of()
+                    : BountyListing.open(session, limit).stream()
+                            .map(BountyListing::offer)
+                            .toList();
+            if (output.json()) {
+                output.print(listing.with("bounties", bounties));
+            } else {
+                output.print(listing);
+                bounties.forEach(
+                        bounty -> output.raw("\nopen bounty\n" + bounty.text().indent(2)));
+            }
         }
         return 0;
     }
@@ -261,7 +270,9 @@ bounties.forEach(bounty -> output.raw("\nopen bounty\n" + bounty.text().indent(2
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             ProcessId id = session.process(Kind.PROJECT, project);
-            if (session.await(session.client().live().accept(Risk.RECEIPT).project(id)).state() instanceof ProjectState.Founded founded
+            if (session.await(session.client().live().accept(Risk.RECEIPT).project(id))
+                                    .state()
+                            instanceof ProjectState.Founded founded
                     && founded.stage() instanceof Stage.Complete) {
                 throw CliException.users(
                         "PROJECT_COMPLETE",

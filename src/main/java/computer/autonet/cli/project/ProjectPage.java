@@ -47,17 +47,16 @@ record ProjectPage(List<ProcessId> projects, int total, boolean partial) {
     }
 
     /** Empty if the gateway has no index. */
-static Optional<ListProjectsResponse> ask(Session session, ListProjectsRequest request) {
-return session.await(session.gateway()
-                    .listProjects(request)
-                    .thenApply(Optional::of)
-                    .exceptionallyCompose(
-                            failure -> Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED
-                                    ? CompletableFuture.completedFuture(Optional.empty())
-                                    : CompletableFuture.failedFuture(failure)));
-}
+    static Optional<ListProjectsResponse> ask(Session session, ListProjectsRequest request) {
+        return session.await(session.gateway()
+                .listProjects(request)
+                .thenApply(Optional::of)
+                .exceptionallyCompose(failure -> Status.fromThrowable(failure).getCode() == Status.Code.UNIMPLEMENTED
+                        ? CompletableFuture.completedFuture(Optional.empty())
+                        : CompletableFuture.failedFuture(failure)));
+    }
 
-/** For a gateway of an earlier release: reads the first entry of every project. */
+    /** For a gateway of an earlier release: reads the first entry of every project. */
     private static ProjectPage withoutIndex(Session session, int from, int limit) {
         Map<ProcessId, Long> created = new TreeMap<>();
         for (ProcessId id : session.await(session.client().processes(Kind.PROJECT))) {

@@ -72,7 +72,7 @@ public final class ProjectReport {
                                 .map(summary -> round(summary).with("status", status(state, summary)))
                                 .toList());
         BountyListing.of(id, state).ifPresent(bounty -> bounty.addTo(report));
-return SafeguardReport.add(report, state);
+        return SafeguardReport.add(report, state);
     }
 
     static String position(ProjectState.Founded state) {

@@ -4,7 +4,6 @@ import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.api.Keyring;
 import computer.autonet.api.RemoteNetwork;
 import computer.autonet.api.TrainOptions;
-import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Identity;
 import computer.autonet.client.RemoteGateway;
@@ -14,13 +13,12 @@ import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.GrpcConnector;
 import computer.autonet.terminal.KeystoreOptions;
 import computer.autonet.terminal.Parse;
+import computer.autonet.terminal.Session;
+import computer.autonet.terminal.SessionSource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.BiFunction;
-import computer.autonet.terminal.Session;
-import computer.autonet.terminal.SessionSource;
 import org.jspecify.annotations.Nullable;
 
 /** Copies the flags of a parsed {@code train} to the library's options. A flag that was not typed stays unset. */
@@ -110,8 +108,11 @@ final class FlagBinding {
     private void bindNetwork(NetworkFlags network) {
         set("--as", network.owner, TrainOptions::as);
         set("--budget", network.budget, TrainOptions::budget);
-set("--bounty", network.bounty, TrainOptions::bounty);
-set("--joining-time", network.joiningTime, (given, time) -> given.joiningTime(Parse.time("--joining-time", time)));
+        set("--bounty", network.bounty, TrainOptions::bounty);
+        set(
+                "--joining-time",
+                network.joiningTime,
+                (given, time) -> given.joiningTime(Parse.time("--joining-time", time)));
         set("--publish-data", network.publishData, TrainOptions::publishData);
         set("--member", array(network.members), TrainOptions::members);
         set("--confidential", network.confidential, TrainOptions::confidential);

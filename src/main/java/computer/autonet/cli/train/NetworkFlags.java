@@ -21,11 +21,18 @@ final class NetworkFlags {
     @Nullable
     String budget;
 
-    @Option(names = "--bounty", paramLabel = "ATN", description = "Pay holders of private data for the loss that they remove on DATA, your test rows. Fees add at most a tenth.")
+    @Option(
+            names = "--bounty",
+            paramLabel = "ATN",
+            description =
+                    "Pay holders of private data for the loss that they remove on DATA, your test rows. Fees add at most a tenth.")
     @Nullable
     String bounty;
 
-    @Option(names = "--joining-time", paramLabel = "TIME", description = "With --bounty: wait this long, and for --solvers holders, before round 1 (default: 10m).")
+    @Option(
+            names = "--joining-time",
+            paramLabel = "TIME",
+            description = "With --bounty: wait this long, and for --solvers holders, before round 1 (default: 10m).")
     @Nullable
     String joiningTime;
 

@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
             "         autonet train data.csv --label y --search 16 --estimate",
             "         autonet train rows.csv --federation study.conf --gateway HOST:PORT --as clinic",
             "         autonet train data.csv --label y --profile alice --budget 500 --publish-data",
-"         autonet train test.csv --label y --profile alice --bounty 1000 --publish-data"
+            "         autonet train test.csv --label y --profile alice --bounty 1000 --publish-data"
         })
 @CommonOptions({
     "--label",
@@ -155,8 +155,10 @@ public final class TrainCommand implements Callable<Integer>, LocalByDefault {
 
     @Override
     public Integer call() {
-        String meanwhile = network.bounty == null ? ". A funded project keeps running meanwhile" : ". A funded bounty waits for your test rows meanwhile";
-String advice = isRemote() && !federation.isGiven() ? meanwhile : "";
+        String meanwhile = network.bounty == null
+                ? ". A funded project keeps running meanwhile"
+                : ". A funded bounty waits for your test rows meanwhile";
+        String advice = isRemote() && !federation.isGiven() ? meanwhile : "";
         return TrainingScreen.show(output, advice, this::run);
     }
 

@@ -86,12 +86,12 @@ public final class InitialModel {
     }
 
     public DataAnalysis analyze(DataImporter importer, Path data) {
-DataAnalysis analysis = analyzePlain(importer, data);
-return growsTrees() && earlier.isEmpty() ? importer.forTrees(analysis) : analysis;
-}
+        DataAnalysis analysis = analyzePlain(importer, data);
+        return growsTrees() && earlier.isEmpty() ? importer.forTrees(analysis) : analysis;
+    }
 
-/** The same without the ranks and label means that new trees get. */
-DataAnalysis analyzePlain(DataImporter importer, Path data) {
+    /** The same without the ranks and label means that new trees get. */
+    DataAnalysis analyzePlain(DataImporter importer, Path data) {
         if (graph.isPresent()) {
             return graph.get().analyze(importer, data);
         }

@@ -22,7 +22,7 @@ public final class ModelSelection {
     /** The kinds of project, each with the reason why it cannot train trees, if any. */
     public enum ProjectKind {
         OWNER_DATA(""),
-BOUNTY(""),
+        BOUNTY(""),
         OLDER_RULES("trees need a network with rules version 3"),
         SOLVER_DATA("trees cannot be trained on the solvers' own data");
 
@@ -100,10 +100,11 @@ BOUNTY(""),
         }
         model.knownFamily().ifPresent(family -> FamilyOption.check(options, family));
         // The label means of the trees' encoding would publish a bounty's test labels before their round.
-DataAnalysis analysis = project == ProjectKind.BOUNTY ? model.analyzePlain(importer, data) : model.analyze(importer, data);
+        DataAnalysis analysis =
+                project == ProjectKind.BOUNTY ? model.analyzePlain(importer, data) : model.analyze(importer, data);
         if (project != ProjectKind.BOUNTY) {
-importer.noteRareCategories(analysis);
-}
+            importer.noteRareCategories(analysis);
+        }
         if (model.knownFamily().isEmpty() && !options.isEmpty()) {
             FamilyOption.check(options, model.family(analysis.schema()).name());
         }

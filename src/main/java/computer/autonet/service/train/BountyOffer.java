@@ -1,36 +1,37 @@
 package computer.autonet.service.train;
 
-import computer.autonet.protocol.task.BountyTerms;
-import computer.autonet.protocol.learning.Aggregation;
-import computer.autonet.ml.selection.AutoModel;
-import computer.autonet.port.training.BoostedFamily;
-import computer.autonet.engine.work.training.BountyPhases;
-import computer.autonet.ml.selection.BountyRecipe;
 import computer.autonet.base.Commitment;
-import computer.autonet.ml.data.dataset.DataAnalysis;
-import java.time.Duration;
-import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.base.Hash;
-import computer.autonet.support.Interruptibly;
-import computer.autonet.protocol.law.Law;
-import java.util.List;
-import computer.autonet.ml.selection.ModelSelection;
-import computer.autonet.port.training.ModelTiming;
-import java.util.Optional;
-import computer.autonet.terminal.Parse;
-import java.nio.file.Path;
-import computer.autonet.protocol.project.PhaseTimes;
-import computer.autonet.ml.data.dataset.Preprocessing;
-import computer.autonet.port.training.ProjectName;
-import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.protocol.project.Recipe;
 import computer.autonet.codec.RefusalWording;
-import computer.autonet.terminal.Report;
+import computer.autonet.engine.work.training.BountyPhases;
+import computer.autonet.ml.data.dataset.DataAnalysis;
+import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.selection.AutoModel;
+import computer.autonet.ml.selection.BountyRecipe;
+import computer.autonet.ml.selection.ModelSelection;
+import computer.autonet.port.training.BoostedFamily;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ModelTiming;
+import computer.autonet.port.training.ProjectName;
 import computer.autonet.port.training.SavedModel;
-import computer.autonet.service.work.SlicedHoldout;
 import computer.autonet.port.training.Trainer;
 import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.learning.Aggregation;
+import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.Recipe;
+import computer.autonet.protocol.task.BountyTerms;
+import computer.autonet.service.work.SlicedHoldout;
+import computer.autonet.support.Interruptibly;
 import computer.autonet.support.UserError;
+import computer.autonet.terminal.Parse;
+import computer.autonet.terminal.Report;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
 /**
  * A bounty as its owner's options and test rows define it, before anything is sent.
  *
@@ -46,21 +47,34 @@ record BountyOffer(TrainSettings settings, BountyRecipe recipe, EncodedExamples 
     static BountyOffer read(TrainWorkflow workflow, Path path, TrainSettings settings) {
         TrainingListener listener = workflow.listener();
         listener.status("reading the test rows");
-        TrainSettings chosen = settings.has(TrainOption.MODEL) || settings.has(TrainOption.FROM) ? settings : settings.with(TrainOption.MODEL, AutoModel.NAME);
-        var chooser = new ModelSelection(chosen.choice(), settings.familyOptions(), ModelSelection.ProjectKind.BOUNTY, listener::relay);
+        TrainSettings chosen = settings.has(TrainOption.MODEL) || settings.has(TrainOption.FROM)
+                ? settings
+                : settings.with(TrainOption.MODEL, AutoModel.NAME);
+        var chooser = new ModelSelection(
+                chosen.choice(), settings.familyOptions(), ModelSelection.ProjectKind.BOUNTY, listener::relay);
         DataAnalysis analysis = chooser.analyze(workflow.importer(), path);
         analysis.description().forEach(listener::relay);
         EncodedExamples rows = workflow.importer().whole(analysis);
         int rounds = rounds(settings);
         if (rows.count() < SlicedHoldout.minBountyRows(rounds)) {
-            throw new UserError("DATASET_TOO_SMALL",
+            throw new UserError(
+                    "DATASET_TOO_SMALL",
                     Report.count(rows.count(), "test row") + " cannot judge " + Report.count(rounds, "round"),
                     "give at least " + SlicedHoldout.minBountyRows(rounds) + (rounds > 1 ? ", or lower --rounds" : ""));
         }
         listener.status("building the model");
-        var recipe = BountyRecipe.of(chooser.create(analysis, rows, rows.count()), settings.has(TrainOption.FROM), rows, places(settings), rounds,
-                settings.find(TrainOption.STEPS).stream().mapToInt(Integer::intValue).findFirst(),
-                settings.find(TrainOption.LEARNING_RATE).stream().mapToInt(rate -> (int) Math.round(rate * Recipe.MICROS)).findFirst(),
+        var recipe = BountyRecipe.of(
+                chooser.create(analysis, rows, rows.count()),
+                settings.has(TrainOption.FROM),
+                rows,
+                places(settings),
+                rounds,
+                settings.find(TrainOption.STEPS).stream()
+                        .mapToInt(Integer::intValue)
+                        .findFirst(),
+                settings.find(TrainOption.LEARNING_RATE).stream()
+                        .mapToInt(rate -> (int) Math.round(rate * Recipe.MICROS))
+                        .findFirst(),
                 settings.get(TrainOption.SEED));
         return new BountyOffer(settings, recipe, rows, analysis.summary().cardLines());
     }
@@ -80,14 +94,23 @@ record BountyOffer(TrainSettings settings, BountyRecipe recipe, EncodedExamples 
 
     BountyTerms bounty() {
         Preprocessing preprocessing = Preprocessing.from(recipe.initial().preprocessing());
-        return new BountyTerms(Parse.amount(settings.get(TrainOption.BOUNTY)), settings.get(TrainOption.SOLVERS),
-                settings.find(TrainOption.JOINING_TIME).orElse(DEFAULT_JOINING_TIME).toMillis(),
+        return new BountyTerms(
+                Parse.amount(settings.get(TrainOption.BOUNTY)),
+                settings.get(TrainOption.SOLVERS),
+                settings.find(TrainOption.JOINING_TIME)
+                        .orElse(DEFAULT_JOINING_TIME)
+                        .toMillis(),
                 listed(preprocessing.target().column()),
-                preprocessing.input().columns().stream().limit(BountyTerms.MAX_COLUMNS).map(BountyOffer::listed).toList());
+                preprocessing.input().columns().stream()
+                        .limit(BountyTerms.MAX_COLUMNS)
+                        .map(BountyOffer::listed)
+                        .toList());
     }
 
     private static String listed(String column) {
-        return column.length() <= BountyTerms.MAX_NAME ? column : column.substring(0, column.offsetByCodePoints(BountyTerms.MAX_NAME, -1)) + "…";
+        return column.length() <= BountyTerms.MAX_NAME
+                ? column
+                : column.substring(0, column.offsetByCodePoints(BountyTerms.MAX_NAME, -1)) + "…";
     }
 
     /** The {@link ProjectName#key}, by which the same command finds its project. Half of its tag depends on the rows alone. */
@@ -108,7 +131,8 @@ record BountyOffer(TrainSettings settings, BountyRecipe recipe, EncodedExamples 
                 .with(bounty.minHolders())
                 .with(Long.toString(bounty.joiningMillis()))
                 .hash();
-        return "train " + recipe.initial().manifest().family() + " " + rows.id().hash().brief() + all.brief();
+        return "train " + recipe.initial().manifest().family() + " "
+                + rows.id().hash().brief() + all.brief();
     }
 
     /** Whether the project with that key is a bounty on the same rows, whatever its options. */
@@ -119,15 +143,27 @@ record BountyOffer(TrainSettings settings, BountyRecipe recipe, EncodedExamples 
     /** Times this machine for the deadlines, and refuses terms on which the bounty could not run. */
     ProjectTerms terms(Law law, Trainer trainer) {
         SavedModel initial = recipe.initial();
-        ModelTiming timing = Interruptibly.join(ModelTiming.measure(trainer.withBlobs(initial.frozenSource()), recipe.plan()));
+        ModelTiming timing =
+                Interruptibly.join(ModelTiming.measure(trainer.withBlobs(initial.frozenSource()), recipe.plan()));
         PhaseTimes floor = settings.phases().orElse(PhaseTimes.each(RoundWork.MIN_PHASE_MILLIS));
-        ProjectTerms terms = ProjectTerms.withBounty(new ProjectName(settings.title(), key()).stored(), recipe.plan().toRecipe(), initial.id(),
-                rounds(settings), places(settings), settings.get(TrainOption.COORDINATORS), TrainingOffer.ATTEMPTS,
-                BountyPhases.of(law, recipe.plan(), timing, places(settings), setSizes().get(0), floor),
+        ProjectTerms terms = ProjectTerms.withBounty(
+                new ProjectName(settings.title(), key()).stored(),
+                recipe.plan().toRecipe(),
+                initial.id(),
+                rounds(settings),
+                places(settings),
+                settings.get(TrainOption.COORDINATORS),
+                TrainingOffer.ATTEMPTS,
+                BountyPhases.of(
+                        law, recipe.plan(), timing, places(settings), setSizes().get(0), floor),
                 BoostedFamily.shapeOf(initial.manifest()).isPresent() ? Aggregation.APPEND : Aggregation.FEDAVG,
-                Optional.empty(), bounty());
+                Optional.empty(),
+                bounty());
         terms.unfit(law).ifPresent(refusal -> {
-            throw new UserError(refusal.code().name(), RefusalWording.plain(refusal.detail()), RefusalWording.plain(refusal.remedy()));
+            throw new UserError(
+                    refusal.code().name(),
+                    RefusalWording.plain(refusal.detail()),
+                    RefusalWording.plain(refusal.remedy()));
         });
         return terms;
     }

@@ -1,14 +1,50 @@
 package computer.autonet.service.train;
 
 import computer.autonet.protocol.task.BountyTerms;
-import java.util.Map;
-import computer.autonet.terminal.Parse;
-import java.util.Set;
 import computer.autonet.support.UserError;
+import computer.autonet.terminal.Parse;
+import java.util.Map;
+import java.util.Set;
+
 /** Checks the options of {@code train --bounty}. Consent is asked for later, after the preview. */
 final class BountyOptions {
     /** A list of what is allowed, so that a later flag is never silently ignored. */
-    private static final Set<TrainOption<?>> ALLOWED = Set.of(TrainOption.BOUNTY, TrainOption.JOINING_TIME, TrainOption.DATA, TrainOption.OUT, TrainOption.TEST, TrainOption.DATA_DIR, TrainOption.THREADS, TrainOption.LABEL, TrainOption.TEXT, TrainOption.TASK, TrainOption.IGNORE, TrainOption.CATEGORICAL, TrainOption.NUMERIC, TrainOption.DATE_ORDER, TrainOption.DECIMAL, TrainOption.ENCODING, TrainOption.SHEET, TrainOption.IMAGE_SIZE, TrainOption.MAX_TOKENS, TrainOption.MODEL, TrainOption.FROM, TrainOption.SEED, TrainOption.STEPS, TrainOption.ROUNDS, TrainOption.LEARNING_RATE, TrainOption.SOLVERS, TrainOption.COORDINATORS, TrainOption.NAME, TrainOption.AS, TrainOption.GATEWAY, TrainOption.KEYSTORE, TrainOption.PUBLISH_DATA, TrainOption.PHASE_SECONDS, TrainOption.WAIT_FOR_WORKERS, TrainOption.ESTIMATE);
+    private static final Set<TrainOption<?>> ALLOWED = Set.of(
+            TrainOption.BOUNTY,
+            TrainOption.JOINING_TIME,
+            TrainOption.DATA,
+            TrainOption.OUT,
+            TrainOption.TEST,
+            TrainOption.DATA_DIR,
+            TrainOption.THREADS,
+            TrainOption.LABEL,
+            TrainOption.TEXT,
+            TrainOption.TASK,
+            TrainOption.IGNORE,
+            TrainOption.CATEGORICAL,
+            TrainOption.NUMERIC,
+            TrainOption.DATE_ORDER,
+            TrainOption.DECIMAL,
+            TrainOption.ENCODING,
+            TrainOption.SHEET,
+            TrainOption.IMAGE_SIZE,
+            TrainOption.MAX_TOKENS,
+            TrainOption.MODEL,
+            TrainOption.FROM,
+            TrainOption.SEED,
+            TrainOption.STEPS,
+            TrainOption.ROUNDS,
+            TrainOption.LEARNING_RATE,
+            TrainOption.SOLVERS,
+            TrainOption.COORDINATORS,
+            TrainOption.NAME,
+            TrainOption.AS,
+            TrainOption.GATEWAY,
+            TrainOption.KEYSTORE,
+            TrainOption.PUBLISH_DATA,
+            TrainOption.PHASE_SECONDS,
+            TrainOption.WAIT_FOR_WORKERS,
+            TrainOption.ESTIMATE);
 
     private static final Map<TrainOption<?>, String> REASONS = Map.of(
             TrainOption.BUDGET, "the bounty and its fees are the budget",
@@ -27,7 +63,9 @@ final class BountyOptions {
         }
         for (TrainOption<?> option : settings.given()) {
             if (!ALLOWED.contains(option)) {
-                throw new UserError("FLAG_INVALID", option.flag() + " does not apply to --bounty",
+                throw new UserError(
+                        "FLAG_INVALID",
+                        option.flag() + " does not apply to --bounty",
                         "leave it out" + (REASONS.containsKey(option) ? ": " + REASONS.get(option) : ""));
             }
         }
@@ -35,8 +73,11 @@ final class BountyOptions {
             throw new UserError("FLAG_INVALID", "--bounty 0 pays nobody", "give a positive amount of ATN");
         }
         new OptionRules(settings).requireRange(TrainOption.ROUNDS, 1, BountyTerms.MAX_ROUNDS);
-        if (!settings.has(TrainOption.ESTIMATE) && !(settings.has(TrainOption.GATEWAY) && settings.has(TrainOption.AS))) {
-            throw new UserError("FLAG_MISSING", "--bounty pays the holders of data on a network",
+        if (!settings.has(TrainOption.ESTIMATE)
+                && !(settings.has(TrainOption.GATEWAY) && settings.has(TrainOption.AS))) {
+            throw new UserError(
+                    "FLAG_MISSING",
+                    "--bounty pays the holders of data on a network",
                     "give --profile, or --gateway and --as; --estimate previews it without them");
         }
     }

@@ -1,36 +1,37 @@
 package computer.autonet.service.train;
 
-import computer.autonet.client.Risk;
-import computer.autonet.terminal.BountyText;
 import computer.autonet.base.CodedException;
-import computer.autonet.support.DaemonThreads;
-import java.time.Duration;
 import computer.autonet.base.Durations;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
+import computer.autonet.client.UnreachableException;
+import computer.autonet.engine.work.Stake;
+import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.engine.work.training.Duties;
-import computer.autonet.port.training.EncodedExamples;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import computer.autonet.engine.work.training.HoldoutSource;
-import computer.autonet.support.Interruptibly;
+import computer.autonet.engine.work.training.WorkListener;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.WorkStore;
+import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.project.Member;
 import computer.autonet.protocol.project.MemberKey;
-import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.client.RefusedException;
-import computer.autonet.terminal.Report;
-import computer.autonet.protocol.role.Role;
-import computer.autonet.terminal.Session;
-import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.service.work.SlicedHoldout;
 import computer.autonet.protocol.project.Stage;
-import computer.autonet.engine.work.Stake;
-import java.util.concurrent.TimeUnit;
-import computer.autonet.client.UnreachableException;
+import computer.autonet.protocol.role.Role;
+import computer.autonet.service.work.SlicedHoldout;
+import computer.autonet.support.DaemonThreads;
+import computer.autonet.support.Interruptibly;
 import computer.autonet.support.UserError;
-import computer.autonet.engine.work.WorkEngine;
-import computer.autonet.engine.work.training.WorkListener;
-import computer.autonet.port.training.WorkStore;
+import computer.autonet.terminal.BountyText;
+import computer.autonet.terminal.Report;
+import computer.autonet.terminal.Session;
+import java.time.Duration;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+
 /** The owner's part in its bounty: a proposer that commits to each round's test rows, and reveals them after the holders' commitments. */
 final class BountyProposer implements AutoCloseable {
     /** Enough to tell the project that the owner is away. A stop does not wait for slow holders. */
@@ -44,12 +45,19 @@ final class BountyProposer implements AutoCloseable {
     private final WorkEngine engine;
     private final Thread onExit = new Thread(this::signOff, "autonet-bounty-stop");
 
-    BountyProposer(Session session, ProcessId project, SigningKey owner, TrainWorkflow workflow, WorkStore store, WorkListener progress) {
+    BountyProposer(
+            Session session,
+            ProcessId project,
+            SigningKey owner,
+            TrainWorkflow workflow,
+            WorkStore store,
+            WorkListener progress) {
         this.session = session.live().accept(Risk.ROUND_PHASE);
         this.project = project;
         this.owner = owner;
         this.listener = workflow.listener();
-        this.engine = new WorkEngine(session.client(), workflow.trainer(), store, threads, () -> true, progress).withoutSpeedTest();
+        this.engine = new WorkEngine(session.client(), workflow.trainer(), store, threads, () -> true, progress)
+                .withoutSpeedTest();
     }
 
     /** Also continues a bounty that paused while the owner was gone. */
@@ -59,15 +67,18 @@ final class BountyProposer implements AutoCloseable {
             return;
         }
         listener.line("holders    %s", BountyText.holderCommand(project));
-        Duration joining = state.terms().joiningTime(session.await(session.client().network()).timeDivisor());
-        listener.line("waiting    round 1 needs %s%s; keep this command running",
+        Duration joining = state.terms()
+                .joiningTime(session.await(session.client().network()).timeDivisor());
+        listener.line(
+                "waiting    round 1 needs %s%s; keep this command running",
                 Report.count(state.terms().bounty().orElseThrow().minHolders(), "holder"),
                 joining.isZero() ? "" : " and a joining time of " + Durations.format(joining.toMillis()));
         if (state.stage() instanceof Stage.Paused) {
             session.submit(owner, project, new ProjectCommand.Resume());
         }
         Runtime.getRuntime().addShutdownHook(onExit);
-        var unused = engine.proposer(owner, project, Stake.USUAL, sets(rows, state.terms().rounds()), Duties.OWED);
+        var unused = engine.proposer(
+                owner, project, Stake.USUAL, sets(rows, state.terms().rounds()), Duties.OWED);
     }
 
     private static HoldoutSource sets(EncodedExamples rows, int rounds) {
@@ -76,8 +87,11 @@ final class BountyProposer implements AutoCloseable {
             try {
                 return sets.truth(round, attempt, revealed);
             } catch (IllegalStateException exhausted) {
-                throw new UserError("ROUNDS_EXCEED_TRUTH", "failed attempts have used up the test rows of round " + round,
-                        "get the rest of the bounty back with project close, and save the model so far with train --resume", exhausted);
+                throw new UserError(
+                        "ROUNDS_EXCEED_TRUTH",
+                        "failed attempts have used up the test rows of round " + round,
+                        "get the rest of the bounty back with project close, and save the model so far with train --resume",
+                        exhausted);
             }
         };
     }
@@ -92,11 +106,13 @@ final class BountyProposer implements AutoCloseable {
             Member member = state.roster().get(new MemberKey(Role.PROPOSER, owner.identity()));
             if (state.stage() instanceof Stage.Complete && member != null && !member.leaving()) {
                 session.submit(owner, project, new ProjectCommand.Leave(Role.PROPOSER));
-                listener.line("stake      %s ATN is released; if account show still lists it, run account withdraw %d after its lock time",
+                listener.line(
+                        "stake      %s ATN is released; if account show still lists it, run account withdraw %d after its lock time",
                         member.stake().brief(), member.lock());
             }
         } catch (CodedException | RefusedException | UnreachableException e) {
-            listener.warning("your stake may still be locked (%s); repeat this command", String.valueOf(e.getMessage()));
+            listener.warning(
+                    "your stake may still be locked (%s); repeat this command", String.valueOf(e.getMessage()));
         }
     }
 
@@ -104,7 +120,8 @@ final class BountyProposer implements AutoCloseable {
     private void signOff() {
         boolean interrupted = Thread.interrupted();
         try {
-            Interruptibly.join(engine.leave().toCompletableFuture().completeOnTimeout(null, STOP_SECONDS, TimeUnit.SECONDS));
+            Interruptibly.join(
+                    engine.leave().toCompletableFuture().completeOnTimeout(null, STOP_SECONDS, TimeUnit.SECONDS));
         } finally {
             engine.close();
             threads.shutdownNow();

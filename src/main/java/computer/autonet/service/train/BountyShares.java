@@ -1,17 +1,18 @@
 package computer.autonet.service.train;
 
-import computer.autonet.protocol.project.BountyStatus;
 import computer.autonet.base.Amount;
-import computer.autonet.terminal.BountyText;
-import java.util.Comparator;
 import computer.autonet.base.Identity;
+import computer.autonet.protocol.project.BountyStatus;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.terminal.BountyText;
+import computer.autonet.terminal.Report;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.terminal.Report;
 import java.util.TreeMap;
+
 /**
  * How a finished bounty was divided, for the output, the model card and the report.
  *
@@ -26,8 +27,12 @@ record BountyShares(BountyStatus status, List<Map.Entry<Identity, Amount>> holde
                     .filter(round -> !project.isWithdrawn(round.round()))
                     .flatMap(round -> round.holders().stream())
                     .forEach(pay -> totals.merge(pay.holder(), pay.amount(), Amount::plus));
-            return new BountyShares(status,
-                    totals.entrySet().stream().sorted(Comparator.comparing(total -> total.getValue().units().negate())).toList(),
+            return new BountyShares(
+                    status,
+                    totals.entrySet().stream()
+                            .sorted(Comparator.comparing(
+                                    total -> total.getValue().units().negate()))
+                            .toList(),
                     totalPay.minus(status.awarded().min(totalPay)));
         });
     }
@@ -35,7 +40,9 @@ record BountyShares(BountyStatus status, List<Map.Entry<Identity, Amount>> holde
     /** For the model card and the report, by name. */
     Map<String, String> facts() {
         Map<String, String> facts = new LinkedHashMap<>();
-        facts.put("test rows", "each round is measured on different ones, so its loss can exceed that of the round before");
+        facts.put(
+                "test rows",
+                "each round is measured on different ones, so its loss can exceed that of the round before");
         facts.put("bounty", summary());
         for (int i = 0; i < holders.size(); i++) {
             facts.put("holder " + (i + 1), describe(holders.get(i)));
@@ -64,9 +71,13 @@ record BountyShares(BountyStatus status, List<Map.Entry<Identity, Amount>> holde
                 .with("paid", status.awarded())
                 .with("returned", status.remainder())
                 .with("fees", fees)
-                .with("holders", holders.stream()
-                        .map(holder -> new Report().with("identity", holder.getKey()).with("earned", holder.getValue())
-                                .with("share", BountyText.share(holder.getValue(), status.awarded())))
-                        .toList());
+                .with(
+                        "holders",
+                        holders.stream()
+                                .map(holder -> new Report()
+                                        .with("identity", holder.getKey())
+                                        .with("earned", holder.getValue())
+                                        .with("share", BountyText.share(holder.getValue(), status.awarded())))
+                                .toList());
     }
 }

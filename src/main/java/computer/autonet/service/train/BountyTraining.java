@@ -1,35 +1,37 @@
 package computer.autonet.service.train;
 
-import computer.autonet.client.Freshness;
-import computer.autonet.protocol.account.AccountState;
+import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.base.Amount;
-import computer.autonet.client.BlobCipher;
-import computer.autonet.port.training.EncodedExamples;
-import java.io.IOException;
-import computer.autonet.ml.data.dataset.ImportedData;
-import computer.autonet.protocol.law.Law;
-import java.util.List;
-import computer.autonet.port.file.ModelCache;
-import java.util.Optional;
-import java.nio.file.Path;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.BlobCipher;
+import computer.autonet.client.Freshness;
+import computer.autonet.ml.data.dataset.ImportedData;
+import computer.autonet.ml.data.dataset.ScoreCaveat;
+import computer.autonet.port.file.ModelCache;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.SavedModel;
+import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.account.StakeReuse;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.ProjectBudget;
 import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.terminal.Report;
-import computer.autonet.protocol.process.RulesFeature;
-import computer.autonet.port.training.SavedModel;
-import computer.autonet.ml.data.dataset.ScoreCaveat;
-import computer.autonet.terminal.Session;
-import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.project.Stage;
-import computer.autonet.protocol.account.StakeReuse;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
 import computer.autonet.support.UserError;
-import computer.autonet.adapter.work.WorkFolder;
+import computer.autonet.terminal.Report;
+import computer.autonet.terminal.Session;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
 /** {@code train --bounty}: previews a bounty, creates it exactly once, supplies its test rows and saves its model. */
 record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
-    private static final ScoreCaveat ROWS_REUSED = new ScoreCaveat("TEST_ROWS_REUSED",
+    private static final ScoreCaveat ROWS_REUSED = new ScoreCaveat(
+            "TEST_ROWS_REUSED",
             "the score may be optimistic: these rows chose the updates' weights, and holders could train on those of earlier rounds;"
                     + " give other rows with --test");
 
@@ -49,8 +51,10 @@ record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
         ModelDelivery.LocalInputs inputs = inputs(offer.recipe().initial(), offer.rows(), offer.description());
         var launcher = new ProjectLauncher(session, owner, listener);
         var payments = new OwnerPayments(session, owner.identity());
-        Optional<ProcessId> earlier = payments.project(offer.key()).filter(id -> !launcher.holds(id, BountyTraining::endedWithoutModel));
-        earlier.ifPresent(id -> listener.line("resuming   the bounty with the same rows and options; nothing is paid twice"));
+        Optional<ProcessId> earlier =
+                payments.project(offer.key()).filter(id -> !launcher.holds(id, BountyTraining::endedWithoutModel));
+        earlier.ifPresent(
+                id -> listener.line("resuming   the bounty with the same rows and options; nothing is paid twice"));
         ProcessId project = earlier.orElseGet(() -> launch(launcher, payments, BountyPreview.of(offer, law, workflow)));
         new WorkFolder(folder(project)).save(rowsKey(project), offer.rows().toBytes());
         Amount cost = ProjectBudget.needed(launcher.awaitCreation(project).terms(), law);
@@ -59,19 +63,27 @@ record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
     }
 
     /** {@code --resume}: continues with the test rows that the original command saved. Anybody else only follows. */
-    Report resume(Session session, ProcessId project, Supplier<Optional<SigningKey>> key) throws IOException, InterruptedException {
+    Report resume(Session session, ProcessId project, Supplier<Optional<SigningKey>> key)
+            throws IOException, InterruptedException {
         ProjectState.Founded state = session.at(Freshness.RECENT).project(project);
-        Optional<EncodedExamples> rows = new WorkFolder(folder(project)).load(rowsKey(project)).map(EncodedExamples::parse);
-        Optional<SigningKey> owner = rows.flatMap(saved -> key.get()).filter(signer -> signer.identity().equals(state.owner()));
+        Optional<EncodedExamples> rows =
+                new WorkFolder(folder(project)).load(rowsKey(project)).map(EncodedExamples::parse);
+        Optional<SigningKey> owner = rows.flatMap(saved -> key.get())
+                .filter(signer -> signer.identity().equals(state.owner()));
         if (owner.isEmpty() && !(state.stage() instanceof Stage.Complete)) {
-            workflow.listener().warning("this command lacks the test rows or the owner's key, so it only follows the bounty;"
-                    + " rounds take place while the owner's original command runs");
+            workflow.listener()
+                    .warning("this command lacks the test rows or the owner's key, so it only follows the bounty;"
+                            + " rounds take place while the owner's original command runs");
         }
         if (rows.isEmpty()) {
             return workflow.resume(session, project, key);
         }
         SavedModel initial = ModelDelivery.fetchInitial(session, state.terms(), BlobCipher.PLAIN);
-        return follow(session, project, owner, inputs(initial, rows.get(), List.of(initial.manifest().schema().toString())));
+        return follow(
+                session,
+                project,
+                owner,
+                inputs(initial, rows.get(), List.of(initial.manifest().schema().toString())));
     }
 
     private static Law law(Session session) {
@@ -92,12 +104,17 @@ record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
         preview.report(workflow.listener());
         warnOfPublishedRows(launcher, payments.projects(preview.offer()::sharesRowsWith));
         if (!settings.has(TrainOption.PUBLISH_DATA)) {
-            throw new UserError("CONSENT_MISSING", "a bounty publishes your test rows, and nothing has been sent or paid yet",
+            throw new UserError(
+                    "CONSENT_MISSING",
+                    "a bounty publishes your test rows, and nothing has been sent or paid yet",
                     "add --publish-data to let anyone read them");
         }
         AccountState account = launcher.account();
-        if (!account.balance().covers(preview.cost()) || !StakeReuse.available(account, preview.law()).covers(preview.cost().plus(preview.stake()))) {
-            throw new UserError("INSUFFICIENT_FUNDS",
+        if (!account.balance().covers(preview.cost())
+                || !StakeReuse.available(account, preview.law())
+                        .covers(preview.cost().plus(preview.stake()))) {
+            throw new UserError(
+                    "INSUFFICIENT_FUNDS",
                     "balance " + account.balance().brief() + " ATN, and the bounty, its fees and your stake need "
                             + preview.cost().plus(preview.stake()).briefUp() + " ATN",
                     "lower --bounty, or receive the difference first");
@@ -108,9 +125,13 @@ record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
 
     private void warnOfPublishedRows(ProjectLauncher launcher, List<ProcessId> withSameRows) {
         for (ProcessId other : withSameRows) {
-            if (launcher.holds(other, state -> !state.truths().isEmpty() || !(state.stage() instanceof Stage.Complete))) {
-                workflow.listener().warning("your bounty %s publishes the same test rows, so anybody can train on them and take this one;"
-                        + " use new rows, and cancel an unwanted bounty with project close", other.brief());
+            if (launcher.holds(
+                    other, state -> !state.truths().isEmpty() || !(state.stage() instanceof Stage.Complete))) {
+                workflow.listener()
+                        .warning(
+                                "your bounty %s publishes the same test rows, so anybody can train on them and take this one;"
+                                        + " use new rows, and cancel an unwanted bounty with project close",
+                                other.brief());
                 return;
             }
         }
@@ -118,23 +139,42 @@ record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
 
     private ModelDelivery.LocalInputs inputs(SavedModel initial, EncodedExamples rows, List<String> lines) {
         List<EncodedExamples> test = workflow.testSets(initial);
-        var data = new ImportedData(List.of(), 0, rows, test, test.stream().mapToLong(EncodedExamples::count).sum());
-        List<String> description = Stream.concat(Stream.of("the holders' rows are private, and were read like these test rows:"), lines.stream()).toList();
-        return workflow.localInputs(initial,
-                new TrainingInputs(initial, data, description, Optional.empty(), test.isEmpty() ? List.of(ROWS_REUSED) : List.of()),
+        var data = new ImportedData(
+                List.of(),
+                0,
+                rows,
+                test,
+                test.stream().mapToLong(EncodedExamples::count).sum());
+        List<String> description = Stream.concat(
+                        Stream.of("the holders' rows are private, and were read like these test rows:"), lines.stream())
+                .toList();
+        return workflow.localInputs(
+                initial,
+                new TrainingInputs(
+                        initial,
+                        data,
+                        description,
+                        Optional.empty(),
+                        test.isEmpty() ? List.of(ROWS_REUSED) : List.of()),
                 settings.get(TrainOption.SEED));
     }
 
-    private Report follow(Session session, ProcessId project, Optional<SigningKey> owner, ModelDelivery.LocalInputs inputs)
+    private Report follow(
+            Session session, ProcessId project, Optional<SigningKey> owner, ModelDelivery.LocalInputs inputs)
             throws IOException, InterruptedException {
         if (owner.isEmpty()) {
             return workflow.follow(session, project, inputs);
         }
         var progress = new TrainingProgress(workflow.listener(), System::currentTimeMillis);
-        try (var proposer = new BountyProposer(session, project, owner.get(), workflow, new WorkFolder(folder(project)), progress)) {
+        try (var proposer = new BountyProposer(
+                session, project, owner.get(), workflow, new WorkFolder(folder(project)), progress)) {
             proposer.start(inputs.validation().get(0));
             try {
-                return workflow.follow(session, project, inputs, progress,
+                return workflow.follow(
+                        session,
+                        project,
+                        inputs,
+                        progress,
                         "repeat this command to try again; after project close, it saves the model so far");
             } finally {
                 proposer.releaseStake();

@@ -245,7 +245,8 @@ record ModelDelivery(Session session, Trainer trainer, TrainingListener listener
                 run.result().round(),
                 ProjectClaims.of(run, inputs.source().flatMap(Source::bought)),
                 inputs.source().map(Source::data),
-                RecordVersion.V2, run.bounty());
+                RecordVersion.V2,
+                run.bounty());
         ModelFolder.write(
                 out,
                 saved,

@@ -72,7 +72,7 @@ record OptionRules(TrainSettings settings) {
                 "use --estimate to preview another training");
         refuse(MemberOptions.OWN, "applies only to --federation", "name a study file, or leave it out");
         BountyOptions.check(settings);
-checkEngine();
+        checkEngine();
         boolean estimate = settings.has(TrainOption.ESTIMATE);
         if (settings.has(TrainOption.DETACH) && settings.isSearch()) {
             throw new UserError(

@@ -1,6 +1,5 @@
 package computer.autonet.service.train;
 
-import java.util.function.Predicate;
 import computer.autonet.audit.LogSource;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The projects that an owner has created and funded, read from its account's log. A repeated command therefore never pays twice.
@@ -43,7 +43,10 @@ final class OwnerPayments {
     private boolean legacyLaw;
 
     OwnerPayments(Session session, Identity owner) {
-        this(GatewayLogSource.forCommands(session, session.account(owner.address())), session.account(owner.address()), AccountCache.ofUser());
+        this(
+                GatewayLogSource.forCommands(session, session.account(owner.address())),
+                session.account(owner.address()),
+                AccountCache.ofUser());
     }
 
     OwnerPayments(LogSource logs, ProcessId account, AccountCache cache) {
@@ -124,11 +127,14 @@ final class OwnerPayments {
     }
 
     /** The latest project of each matching key. */
-List<ProcessId> projects(Predicate<String> keys) {
-return projects.entrySet().stream().filter(project -> keys.test(project.getKey())).map(Map.Entry::getValue).toList();
-}
+    List<ProcessId> projects(Predicate<String> keys) {
+        return projects.entrySet().stream()
+                .filter(project -> keys.test(project.getKey()))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
 
-/** Everything sent to a project's escrow; refunds are not subtracted. */
+    /** Everything sent to a project's escrow; refunds are not subtracted. */
     Amount paid(ProcessId project) {
         return paid.getOrDefault(project.hash(), Amount.ZERO);
     }

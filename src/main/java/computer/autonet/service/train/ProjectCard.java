@@ -26,13 +26,14 @@ record ProjectCard(
         int resultRound,
         ProjectClaims claims,
         Optional<RecordedData> source,
-        RecordVersion version, Optional<BountyShares> bounty) {
+        RecordVersion version,
+        Optional<BountyShares> bounty) {
     /** @param data lines that describe the training data */
     ModelCard build(List<String> data, FinalScores scores, boolean refitted, Map<String, byte[]> attachments) {
         String result = scores.headline(model.manifest().schema().metric());
         Map<String, String> settings = recipe.describe(model.manifest(), claims.oversight(), version);
         bounty.map(BountyShares::facts).ifPresent(settings::putAll);
-if (refitted) {
+        if (refitted) {
             settings.put(
                     HtmlReport.REFIT,
                     "the saved model was trained again on all examples; the scores are those from before");

@@ -1,12 +1,10 @@
 package computer.autonet.service.train;
 
-import computer.autonet.protocol.project.BountyRound;
-import computer.autonet.protocol.project.BountyStatus;
-import computer.autonet.terminal.BountyText;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Observed;
+import computer.autonet.client.Risk;
 import computer.autonet.client.Subscription;
 import computer.autonet.client.UnreachableException;
 import computer.autonet.codec.RefusalWording;
@@ -14,6 +12,8 @@ import computer.autonet.codec.SealedEntry;
 import computer.autonet.port.training.Metric;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.protocol.process.Event;
+import computer.autonet.protocol.project.BountyRound;
+import computer.autonet.protocol.project.BountyStatus;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectState;
@@ -22,6 +22,7 @@ import computer.autonet.protocol.project.RoundSummary;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.service.work.RoundRemarks;
+import computer.autonet.terminal.BountyText;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.ProjectStatus;
 import computer.autonet.terminal.Report;
@@ -33,7 +34,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import computer.autonet.client.Risk;
 import java.util.function.Consumer;
 
 /** Follows a project's log to its end, and reports each round. */
@@ -53,7 +53,8 @@ final class ProjectFollower {
             List<Integer> withdrawn,
             SortedMap<MemberKey, Amount> pay,
             Optional<EncoderMonitor> encoder,
-            List<RecordedRound> recorded, Optional<BountyShares> bounty) {}
+            List<RecordedRound> recorded,
+            Optional<BountyShares> bounty) {}
 
     private final Session session;
     private final ProcessId project;
@@ -128,9 +129,9 @@ final class ProjectFollower {
                     Report.count(skipped, "unused round"));
         }
         // A bounty's rounds are measured on different rows.
-if (run.bounty().isEmpty()) {
-warnIfWorseThanStart(run);
-}
+        if (run.bounty().isEmpty()) {
+            warnIfWorseThanStart(run);
+        }
         return run;
     }
 
@@ -204,14 +205,18 @@ warnIfWorseThanStart(run);
             }
         }
         HiddenTaskSummary.of(round).ifPresent(hidden -> listener.line("       %s", hidden.describe()));
-        BountyStatus.of(history.state()).stream().flatMap(status -> status.rounds().stream()).filter(award -> award.round() == round.round()).forEach(this::report);
-measure.accept(round);
+        BountyStatus.of(history.state()).stream()
+                .flatMap(status -> status.rounds().stream())
+                .filter(award -> award.round() == round.round())
+                .forEach(this::report);
+        measure.accept(round);
     }
 
-private void report(BountyRound round) {
-listener.line("       %s", BountyText.award(round));
-round.holders().forEach(pay -> listener.line("       %s earns %s", pay.holder().brief(), BountyText.pay(round, pay)));
-}
+    private void report(BountyRound round) {
+        listener.line("       %s", BountyText.award(round));
+        round.holders()
+                .forEach(pay -> listener.line("       %s earns %s", pay.holder().brief(), BountyText.pay(round, pay)));
+    }
 
     /** The loss has a column already. */
     private static String metricCell(Metric metric, String text) {

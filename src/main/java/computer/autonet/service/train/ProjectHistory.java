@@ -2,6 +2,7 @@ package computer.autonet.service.train;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.EntryChain;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Parcel;
@@ -18,6 +19,7 @@ import computer.autonet.protocol.project.WithdrawnModel;
 import computer.autonet.protocol.task.TaskCommand;
 import computer.autonet.protocol.task.TaskTerms;
 import computer.autonet.support.UserError;
+import computer.autonet.terminal.Session;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -26,8 +28,6 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import computer.autonet.client.EntryChain;
-import computer.autonet.terminal.Session;
 import java.util.stream.Stream;
 
 /** A project's state, published rounds and pay, folded from its events. The state alone keeps only the latest rounds. */
@@ -153,6 +153,7 @@ final class ProjectHistory {
                 encoder,
                 rounds.stream()
                         .flatMap(round -> Stream.ofNullable(recorded.get(round.round())))
-                        .toList(), BountyShares.of(state(), totalPay()));
+                        .toList(),
+                BountyShares.of(state(), totalPay()));
     }
 }

@@ -1,7 +1,5 @@
 package computer.autonet.service.train;
 
-import computer.autonet.protocol.account.AccountState;
-import computer.autonet.port.training.SavedModel;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
@@ -9,15 +7,20 @@ import computer.autonet.base.Durations;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.BlobCipher;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.ProjectCiphers;
+import computer.autonet.client.Risk;
 import computer.autonet.engine.work.training.DatasetUpload;
 import computer.autonet.port.file.ModelCache;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ProjectName;
+import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectAccess;
 import computer.autonet.protocol.project.ProjectCommand;
@@ -35,9 +38,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
-import computer.autonet.protocol.process.Receipt;
-import computer.autonet.client.Risk;
-import computer.autonet.client.Freshness;
 import java.util.function.Predicate;
 
 /** Uploads an order and creates its funded projects, exactly once. The trials of a search are funded for their first rung. */
@@ -113,25 +113,25 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
     }
 
     private Receipt create(TrainingQuote quote, ProjectTerms terms) {
-        
+
         Amount funds = quote.order().isSearch()
                 ? terms.reward().share(quote.order().schedule().rungs().get(0).lastRound(), 1)
                 : quote.cost();
         return create(terms, funds);
-}
+    }
 
-/** Creates one funded project, and waits until it exists. */
-ProcessId launch(ProjectTerms terms, Amount funds) {
-Receipt receipt = create(terms, funds);
-ProcessId project = receipt.created().get(0);
-awaitCreation(project);
-session.await(session.client().confirm(receipt));
-return project;
-}
+    /** Creates one funded project, and waits until it exists. */
+    ProcessId launch(ProjectTerms terms, Amount funds) {
+        Receipt receipt = create(terms, funds);
+        ProcessId project = receipt.created().get(0);
+        awaitCreation(project);
+        session.await(session.client().confirm(receipt));
+        return project;
+    }
 
-private Receipt create(ProjectTerms terms, Amount funds) {
-listener.status("creating and funding the project");
-var founding = new ProjectCommand.Found(owner.identity(), terms);
+    private Receipt create(ProjectTerms terms, Amount funds) {
+        listener.status("creating and funding the project");
+        var founding = new ProjectCommand.Found(owner.identity(), terms);
         return session.live().accept(Risk.RECEIPT).submit(owner, new AccountCommand.Create(founding, funds, Asset.ATN));
     }
 
@@ -156,9 +156,10 @@ var founding = new ProjectCommand.Found(owner.identity(), terms);
     }
 
     /** Proves a fact about a launched project's current state. */
-boolean holds(ProcessId project, Predicate<ProjectState.Founded> fact) {
+    boolean holds(ProcessId project, Predicate<ProjectState.Founded> fact) {
         awaitCreation(project);
-        return session.await(session.client().prove(project, ProjectState.Founded.class, fact::test)).orElseThrow();
+        return session.await(session.client().prove(project, ProjectState.Founded.class, fact::test))
+                .orElseThrow();
     }
 
     private static boolean isAbandoned(ProjectState.Founded state) {
@@ -178,8 +179,7 @@ boolean holds(ProcessId project, Predicate<ProjectState.Founded> fact) {
                     .ifPresent(terms ->
                             requireJurorsAreMembers(terms.court(), quote.offer().members()));
         }
-        Amount balance = account()
-                .balance();
+        Amount balance = account().balance();
         Amount budget = quote.offer().budget();
         Amount cost = quote.cost();
         if (!balance.covers(cost)) {
@@ -211,10 +211,14 @@ boolean holds(ProcessId project, Predicate<ProjectState.Founded> fact) {
     }
 
     AccountState account() {
-return session.await(session.client().live().accept(Risk.RECEIPT).account(owner.identity().address())).state();
-}
+        return session.await(session.client()
+                        .live()
+                        .accept(Risk.RECEIPT)
+                        .account(owner.identity().address()))
+                .state();
+    }
 
-/** The cipher of a launched project's models. */
+    /** The cipher of a launched project's models. */
     BlobCipher modelCipher(ProcessId project) {
         return modelCipher(RoundPolicies.access(awaitCreation(project)));
     }

@@ -71,7 +71,8 @@ record RecordedRecipe(
                         Locale.ROOT,
                         "%s, %s, %s, learning rate %s, seed %d",
                         Report.count(rounds, "round"),
-                        (oversight.replay() == Oversight.Replayer.NOBODY ? "up to " : "") + Report.count(solvers, "solver"),
+                        (oversight.replay() == Oversight.Replayer.NOBODY ? "up to " : "")
+                                + Report.count(solvers, "solver"),
                         aggregation.appendsTrees()
                                 ? Report.count(steps, "boosting step")
                                 : Report.count(steps, "step") + " of " + batch + " examples",

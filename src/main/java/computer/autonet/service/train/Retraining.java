@@ -206,7 +206,8 @@ final class Retraining {
                 record.resultRound(),
                 record.card(),
                 Optional.of(record.data()),
-                version, Optional.empty());
+                version,
+                Optional.empty());
         boolean refitted = inputs.refit().isPresent();
         listener.status("comparing the files");
         if (version == RecordVersion.V1) {

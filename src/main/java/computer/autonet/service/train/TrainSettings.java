@@ -27,7 +27,8 @@ public final class TrainSettings {
     /** The options that ask for a network. */
     public static final List<TrainOption<?>> NETWORK_ONLY = List.of(
             TrainOption.AS,
-            TrainOption.BUDGET, TrainOption.BOUNTY,
+            TrainOption.BUDGET,
+            TrainOption.BOUNTY,
             TrainOption.MEMBER,
             TrainOption.CONFIDENTIAL,
             TrainOption.DETACH,

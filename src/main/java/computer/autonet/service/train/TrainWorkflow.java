@@ -3,6 +3,7 @@ package computer.autonet.service.train;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.BlobCipher;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.ProjectCiphers;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.ReaderRevision;
@@ -40,7 +41,6 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import computer.autonet.client.Freshness;
 import java.util.stream.Stream;
 
 /** The steps of {@code train}: import the data, run or follow the project, and deliver the model. Returns the JSON result. */
@@ -294,8 +294,8 @@ record TrainWorkflow(TrainingListener listener, DataImporter importer, Trainer t
         search.report(listener);
         SearchTrial winner = search.winner();
         winner.history().confirm(launcher.session());
-var unused =
-        announce(launcher.session(), winner.project(), prepared.inputs().isEmbedded());
+        var unused =
+                announce(launcher.session(), winner.project(), prepared.inputs().isEmbedded());
         TrainingResult result = new ModelDelivery(launcher.session(), trainer, listener, locations.out(), folder)
                 .deliver(
                         winner.history().finished(winner.rounds(), Optional.empty()),
@@ -365,21 +365,36 @@ var unused =
     }
 
     /** The data of {@code --test} as this model reads it; empty without any. */
-List<EncodedExamples> testSets(SavedModel model) {
-return locations.test().filter(path -> !model.manifest().schema().hasRewards()).map(path -> importer.whole(importer.analyze(path, model.preprocessing()))).stream().toList();
-}
+    List<EncodedExamples> testSets(SavedModel model) {
+        return locations
+                .test()
+                .filter(path -> !model.manifest().schema().hasRewards())
+                .map(path -> importer.whole(importer.analyze(path, model.preprocessing())))
+                .stream()
+                .toList();
+    }
 
-/** Follows a project on a remote network. */
+    /** Follows a project on a remote network. */
     Report follow(Session session, ProcessId project, ModelDelivery.LocalInputs inputs)
             throws IOException, InterruptedException {
-        return follow(session, project, inputs, new TrainingProgress(listener, System::currentTimeMillis),
+        return follow(
+                session,
+                project,
+                inputs,
+                new TrainingProgress(listener, System::currentTimeMillis),
                 "continue with project resume, after project fund if the escrow is short; or get the rest of the budget back"
                         + " with project close");
-}
+    }
 
-/** @param afterPause tells the user what to do if the project pauses */
-Report follow(Session session, ProcessId project, ModelDelivery.LocalInputs inputs, TrainingProgress progress, String afterPause) throws IOException, InterruptedException {
-var follower = new ProjectFollower(session, project, listener, progress, afterPause);
+    /** @param afterPause tells the user what to do if the project pauses */
+    Report follow(
+            Session session,
+            ProcessId project,
+            ModelDelivery.LocalInputs inputs,
+            TrainingProgress progress,
+            String afterPause)
+            throws IOException, InterruptedException {
+        var follower = new ProjectFollower(session, project, listener, progress, afterPause);
         return deliver(session, watch(session, project, follower, inputs), inputs, locations.runFolder(project.hash()));
     }
 
@@ -412,7 +427,8 @@ var follower = new ProjectFollower(session, project, listener, progress, afterPa
     }
 
     private static ProjectState.Founded founded(Session session, ProcessId project) {
-        return session.at(Freshness.FIXED).created(project, ProjectState.Founded.class)
+        return session.at(Freshness.FIXED)
+                .created(project, ProjectState.Founded.class)
                 .orElseThrow(() -> new UserError(
                         "NO_SUCH_PROJECT",
                         "there is no " + project,

@@ -52,16 +52,16 @@ record TrainingOrder(List<TrainingJob> jobs) {
     }
 
     void forEachModelBlob(BiConsumer<SavedModel, byte[]> action) {
-forEachBlob(models(), action);
-}
+        forEachBlob(models(), action);
+    }
 
-/** The distinct initial models. */
-List<SavedModel> models() {
-return jobs.stream().map(TrainingJob::initial).distinct().toList();
-}
+    /** The distinct initial models. */
+    List<SavedModel> models() {
+        return jobs.stream().map(TrainingJob::initial).distinct().toList();
+    }
 
-/** Visits each distinct blob of the models once, with a model that has it. */
-static void forEachBlob(List<SavedModel> models, BiConsumer<SavedModel, byte[]> action) {
+    /** Visits each distinct blob of the models once, with a model that has it. */
+    static void forEachBlob(List<SavedModel> models, BiConsumer<SavedModel, byte[]> action) {
         Set<BlobId> seen = new HashSet<>();
         models.forEach(model -> {
             ModelManifest manifest = model.manifest();

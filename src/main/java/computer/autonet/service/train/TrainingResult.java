@@ -143,7 +143,7 @@ record TrainingResult(
                                         .with("earned", paid.getValue()))
                                 .toList())
                 .with("bounty", run.bounty().map(BountyShares::json))
-.with("result round", run.result().round())
+                .with("result round", run.result().round())
                 .with("refitted", refitted)
                 .with("stopped early", run.stoppedEarly())
                 .with("withdrawn rounds", (Object) run.withdrawn())

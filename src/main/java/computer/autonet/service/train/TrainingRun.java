@@ -1,8 +1,8 @@
 package computer.autonet.service.train;
 
-import computer.autonet.base.ProcessId;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
 import computer.autonet.ml.data.dataset.DataImporter;
 import computer.autonet.ml.training.DeviceAdmission;
 import computer.autonet.ml.training.DispatchingTrainer;
@@ -48,13 +48,15 @@ public record TrainingRun(TrainSettings settings, TrainingListener listener) {
         if (settings.has(TrainOption.RESUME)) {
             try (Session session = connect()) {
                 ProcessId project = session.process(Kind.PROJECT, settings.get(TrainOption.RESUME));
-return TrainWorkflow.terms(session, project).bounty().isPresent() ? new BountyTraining(workflow, settings).resume(session, project, this::owner) : workflow.resume(session, project, this::owner);
+                return TrainWorkflow.terms(session, project).bounty().isPresent()
+                        ? new BountyTraining(workflow, settings).resume(session, project, this::owner)
+                        : workflow.resume(session, project, this::owner);
             }
         }
         if (settings.has(TrainOption.BOUNTY)) {
-return run(new BountyTraining(workflow, settings));
-}
-Path source = settings.source().orElseThrow();
+            return run(new BountyTraining(workflow, settings));
+        }
+        Path source = settings.source().orElseThrow();
         boolean estimate = settings.has(TrainOption.ESTIMATE);
         if (!settings.isRemote() && !estimate) {
             EmbeddedHost.preload();
@@ -83,15 +85,17 @@ Path source = settings.source().orElseThrow();
     }
 
     private Report run(BountyTraining bounty) throws IOException, InterruptedException {
-if (!settings.has(TrainOption.GATEWAY)) {
-return bounty.estimate(Optional.empty());
-}
-try (Session session = connect()) {
-return settings.has(TrainOption.ESTIMATE) ? bounty.estimate(Optional.of(session)) : bounty.run(session, owner().orElseThrow());
-}
-}
+        if (!settings.has(TrainOption.GATEWAY)) {
+            return bounty.estimate(Optional.empty());
+        }
+        try (Session session = connect()) {
+            return settings.has(TrainOption.ESTIMATE)
+                    ? bounty.estimate(Optional.of(session))
+                    : bounty.run(session, owner().orElseThrow());
+        }
+    }
 
-private Optional<GuardedDevice> device() {
+    private Optional<GuardedDevice> device() {
         if (settings.get(TrainOption.ENGINE) == TrainingEngine.CPU) {
             return Optional.empty();
         }

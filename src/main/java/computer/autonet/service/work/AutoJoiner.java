@@ -1,7 +1,5 @@
 package computer.autonet.service.work;
 
-import computer.autonet.protocol.project.OwnerData;
-import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Causes;
@@ -10,11 +8,14 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.Observed;
 import computer.autonet.client.ProjectReviews;
+import computer.autonet.client.ProvedFacts;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
 import computer.autonet.engine.work.Participant;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.port.keys.Keys;
@@ -30,7 +31,9 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.OpenProjects;
+import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.solver.SolverCommand;
@@ -52,9 +55,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import computer.autonet.client.Risk;
-import computer.autonet.client.ProvedFacts;
-import computer.autonet.client.Freshness;
 import java.util.stream.Stream;
 
 /**
@@ -99,9 +99,9 @@ public final class AutoJoiner implements AutoCloseable {
         boolean contended;
 
         /** Whether a bounty was waiting for its holders or its owner at the last review. */
-boolean awaitedData;
+        boolean awaitedData;
 
-boolean retried;
+        boolean retried;
         long seenSlot;
         long changedMillis;
         long nextReviewMillis;
@@ -109,7 +109,11 @@ boolean retried;
 
         Engagement(ProjectState.Founded project) {
             upload = new Upload(
-                    project.owner(), project.terms().ownerData().map(OwnerData::shards).orElse(List.of(project.terms().initialModel())));
+                    project.owner(),
+                    project.terms()
+                            .ownerData()
+                            .map(OwnerData::shards)
+                            .orElse(List.of(project.terms().initialModel())));
         }
 
         void scheduleReview(long nextSlot, long nowMillis) {
@@ -354,33 +358,39 @@ boolean retried;
     }
 
     /** Whether a project has work for participants without data. */
-static boolean handles(ProjectTerms terms) {
-return terms.ownerData().isPresent() || terms.bounty().isPresent();
-}
+    static boolean handles(ProjectTerms terms) {
+        return terms.ownerData().isPresent() || terms.bounty().isPresent();
+    }
 
-/** The candidates that the project has a use for. Only holders of data solve a bounty. */
-private List<MemberKey> candidatesFor(ProjectTerms terms) {
-return candidates.keySet().stream().filter(member -> handles(terms) && (member.role() != Role.SOLVER || terms.bounty().isEmpty())).toList();
-}
+    /** The candidates that the project has a use for. Only holders of data solve a bounty. */
+    private List<MemberKey> candidatesFor(ProjectTerms terms) {
+        return candidates.keySet().stream()
+                .filter(member -> handles(terms)
+                        && (member.role() != Role.SOLVER || terms.bounty().isEmpty()))
+                .toList();
+    }
 
-/** Whether a bounty waits for its holders or its owner, which can take days. */
-private boolean awaitsData(ProjectState.Founded project) {
-if (project.terms().bounty().isEmpty() || !(project.stage() instanceof Stage.Gathering)) {
-return false;
-}
-Law law = await(client.law());
-int holders = project.round() == 1 ? project.terms().bounty().get().minHolders() : 1;
-return project.stage().isJoiningTime() || project.eligible(Role.SOLVER, law).owners() < holders || project.eligible(Role.PROPOSER, law).owners() == 0;
-}
+    /** Whether a bounty waits for its holders or its owner, which can take days. */
+    private boolean awaitsData(ProjectState.Founded project) {
+        if (project.terms().bounty().isEmpty() || !(project.stage() instanceof Stage.Gathering)) {
+            return false;
+        }
+        Law law = await(client.law());
+        int holders = project.round() == 1 ? project.terms().bounty().get().minHolders() : 1;
+        return project.stage().isJoiningTime()
+                || project.eligible(Role.SOLVER, law).owners() < holders
+                || project.eligible(Role.PROPOSER, law).owners() == 0;
+    }
 
-private void review(ProcessId id, Observed<ProjectState> seen, StakeBudget stakes, long nowMillis) {
+    private void review(ProcessId id, Observed<ProjectState> seen, StakeBudget stakes, long nowMillis) {
         if (!(seen.state() instanceof ProjectState.Founded project)) {
             return;
         }
         List<MemberKey> useful = candidatesFor(project.terms());
-List<MemberKey> members = useful.stream().filter(project.roster()::containsKey).toList();
-if (useful.isEmpty() || project.stage() instanceof Stage.Complete) {
-members.forEach(member -> Tables.at(returns, member).leaveComplete(id, project));
+        List<MemberKey> members =
+                useful.stream().filter(member -> project.roster().containsKey(member)).toList();
+        if (useful.isEmpty() || project.stage() instanceof Stage.Complete) {
+            members.forEach(member -> Tables.at(returns, member).leaveComplete(id, project));
             feed.ignore(id);
             engagements.remove(id);
             stakes.forget(id);
@@ -407,13 +417,13 @@ members.forEach(member -> Tables.at(returns, member).leaveComplete(id, project))
                 start(id, project, part, member, Tables.at(candidates, member).stake()));
         part.lacksStake = false;
         // If honest coordinators left a waiting bounty, its owner's could judge the first round alone.
-boolean stays = awaitsData && engagements.values().stream().noneMatch(other -> other.lacksStake);
-if (part.awaitedData && !awaitsData) {
-part.activeMillis = nowMillis;
-part.leftAtSlot = 0;
-}
-part.awaitedData = awaitsData;
-part.leaving |= !stays && nowMillis - part.activeMillis >= IDLE.toMillis();
+        boolean stays = awaitsData && engagements.values().stream().noneMatch(other -> other.lacksStake);
+        if (part.awaitedData && !awaitsData) {
+            part.activeMillis = nowMillis;
+            part.leftAtSlot = 0;
+        }
+        part.awaitedData = awaitsData;
+        part.leaving |= !stays && nowMillis - part.activeMillis >= IDLE.toMillis();
         if (part.leaving && members.isEmpty()) {
             part.started.values().forEach(participant -> participant.abandon(project.terms()));
             part.started.clear();
@@ -450,8 +460,9 @@ part.leaving |= !stays && nowMillis - part.activeMillis >= IDLE.toMillis();
         Optional<String> objection = policy.objection(
                         project, account(id.hash()).balance(), law)
                 .or(() -> work.courtObjection(project.terms()))
-                .or(() ->
-                        policy.approvedBy().flatMap(court -> new ProjectReviews(client.at(Freshness.RECENT), court).objection(id, project)));
+                .or(() -> policy.approvedBy()
+                        .flatMap(court ->
+                                new ProjectReviews(client.at(Freshness.RECENT), court).objection(id, project)));
         if (objection.isPresent()) {
             say("skips", id, part, objection.get());
             return;

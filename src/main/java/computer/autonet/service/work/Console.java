@@ -1,15 +1,15 @@
 package computer.autonet.service.work;
 
-import computer.autonet.protocol.project.BountyRound;
-import computer.autonet.protocol.project.HolderPay;
-import computer.autonet.terminal.BountyText;
-import computer.autonet.protocol.law.Law;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.port.training.Metric;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.project.BountyRound;
+import computer.autonet.protocol.project.HolderPay;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.RoundSummary;
+import computer.autonet.terminal.BountyText;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
 import java.time.Instant;
@@ -119,14 +119,22 @@ public record Console(OutputOptions output, boolean showsPay) implements Project
     }
 
     @Override
-public void awarded(ProcessId project, BountyRound round, HolderPay pay) {
-say("bounty", "round " + round.round() + " " + BountyText.award(round) + "; " + pay.holder().brief() + " earns " + BountyText.pay(round, pay),
-event -> event.with("project", project).with("round", round.round()).with("who", pay.holder())
-.with("loss removed", (double) round.removedMicros() / Law.WHOLE).with("awarded", round.awarded()).with("amount", pay.amount())
-.with("outcome", pay.outcome()).with("why", pay.outcome().meaning()));
-}
+    public void awarded(ProcessId project, BountyRound round, HolderPay pay) {
+        say(
+                "bounty",
+                "round " + round.round() + " " + BountyText.award(round) + "; "
+                        + pay.holder().brief() + " earns " + BountyText.pay(round, pay),
+                event -> event.with("project", project)
+                        .with("round", round.round())
+                        .with("who", pay.holder())
+                        .with("loss removed", (double) round.removedMicros() / Law.WHOLE)
+                        .with("awarded", round.awarded())
+                        .with("amount", pay.amount())
+                        .with("outcome", pay.outcome())
+                        .with("why", pay.outcome().meaning()));
+    }
 
-/** What holds as long as the node runs, such as an address. Only for people. */
+    /** What holds as long as the node runs, such as an address. Only for people. */
     public void fact(String word, String text) {
         output.line(line(word, text), new Report());
     }

@@ -1,10 +1,10 @@
 package computer.autonet.service.work;
 
-import computer.autonet.protocol.project.BountyRound;
-import computer.autonet.protocol.project.HolderPay;
 import computer.autonet.adapter.metrics.Metrics;
 import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.project.BountyRound;
+import computer.autonet.protocol.project.HolderPay;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.RoundSummary;
 import java.math.BigDecimal;
@@ -67,8 +67,8 @@ public record CountingListener(Metrics metrics, ProjectWork.Listener next) imple
         next.discloses(project, identity, what);
     }
 
-@Override
-public void awarded(ProcessId project, BountyRound round, HolderPay pay) {
-next.awarded(project, round, pay);
-}
+    @Override
+    public void awarded(ProcessId project, BountyRound round, HolderPay pay) {
+        next.awarded(project, round, pay);
+    }
 }

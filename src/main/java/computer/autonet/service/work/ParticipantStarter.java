@@ -1,6 +1,5 @@
 package computer.autonet.service.work;
 
-import java.util.function.Consumer;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.codec.RefusalWording;
@@ -9,7 +8,6 @@ import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.HoldoutSource;
 import computer.autonet.port.keys.Keys;
-import computer.autonet.port.training.Examples;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.project.MemberKey;
@@ -18,6 +16,7 @@ import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.support.UserError;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Starts one participant for one project, after checking its data and its consent to share them (JOIN-01, JOIN-02). */
 record ParticipantStarter(NetworkClient client, WorkEngine engine, Keys keys, ProjectWork.Listener listener) {
@@ -63,8 +62,8 @@ record ParticipantStarter(NetworkClient client, WorkEngine engine, Keys keys, Pr
         }
         String disclosure = "each held-out set is uploaded, and anyone can read it after its round";
         if (job.requiredData().keepPrivate()) {
-throw PrivateSolver.refusal(disclosure);
-}
+            throw PrivateSolver.refusal(disclosure);
+        }
         HoldoutSource holdout = localData(job, project, terms)
                 .holdout(terms, client.law().toCompletableFuture().join());
         listener.discloses(project, job.identity(), disclosure);
@@ -76,12 +75,14 @@ throw PrivateSolver.refusal(disclosure);
             ignoreData(job, project);
             return engine.solver(key, project, job.stake(), Duties.OWED);
         }
-Consumer<String> tell = line -> listener.discloses(project, job.identity(), line);
-var briefing = SolverBriefing.of(client, project, terms, job, tell);
-briefing.facts().values().forEach(tell);
-Duties duties = terms.privateData() ? PrivateSolver.duties(terms) : Duties.OWED;
-return terms.bounty().isPresent() ? engine.holder(key, project, job.stake(), briefing.examples(), duties) : engine.solver(key, project, job.stake(), briefing.examples(), duties);
-}
+        Consumer<String> tell = line -> listener.discloses(project, job.identity(), line);
+        var briefing = SolverBriefing.of(client, project, terms, job, tell);
+        briefing.facts().values().forEach(tell);
+        Duties duties = terms.privateData() ? PrivateSolver.duties(terms) : Duties.OWED;
+        return terms.bounty().isPresent()
+                ? engine.holder(key, project, job.stake(), briefing.examples(), duties)
+                : engine.solver(key, project, job.stake(), briefing.examples(), duties);
+    }
 
     private void ignoreData(ParticipantConfig job, ProcessId project) {
         job.data()
@@ -90,5 +91,4 @@ return terms.bounty().isPresent() ? engine.holder(key, project, job.stake(), bri
                         job.identity(),
                         "the project supplies its own data; " + data.set() + " is neither used nor uploaded"));
     }
-
 }

@@ -1,21 +1,21 @@
 package computer.autonet.service.work;
 
-import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.engine.work.training.Recipes;
-import computer.autonet.protocol.task.TaskTerms;
 import computer.autonet.base.Amount;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import computer.autonet.base.ProcessId;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Duty;
-import computer.autonet.port.training.Examples;
-import java.util.Optional;
 import computer.autonet.engine.work.training.ParticipantContext;
-import computer.autonet.base.ProcessId;
 import computer.autonet.engine.work.training.ProjectView;
 import computer.autonet.engine.work.training.SolverDuty;
+import computer.autonet.port.training.Examples;
+import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.task.TaskState;
+import computer.autonet.protocol.task.TaskTerms;
 import computer.autonet.support.UserError;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
 /**
  * A solver that was promised privacy (JOIN-02). The terms are checked before it starts, but a gateway could show other terms in
  * the project's log or in a task. This solver therefore has no way to share its examples, whatever it is told.
@@ -23,18 +23,25 @@ import computer.autonet.support.UserError;
 final class PrivateSolver extends SolverDuty {
     private final ProjectTerms promised;
 
-static Duties duties(ProjectTerms promised) {
-return new Duties() {
-        @Override
-        public Duty solver(ParticipantContext context, Examples data) {
-            return new PrivateSolver(context, data, promised); } }; }
+    static Duties duties(ProjectTerms promised) {
+        return new Duties() {
+            @Override
+            public Duty solver(ParticipantContext context, Examples data) {
+                return new PrivateSolver(context, data, promised);
+            }
+        };
+    }
 
-    private PrivateSolver(ParticipantContext context, Examples data, ProjectTerms promised) { super(context, data); this.promised = promised;
+    private PrivateSolver(ParticipantContext context, Examples data, ProjectTerms promised) {
+        super(context, data);
+        this.promised = promised;
     }
 
     /** @param disclosure what the project would upload */
     static UserError refusal(String disclosure) {
-        return new UserError("DATA_WOULD_BE_SHARED", "in this project " + disclosure,
+        return new UserError(
+                "DATA_WOULD_BE_SHARED",
+                "in this project " + disclosure,
                 "keep --keep-data-private, and check the id and the gateway: the solver of a bounty or of a project with --private-data never uploads examples");
     }
 
@@ -67,12 +74,13 @@ return new Duties() {
     }
 
     /** Another recipe, or trees without a bounty's minimum leaf size, could put single rows into an update. */
-private boolean isAsPromised(TaskTerms task) {
-return !task.isPublic() && task.bounty().isPresent() == promised.bounty().isPresent()
-&& task.recipe().withSeed(0).equals(promised.recipe().withSeed(0));
-}
+    private boolean isAsPromised(TaskTerms task) {
+        return !task.isPublic()
+                && task.bounty().isPresent() == promised.bounty().isPresent()
+                && task.recipe().withSeed(0).equals(promised.recipe().withSeed(0));
+    }
 
-private static CompletionStage<Void> refuseTask() {
+    private static CompletionStage<Void> refuseTask() {
         return CompletableFuture.failedFuture(refusal("a task asks for more than the terms allow"));
     }
 }

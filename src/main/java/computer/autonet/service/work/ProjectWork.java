@@ -1,16 +1,17 @@
 package computer.autonet.service.work;
 
-import computer.autonet.protocol.project.BountyRound;
-import computer.autonet.protocol.project.BountyStatus;
-import computer.autonet.protocol.project.HolderPay;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.client.ProvedFacts;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Risk;
 import computer.autonet.client.UnreachableException;
+import computer.autonet.client.Verification;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.engine.work.Participant;
@@ -22,6 +23,9 @@ import computer.autonet.protocol.committee.CommitteeEvent;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Event;
+import computer.autonet.protocol.project.BountyRound;
+import computer.autonet.protocol.project.BountyStatus;
+import computer.autonet.protocol.project.HolderPay;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectState;
@@ -47,10 +51,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import computer.autonet.client.Risk;
-import computer.autonet.client.Freshness;
-import computer.autonet.client.ProvedFacts;
-import computer.autonet.client.Verification;
 import java.util.stream.Collectors;
 
 /**
@@ -93,8 +93,8 @@ public final class ProjectWork implements AutoCloseable {
         /** Says, before a participant stakes, which of its data will leave the machine. */
         default void discloses(ProcessId project, String identity, String what) {}
 
-/** Explains the pay of one of this node's holders in a round of a bounty, also for the rounds before a restart. */
-default void awarded(ProcessId project, BountyRound round, HolderPay pay) {}
+        /** Explains the pay of one of this node's holders in a round of a bounty, also for the rounds before a restart. */
+        default void awarded(ProcessId project, BountyRound round, HolderPay pay) {}
 
         /**
          * One of this node's participants has staked, was charged, or is paid.
@@ -173,7 +173,8 @@ default void awarded(ProcessId project, BountyRound round, HolderPay pay) {}
         client.network().whenComplete((network, failure) -> {
             if (failure == null) {
                 ProcessId account = network.owned(Kind.ACCOUNT, address);
-                keep(new ResumingWatch(client.at(Freshness.NEXT), account, 0, this::founded, why -> listener.waiting(account, why)));
+                keep(new ResumingWatch(
+                        client.at(Freshness.NEXT), account, 0, this::founded, why -> listener.waiting(account, why)));
             } else if (!closed) {
                 later(() -> sponsor(address));
             }
@@ -358,8 +359,11 @@ default void awarded(ProcessId project, BountyRound round, HolderPay pay) {}
         if (closed) {
             return;
         }
-        BountyStatus.of(founded).stream().flatMap(status -> status.rounds().stream()).filter(round -> !founded.isWithdrawn(round.round())).forEach(round -> explain(project, round));
-if (founded.stage() instanceof Stage.Complete) {
+        BountyStatus.of(founded).stream()
+                .flatMap(status -> status.rounds().stream())
+                .filter(round -> !founded.isWithdrawn(round.round()))
+                .forEach(round -> explain(project, round));
+        if (founded.stage() instanceof Stage.Complete) {
             listener.stopped(project, "");
             complete(project);
             return;
@@ -375,7 +379,7 @@ if (founded.stage() instanceof Stage.Complete) {
         }
         boolean ownerData = founded.terms().ownerData().isPresent();
         // This also keeps a node's configured data out of strangers' bounties.
-if (delegated && AutoJoiner.handles(founded.terms())) {
+        if (delegated && AutoJoiner.handles(founded.terms())) {
             return;
         }
         for (ParticipantConfig job : jobs) {
@@ -447,8 +451,8 @@ if (delegated && AutoJoiner.handles(founded.terms())) {
             if (event instanceof ProjectEvent.AttemptEnded attempt) {
                 listener.ended(project, attempt.summary());
             } else if (event instanceof ProjectEvent.BountyAwarded awarded) {
-explain(project, awarded.round());
-} else if (event instanceof ProjectEvent.ModelsWithdrawn withdrawn) {
+                explain(project, awarded.round());
+            } else if (event instanceof ProjectEvent.ModelsWithdrawn withdrawn) {
                 listener.withdrawn(project, withdrawn.rounds());
             } else if (event instanceof ProjectEvent.Completed) {
                 listener.stopped(project, "");
@@ -463,10 +467,12 @@ explain(project, awarded.round());
     }
 
     private void explain(ProcessId project, BountyRound round) {
-round.holders().stream().filter(pay -> participants.contains(new MemberKey(Role.SOLVER, pay.holder()))).forEach(pay -> listener.awarded(project, round, pay));
-}
+        round.holders().stream()
+                .filter(pay -> participants.contains(new MemberKey(Role.SOLVER, pay.holder())))
+                .forEach(pay -> listener.awarded(project, round, pay));
+    }
 
-private void pause(ProcessId project, String why) {
+    private void pause(ProcessId project, String why) {
         paused.add(project);
         listener.stopped(project, RefusalWording.plain(why));
     }

@@ -1,107 +1,141 @@
 package computer.autonet.service.work;
 
-import computer.autonet.client.ProvedFacts;
-import computer.autonet.protocol.project.BountyStatus;
 import computer.autonet.base.Amount;
-import computer.autonet.port.training.BoostedFamily;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.ProvedFacts;
 import computer.autonet.ml.selection.BountyRecipe;
-import computer.autonet.terminal.BountyText;
-import java.util.function.Consumer;
+import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.Examples;
-import computer.autonet.protocol.law.Law;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
-import computer.autonet.client.NetworkClient;
-import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.project.BountyStatus;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.terminal.Report;
-import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.project.Stage;
+import computer.autonet.protocol.role.Role;
 import computer.autonet.support.UserError;
+import computer.autonet.terminal.BountyText;
+import computer.autonet.terminal.Report;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
 /**
  * A solver's checked data, and what it must know before it stakes (JOIN-01, JOIN-02). A dry run shows the same.
  *
  * @param facts sentences by topic
  */
 public record SolverBriefing(Examples examples, Map<String, String> facts) {
-    private static final String RISKS = "the owner can take nearly all of the bounty under a second identity, or cut your pay with partly false labels,"
- + " and still keep your update; a revealed update stays public if its round fails";
+    private static final String RISKS =
+            "the owner can take nearly all of the bounty under a second identity, or cut your pay with partly false labels,"
+                    + " and still keep your update; a revealed update stays public if its round fails";
 
-/** {@code worker --dry-run}: only reads from the network. */
+    /** {@code worker --dry-run}: only reads from the network. */
     public static Report dryRun(NetworkClient client, ProcessId id, ParticipantConfig job, Consumer<String> notes) {
         ProjectState.Founded project = read(client, id);
         if (project.stage() instanceof Stage.Complete) {
             throw new UserError("PROJECT_COMPLETE", id + " has ended", "find an open bounty with project list");
         }
         if (project.terms().ownerData().isPresent()) {
-            throw new UserError("FLAG_INVALID", "the project supplies its own data, so yours would be neither used nor uploaded", "find an open bounty with project list");
+            throw new UserError(
+                    "FLAG_INVALID",
+                    "the project supplies its own data, so yours would be neither used nor uploaded",
+                    "find an open bounty with project list");
         }
         SolverBriefing briefing = of(client, id, project.terms(), job, notes);
-        var report = new Report().with("project", id).with("rows", briefing.examples().count());
+        var report = new Report()
+                .with("project", id)
+                .with("rows", briefing.examples().count());
         briefing.facts().forEach(report::with);
         return report.with("result", "the data fits; nothing was staked or uploaded");
     }
 
     /** Throws if the data does not fit, or would be uploaded against the solver's will. */
-    static SolverBriefing of(NetworkClient client, ProcessId id, ProjectTerms terms, ParticipantConfig job, Consumer<String> notes) {
+    static SolverBriefing of(
+            NetworkClient client, ProcessId id, ProjectTerms terms, ParticipantConfig job, Consumer<String> notes) {
         if (terms.bounty().isPresent()) {
             return ofBounty(client, id, terms, job, notes);
         }
-        Examples examples = LocalData.of(job.requiredData(), terms.recipe(), client).withNotes(notes).training();
+        Examples examples = LocalData.of(job.requiredData(), terms.recipe(), client)
+                .withNotes(notes)
+                .training();
         if (terms.privateData()) {
             return new SolverBriefing(examples, Map.of("uploads", "only model updates are uploaded, not the examples"));
         }
         String disclosure = "all " + examples.count() + " examples are uploaded, and "
                 + (terms.safeguardsOrNone().openData() ? "anyone" : "each round's coordinators") + " can read them"
-                + (terms.challenges().filter(challenges -> !challenges.openData()).isPresent() ? "; a challenge makes them public" : "");
+                + (terms.challenges()
+                                .filter(challenges -> !challenges.openData())
+                                .isPresent()
+                        ? "; a challenge makes them public"
+                        : "");
         if (job.requiredData().keepPrivate()) {
             throw PrivateSolver.refusal(disclosure);
         }
         return new SolverBriefing(examples, Map.of("uploads", disclosure));
     }
 
-    private static SolverBriefing ofBounty(NetworkClient client, ProcessId id, ProjectTerms terms, ParticipantConfig job, Consumer<String> notes) {
-        ParticipantConfig.Data data = job.data().orElseThrow(() -> new UserError("DATA_MISSING",
-                "a bounty pays for your own data, and none is named", "run " + BountyText.holderCommand(id)));
+    private static SolverBriefing ofBounty(
+            NetworkClient client, ProcessId id, ProjectTerms terms, ParticipantConfig job, Consumer<String> notes) {
+        ParticipantConfig.Data data = job.data()
+                .orElseThrow(() -> new UserError(
+                        "DATA_MISSING",
+                        "a bounty pays for your own data, and none is named",
+                        "run " + BountyText.holderCommand(id)));
         if (!data.keepPrivate()) {
-            notes.accept("warning: always add --keep-data-private; without it, a wrong id or a lying gateway can make this command upload your rows");
+            notes.accept(
+                    "warning: always add --keep-data-private; without it, a wrong id or a lying gateway can make this command upload your rows");
         }
         var model = (ModelManifest) ModelDefinition.of(terms.recipe());
         BountyRecipe.requireSupported(model);
-        Examples examples = LocalData.of(data, terms.recipe(), client).withNotes(notes).training();
+        Examples examples =
+                LocalData.of(data, terms.recipe(), client).withNotes(notes).training();
         if (examples.count() < BoostedFamily.MIN_PRIVATE_LEAF_ROWS) {
-            throw new UserError("DATASET_TOO_SMALL",
-                    data.set() + " has " + Report.count(examples.count(), "row") + ", so an update would describe single rows",
+            throw new UserError(
+                    "DATASET_TOO_SMALL",
+                    data.set() + " has " + Report.count(examples.count(), "row")
+                            + ", so an update would describe single rows",
                     "give at least " + BoostedFamily.MIN_PRIVATE_LEAF_ROWS);
         }
-ProjectState.Founded project = read(client, id);
+        ProjectState.Founded project = read(client, id);
         Law law = client.timer().await(client.law().toCompletableFuture());
         Amount remainder = BountyStatus.of(project).orElseThrow().remainder();
         Map<String, String> facts = new LinkedHashMap<>();
-        facts.put("pay", "round " + project.round() + " of " + terms.rounds() + " pays " + BountyText.price(remainder)
-                + ", divided among up to " + terms.solvers() + " holders by their contributions; round 1 pays the most, and you may earn nothing");
-        facts.put("stake", "the stake is " + job.stake().of(terms.minimumStake(Role.SOLVER, law)).briefUp()
-                + " ATN; a missed deadline costs part of it, and an update that does not help costs nothing");
-        facts.put("uploads", "no row is uploaded; an update that helps on the test rows becomes readable by anyone, under your address");
+        facts.put(
+                "pay",
+                "round " + project.round() + " of " + terms.rounds() + " pays " + BountyText.price(remainder)
+                        + ", divided among up to " + terms.solvers()
+                        + " holders by their contributions; round 1 pays the most, and you may earn nothing");
+        facts.put(
+                "stake",
+                "the stake is "
+                        + job.stake().of(terms.minimumStake(Role.SOLVER, law)).briefUp()
+                        + " ATN; a missed deadline costs part of it, and an update that does not help costs nothing");
+        facts.put(
+                "uploads",
+                "no row is uploaded; an update that helps on the test rows becomes readable by anyone, under your address");
         facts.put("discloses", disclosure(model));
         facts.put("risks", RISKS);
         return new SolverBriefing(examples, facts);
     }
 
     private static ProjectState.Founded read(NetworkClient client, ProcessId id) {
-if (client.timer().await(ProvedFacts.projectForWork(client, id).toCompletableFuture()).state() instanceof ProjectState.Founded project) {
-return project;
-}
-throw new UserError("NO_SUCH_PROJECT", "there is no " + id, "find an open bounty with project list");
-}
+        if (client.timer()
+                        .await(ProvedFacts.projectForWork(client, id).toCompletableFuture())
+                        .state()
+                instanceof ProjectState.Founded project) {
+            return project;
+        }
+        throw new UserError("NO_SUCH_PROJECT", "there is no " + id, "find an open bounty with project list");
+    }
 
-private static String disclosure(ModelManifest model) {
+    private static String disclosure(ModelManifest model) {
         return BoostedFamily.shapeOf(model).isPresent()
                 ? "an update's trees show thresholds between your values, groups of categories, and in each leaf the mean error of at least "
-                        + BoostedFamily.MIN_PRIVATE_LEAF_ROWS + " rows; no noise is added, so they can confirm a guess about a row"
+                        + BoostedFamily.MIN_PRIVATE_LEAF_ROWS
+                        + " rows; no noise is added, so they can confirm a guess about a row"
                 : "an update shows how your rows changed each weight; no noise is added, so it can confirm a guess about a row,"
                         + " and an owner who crafts the model or the recipe can reconstruct rows";
     }
