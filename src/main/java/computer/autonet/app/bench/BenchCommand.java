@@ -50,7 +50,10 @@ import picocli.CommandLine.Parameters;
             "study        a federation's MLP and trees on six tables beside pooled LightGBM;",
             "             needs a checkout and the data, so only if named",
             "explain      SHAP values of trees beside LightGBM's; needs a checkout, so only if named",
+            "bounty       pay for data on five sets; needs a checkout and the data, so only if named",
             "python       predict and cross_val_score from Python; needs a checkout, so only if named",
+            "proofs       CPU time of a verified transfer and vote, and the checkpoints that train waits for;",
+            "             needs a checkout, so only if named",
             "install      pip and a first model beside LightGBM's; needs a checkout, so only if named",
             "history      restart, joining, checkpoint, train and backup after 50 and 500 simulated projects;",
             "             needs a checkout, so only if named",
@@ -100,10 +103,12 @@ public final class BenchCommand implements Callable<Integer> {
                 new ServingBenchmark(),
                 new PythonBenchmark(Optional.ofNullable(baseline)),
                 new InstallBenchmark(),
+                new ProofsBenchmark(Optional.ofNullable(baseline)),
                 new BatchBenchmark(partsOf.apply("batch")),
                 CampaignBenchmark.HISTORY,
                 CampaignBenchmark.STUDY,
                 CampaignBenchmark.EXPLAIN,
+                CampaignBenchmark.BOUNTY,
                 new Overhead(phase()),
                 new FederationBenchmark(partsOf.apply("federation")),
                 new ScaleBenchmark(partsOf.apply("scale"), chart),
@@ -122,7 +127,7 @@ public final class BenchCommand implements Callable<Integer> {
             paramLabel = "NAME",
             arity = "0..*",
             description =
-                    "What to measure; default: all but batch, cloud, explain, federation, history, install, python, scale, serve, settle and study.")
+                    "What to measure; default: all but batch, bounty, cloud, explain, federation, history, install, proofs, python, scale, serve, settle and study.")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -159,7 +164,8 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--baseline",
             paramLabel = "DIR",
-            description = "For python: another checkout to compare with, which runs with its own SDK.")
+            description =
+                    "For python and proofs: another checkout to compare with, which runs its own program and SDK.")
     @Nullable
     private Path baseline;
 
@@ -183,8 +189,8 @@ public final class BenchCommand implements Callable<Integer> {
                 && chosen.stream().noneMatch(TrainingBenchmark.class::isInstance)) {
             throw new UserError("FLAG_INVALID", "--part without train", "add train or scale, or leave it out");
         }
-        if (baseline != null && !names.contains("python")) {
-            throw new UserError("FLAG_INVALID", "--baseline without python", "add python, or leave it out");
+        if (baseline != null && !names.contains("python") && !names.contains("proofs")) {
+            throw new UserError("FLAG_INVALID", "--baseline without python", "add python or proofs, or leave it out");
         }
         if (chart != null) {
             checkChart(chart, chosen);
@@ -246,6 +252,7 @@ public final class BenchCommand implements Callable<Integer> {
                             || benchmark instanceof FederationBenchmark
                             || benchmark instanceof CampaignBenchmark
                             || benchmark instanceof PythonBenchmark
+                            || benchmark instanceof ProofsBenchmark
                             || benchmark instanceof InstallBenchmark
                             || benchmark instanceof ServingBenchmark
                             || benchmark instanceof SettlementBenchmark))
