@@ -131,13 +131,14 @@ public final class Main implements Runnable {
     public static int run(String... arguments) {
         boolean asksWhich = arguments.length == 0 || arguments.length == 1 && HELP.contains(arguments[0]);
         String next = arguments.length > 1 ? arguments[1] : "";
-        return ClientCommands.execute(asksWhich ? overview() : line(arguments[0], next), arguments);
+        return ClientCommands.execute(
+                asksWhich ? overview() : line(StandardContext.create(), arguments[0], next), arguments);
     }
 
     /** All commands with their descriptions, and without their options and what stands below them. */
     private static CommandLine overview() {
         var line = new CommandLine(new Main());
-        commands().forEach((name, command) -> {
+        commands(StandardContext.create()).forEach((name, command) -> {
             Command declared = command.get().getClass().getAnnotation(Command.class);
             CommandSpec listed = CommandSpec.create().aliases(declared.aliases());
             listed.usageMessage().description(declared.description());
@@ -148,11 +149,11 @@ public final class Main implements Runnable {
 
     /** All commands. */
     static CommandLine line() {
-        return line("", "");
+        return line(StandardContext.create(), "", "");
     }
 
     /** What makes the annotated object of each command, by its name, in the order of docs/cli.md. */
-    private static Map<String, Supplier<Object>> commands() {
+    private static Map<String, Supplier<Object>> commands(CliContext context) {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
         commands.put("train", TrainCommand::new);
         commands.put("predict", PredictCommand::new);
@@ -174,7 +175,6 @@ public final class Main implements Runnable {
         commands.put("restore", RestoreCommand::new);
         commands.put("migrate", MigrateCommand::new);
         commands.put("completion", CompletionCommand::new);
-        CliContext context = StandardContext.create();
         commands.put("mcp", () -> new McpCommand(context));
         commands.put("id", () -> new IdCommands(context));
         commands.put("cloud", () -> new CloudCommands(context));
@@ -187,8 +187,8 @@ public final class Main implements Runnable {
     }
 
     /** Only the named command if there is one: to read the annotations of all takes longer than most commands do. */
-    private static CommandLine line(String name, String next) {
-        Map<String, Supplier<Object>> commands = commands();
+    static CommandLine line(CliContext context, String name, String next) {
+        Map<String, Supplier<Object>> commands = commands(context);
         commands.put("node", NodeCommand::line);
         commands.computeIfPresent("market", (group, topic) -> () -> ((MarketCommands) topic.get()).line(next));
         commands.computeIfPresent("id", (group, topic) -> () -> ((IdCommands) topic.get()).line(next));
@@ -197,18 +197,18 @@ public final class Main implements Runnable {
         commands.computeIfPresent(
                 "judge",
                 (group, client) -> () -> ClientCommands.line(client.get(), next)
-                        .addSubcommand(new JudgeModelCommand(StandardContext.create()))
+                        .addSubcommand(new JudgeModelCommand(context))
                         .addSubcommand(new JudgeCommand()));
         commands.computeIfPresent(
                 "program",
                 (group, client) -> () -> ClientCommands.line(client.get(), next)
-                        .addSubcommand(new ProgramMapCommand(StandardContext.create()))
-                        .addSubcommand(new ProgramResolveCommand(StandardContext.create()))
+                        .addSubcommand(new ProgramMapCommand(context))
+                        .addSubcommand(new ProgramResolveCommand(context))
                         .addSubcommand(new ResurrectCommand()));
         commands.computeIfPresent(
                 "model",
-                (group, client) -> () -> ClientCommands.line(client.get(), next)
-                        .addSubcommand(new ModelPublishCommand(StandardContext.create())));
+                (group, client) ->
+                        () -> ClientCommands.line(client.get(), next).addSubcommand(new ModelPublishCommand(context)));
         commands.computeIfPresent(
                 "provider",
                 (group, client) -> () -> ClientCommands.line(client.get(), next).addSubcommand(new ProvideCommand()));
@@ -219,7 +219,7 @@ public final class Main implements Runnable {
                 "task",
                 (group, client) -> () -> ClientCommands.line(client.get(), next)
                         .addSubcommand(new RepeatCommand())
-                        .addSubcommand(new ChallengeCommand()));
+                        .addSubcommand(new ChallengeCommand(context)));
         var line = new CommandLine(new Main());
         if (commands.containsKey(name) || VERSION.contains(name)) {
             commands.keySet().retainAll(Set.of(name));
