@@ -86,9 +86,8 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
             }
         }
         receipts.forEach(receipt -> projects.add(receipt.created().get(0)));
-        projects.forEach(this::awaitCreation);
-        // The checkpoint that shows the projects also covers their payments.
         receipts.forEach(receipt -> session.await(session.client().confirm(receipt)));
+projects.forEach(this::awaitCreation);
         return projects;
     }
 
@@ -124,8 +123,8 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
     ProcessId launch(ProjectTerms terms, Amount funds) {
         Receipt receipt = create(terms, funds);
         ProcessId project = receipt.created().get(0);
-        awaitCreation(project);
         session.await(session.client().confirm(receipt));
+awaitCreation(project);
         return project;
     }
 

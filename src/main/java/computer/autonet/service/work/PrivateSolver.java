@@ -45,10 +45,14 @@ final class PrivateSolver extends SolverDuty {
                 "keep --keep-data-private, and check the id and the gateway: the solver of a bounty or of a project with --private-data never uploads examples");
     }
 
-    @Override
+    static UserError changedTerms() {
+return refusal("the terms are not those that the gateway showed at first");
+}
+
+@Override
     public Optional<Amount> stake(ProjectView situation, Amount usual) {
         if (!situation.project().terms().equals(promised)) {
-            throw refusal("the log has other terms than the gateway showed at first");
+            throw changedTerms();
         }
         return super.stake(situation, usual);
     }

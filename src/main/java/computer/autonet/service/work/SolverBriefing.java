@@ -101,7 +101,7 @@ public record SolverBriefing(Examples examples, Map<String, String> facts) {
         }
         ProjectState.Founded project = read(client, id);
         Law law = client.timer().await(client.law().toCompletableFuture());
-        Amount remainder = BountyStatus.of(project).orElseThrow().remainder();
+        Amount remainder = BountyStatus.of(project).orElseThrow(PrivateSolver::changedTerms).remainder();
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put(
                 "pay",

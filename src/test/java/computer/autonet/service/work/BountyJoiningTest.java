@@ -1,5 +1,6 @@
 package computer.autonet.service.work;
 
+import computer.autonet.ml.training.DispatchingTrainer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -85,7 +86,8 @@ class BountyJoiningTest {
     Path folder;
 
     private final StringWriter printed = new StringWriter();
-    private VirtualNetwork network;
+    private final DispatchingTrainer trainer = DispatchingTrainer.withThreads(1);
+private VirtualNetwork network;
     private NetworkClient client;
     private Console console;
     private ProjectWork work;
@@ -113,13 +115,13 @@ class BountyJoiningTest {
         console = new Console(host.output);
         var engine = new WorkEngine(
                 client,
-                new SoftmaxTrainer(network.clock),
+                trainer,
                 new WorkFolder(folder),
                 network.clock,
                 () -> true,
                 new WorkReporter(console, true));
         work = new ProjectWork(client, engine.withoutSpeedTest(), KEYS, List.of(), network.clock, console);
-        recipe = recipe(Files.move(table(HEADER, 900, ""), folder.resolve("test.csv")), "trees");
+        recipe = recipe(Files.move(table(HEADER, 600, ""), folder.resolve("test.csv")), "trees");
         recipe.initial().blobs().forEach(blob -> network.result(client.putBlob(OWNER, blob)));
         bounty = create(ProjectTerms.withBounty(
                 "b",
@@ -138,6 +140,7 @@ class BountyJoiningTest {
     @AfterEach
     void stop() {
         work.close();
+trainer.shutDown();
     }
 
     private static BountyRecipe recipe(Path table, String family) {
@@ -252,8 +255,8 @@ class BountyJoiningTest {
         ProcessId other = create(uploading);
 
         assertThatThrownBy(() -> work.join(other, uploading, job)).hasMessageStartingWith("DATA_WOULD_BE_SHARED");
-        work.join(other, state(bounty).terms(), job);
-        network.await("a refusal", () -> printed.toString().contains("DATA_WOULD_BE_SHARED"));
+        assertThatThrownBy(() -> work.join(other, state(bounty).terms(), job)).hasMessageStartingWith("DATA_WOULD_BE_SHARED");
+network.runDue();
         assertThat(state(other).roster()).isEmpty();
     }
 
@@ -270,7 +273,17 @@ class BountyJoiningTest {
         }
     }
 
-    private ProjectTerms uploadingTerms() {
+    @Test
+void join02APrivateSolverDoesNotStakeOnOtherTermsThanItWasShown() {
+try (var town = new Town(1, 1, 3)) {
+town.solver(town.engine(), 3, PrivateSolver.duties(state(bounty).terms()));
+
+town.network.run("a refusal", () -> town.events.toString().contains("DATA_WOULD_BE_SHARED"));
+assertThat(town.events).noneMatch(event -> event.contains("Locking"));
+}
+}
+
+private ProjectTerms uploadingTerms() {
         SavedModel model = recipe(folder.resolve("test.csv"), "mlp").initial();
         model.blobs().forEach(blob -> network.result(client.putBlob(OWNER, blob)));
         return new ProjectTerms(
