@@ -420,10 +420,6 @@ public final class ProposalCommands implements Runnable {
         return 0;
     }
 
-    public static Report cast(Session session, SigningKey key, ProcessId id, String vote) {
-        return cast(session, key, id, vote, Optional.empty());
-    }
-
     /** Votes for the key and its delegators. The vote must match {@link #VOTE_SYNTAX}. */
     public static Report cast(
             Session session, SigningKey key, ProcessId id, String vote, Optional<String> expectedDigest) {

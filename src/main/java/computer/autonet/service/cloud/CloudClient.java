@@ -28,7 +28,7 @@ import java.util.concurrent.ExecutionException;
 
 /** Blocking calls about deployments. */
 public record CloudClient(NetworkClient network) {
-    private <T> T result(CompletionStage<T> answer) {
+    <T> T result(CompletionStage<T> answer) {
         return await(network, answer);
     }
 

@@ -70,9 +70,8 @@ final class HostedDeployment implements AutoCloseable {
         this.recent = new CloudClient(setup.cloud().network().at(Freshness.RECENT));
         this.me = setup.key().identity();
         this.id = id;
-        this.log = Replica.of(id, CloudClient.await(cloud.network().genesis()));
-        this.awaitedEntries =
-                CloudClient.await(cloud.network().process(id, 0, 1)).nextSlot();
+        this.log = Replica.of(id, cloud.result(cloud.network().genesis()));
+        this.awaitedEntries = cloud.result(cloud.network().process(id, 0, 1)).nextSlot();
         this.folder = setup.folder(id);
         this.cache = new SegmentCache(folder.resolve("cache"), cloud::fetch);
         this.signed = new SignedVersions(id);

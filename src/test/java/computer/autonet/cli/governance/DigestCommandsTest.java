@@ -8,9 +8,11 @@ import computer.autonet.cli.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Votes that name what their signer read (MSG-30). */
+@Tag("faults")
 class DigestCommandsTest extends AtAShell {
     private static final String OTHER = Hash.digest("other").toHex();
 

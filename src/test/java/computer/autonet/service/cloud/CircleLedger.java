@@ -43,8 +43,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** A simulated network with one deployment and a circle in which two must sign. The same calls always give the same logs. */
@@ -64,10 +66,7 @@ final class CircleLedger {
     private final Map<Hash, byte[]> blobs = new ConcurrentHashMap<>();
 
     CircleLedger(Law law) {
-        var funds =
-                new TreeMap<>(Map.of(DAVE.identity(), Amount.ofTokens(1_000), FARM.identity(), Amount.ofTokens(1_000)));
-        ledger = new ManualLedger(new Genesis(
-                "circles", law, 1, funds, Tables.empty(), classical("treasury").identity(), List.of(DAVE.identity())));
+        ledger = new ManualLedger(genesis(law));
         gateway = new ManualGateway(ledger, blobs);
         List<Identity> members = Stream.of(ALICE, BOB, CAROL, DAVE, ERIN)
                 .map(SigningKey::identity)
@@ -81,6 +80,26 @@ final class CircleLedger {
                         Asset.ATN));
         deployment = created(
                 DAVE, account(DAVE), new AccountCommand.Create(new DeploymentCommand.Found(DAVE.identity(), circle)));
+    }
+
+    static Genesis genesis(Law law) {
+        var funds = new TreeMap<Identity, Amount>();
+        Stream.of(DAVE, ERIN, FARM).forEach(key -> funds.put(key.identity(), Amount.ofTokens(1_000)));
+        return new Genesis(
+                "circles", law, 1, funds, Tables.empty(), classical("treasury").identity(), List.of(DAVE.identity()));
+    }
+
+    static ComputeOffer offer(ProcessId circle) {
+        return new ComputeOffer(Set.of(circle), Map.of(), 1, 1_024, 2, 4, Amount.ZERO, Amount.ofTokens(1));
+    }
+
+    static ApprovedTerms terms(Path folder, String program, Consumer<byte[]> upload) throws IOException {
+        Path app = Files.createDirectories(folder.resolve(program));
+        Files.writeString(app.resolve("program"), program);
+        WorkloadManifest manifest = WorkloadPacker.pack(
+                app, WorkloadSettings.parse("{\"command\": [\"" + program + "\"]}"), upload::accept);
+        Amount one = Amount.ofTokens(1);
+        return new ApprovedTerms(manifest.id(), 1, 1, one, one, 60_000, 60_000, Optional.empty(), List.of());
     }
 
     static SigningKey classical(String name) {
@@ -127,16 +146,9 @@ final class CircleLedger {
 
     /** The approval of the next version, whose program has this name. */
     Measure build(Path folder, String program, long lifeMillis) throws IOException {
-        Path app = Files.createDirectories(folder.resolve(program));
-        Files.writeString(app.resolve("program"), program);
-        WorkloadManifest manifest = WorkloadPacker.pack(
-                app,
-                WorkloadSettings.parse("{\"command\": [\"" + program + "\"]}"),
-                blob -> blobs.put(Hash.digest(blob), blob));
-        Amount one = Amount.ofTokens(1);
-        var terms = new ApprovedTerms(manifest.id(), 1, 1, one, one, 60_000, 60_000, Optional.empty(), List.of());
+        ApprovedTerms terms = terms(folder, program, blob -> blobs.put(Hash.digest(blob), blob));
         return new Measure.Entrust(DeploymentCommand.Approve.lock(
-                deployment, state().version() + 1, terms, one, ledger.nowMillis + lifeMillis));
+                deployment, state().version() + 1, terms, terms.price(), ledger.nowMillis + lifeMillis));
     }
 
     ProcessId propose(SigningKey author, Measure measure) {

@@ -10,7 +10,6 @@ import static computer.autonet.service.cloud.CircleLedger.LIFE_MILLIS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
@@ -40,7 +39,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -108,24 +106,6 @@ class PinnedCircleTest {
         return new PinnedCircle(client(), network.circle, pin, folder, event -> {});
     }
 
-    private final class RecordingSandbox implements Sandbox {
-        @Override
-        public boolean hasCgroups() {
-            return false;
-        }
-
-        @Override
-        public Process start(Sandbox.Launch launch) throws IOException {
-            outcomes.add("started " + launch.command().get(0));
-            throw new IOException("this sandbox only records");
-        }
-
-        @Override
-        public Sandbox.Consumption measure(Process sandbox) {
-            return new Sandbox.Consumption(0, 0, 0);
-        }
-    }
-
     private String provide() throws Exception {
         return provide(Map.of(network.circle, pinned()), true);
     }
@@ -133,12 +113,12 @@ class PinnedCircleTest {
     /** Starts a provider that already has a lease or has no room, and returns what it does first. */
     private String provide(Map<ProcessId, PinnedCircle> circles, boolean leased) throws Exception {
         var address = new HostPort("127.0.0.1", 1);
-        var offer = new ComputeOffer(Set.of(network.circle), Map.of(), 1, 1_024, 2, 4, Amount.ZERO, Amount.ofTokens(1));
+        ComputeOffer offer = CircleLedger.offer(network.circle);
         try (var ingress = new ReplicaIngress(new HostPort("127.0.0.1", 0), Optional.empty())) {
             var setup = new ComputeProvider.Setup(
                     new CloudClient(client()),
                     FARM,
-                    new RecordingSandbox(),
+                    new RecordingSandbox(outcomes::add),
                     ingress,
                     address,
                     offer,
@@ -237,7 +217,8 @@ class PinnedCircleTest {
     void cloud17ABuildExpiresByTheProvidersClockAlsoBetweenRestartsOfItsReplica() throws Exception {
         network.adopt(build("first"), ALICE, BOB);
         assertThat(provide()).isEqualTo("started first");
-        Sandbox running = pinned().permit(network.deployment, network.state()).guard(new RecordingSandbox());
+        Sandbox running =
+                pinned().permit(network.deployment, network.state()).guard(new RecordingSandbox(outcomes::add));
 
         clock.addAndGet(LIFE_MILLIS);
         assertThatThrownBy(() -> running.start(new Sandbox.Launch(List.of("first"), Map.of(), 1, 1, 1)))
