@@ -50,8 +50,7 @@ import picocli.CommandLine.Parameters;
             "         autonet task challenge HEX --average --as carol"
         })
 public final class ChallengeCommand implements Callable<Integer> {
-    private final Connector connector;
-    private final KeyFiles keyFiles;
+    private final CliContext context;
 
     @Mixin
     OutputOptions output = new OutputOptions();
@@ -85,14 +84,10 @@ public final class ChallengeCommand implements Callable<Integer> {
     @Option(names = "--force", description = "File without checking that the work is false.")
     boolean force;
 
-    public ChallengeCommand() {
-        this.connector = new GrpcConnector();
-        this.keyFiles = new Pkcs12KeyFiles();
-    }
+    
 
     public ChallengeCommand(CliContext context) {
-        this.connector = context.connector();
-        this.keyFiles = context.keyFiles();
+        this.context = context;
     }
 
     @Override
@@ -103,8 +98,8 @@ public final class ChallengeCommand implements Callable<Integer> {
         if (segment != null && segment < 1) {
             throw new ParameterException(output.command.commandLine(), "--segment counts from 1");
         }
-        SigningKey key = signer.key(keyFiles);
-        try (Session session = gateway.open(connector)) {
+        SigningKey key = signer.key(context.keyFiles());
+        try (Session session = gateway.open(context.connector())) {
             ProcessId id = session.process(Kind.TASK, task);
             TaskHistory history = session.await(TaskHistory.read(session.client(), id));
             var work = new ContestedWork(
