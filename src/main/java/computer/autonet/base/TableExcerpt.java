@@ -1,10 +1,10 @@
 package computer.autonet.base;
 
 import java.util.ArrayList;
-import java.util.stream.IntStream;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * Proves a range of a table's rows against its root (PROOF-03): the table's trie in pre-order, with hashes in place of the subtrees

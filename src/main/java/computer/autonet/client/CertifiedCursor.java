@@ -1,15 +1,15 @@
 package computer.autonet.client;
 
-import java.util.ArrayList;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import computer.autonet.codec.CorruptEntryException;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.CertifiedEntries.Mark;
+import computer.autonet.codec.CorruptEntryException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** One reader's position in a log, of which it gets only certified entries (PROOF-05). For one page at a time. */
 final class CertifiedCursor {
@@ -47,12 +47,14 @@ final class CertifiedCursor {
     /** A live watch tells when to ask for a proof, so that a resting log costs no requests. */
     private CompletionStage<Void> written() {
         var written = new CompletableFuture<Void>();
-        var opened = new Subscription(live.gateway(), live.timer(), process, slot, entry -> written.complete(null), () -> {});
+        var opened = new Subscription(
+                live.gateway(), live.timer(), process, slot, entry -> written.complete(null), () -> {});
         watch = opened;
         var unused = opened.ended().exceptionally(failure -> {
-            written.completeExceptionally(Causes.of(failure) instanceof CorruptEntryException
-                    ? live.lie("sent a damaged entry of " + process.brief())
-                    : failure);
+            written.completeExceptionally(
+                    Causes.of(failure) instanceof CorruptEntryException
+                            ? live.lie("sent a damaged entry of " + process.brief())
+                            : failure);
             return null;
         });
         CompletionStage<Void> over = written.whenComplete((any, failure) -> opened.close());

@@ -1,22 +1,22 @@
 package computer.autonet.client;
 
-import java.util.ArrayList;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import computer.autonet.codec.EntryCodec;
 import computer.autonet.base.Hash;
-import computer.autonet.codec.Ids;
-import java.util.List;
 import computer.autonet.base.LruMap;
+import computer.autonet.base.ProcessId;
+import computer.autonet.codec.EntryCodec;
+import computer.autonet.codec.Ids;
+import computer.autonet.codec.SealedEntry;
+import computer.autonet.v1.Head;
+import computer.autonet.v1.ReadEntriesRequest;
+import computer.autonet.v1.ReadEntriesResponse;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import computer.autonet.base.ProcessId;
-import computer.autonet.v1.ReadEntriesRequest;
-import computer.autonet.v1.ReadEntriesResponse;
-import computer.autonet.codec.SealedEntry;
 import java.util.TreeMap;
-import computer.autonet.v1.Head;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** Proves that entries are in their log, by the hash chain from them to a certified head (PROOF-05). Thread-safe. */
 final class CertifiedEntries {
@@ -52,7 +52,9 @@ final class CertifiedEntries {
 
     /** The nearest proved mark that covers this many entries. */
     synchronized Optional<Mark> covering(ProcessId process, long entries) {
-        return Optional.ofNullable(proved.get(process)).map(marks -> marks.ceilingEntry(entries)).map(Map.Entry::getValue);
+        return Optional.ofNullable(proved.get(process))
+                .map(marks -> marks.ceilingEntry(entries))
+                .map(Map.Entry::getValue);
     }
 
     /** Evicts the earliest marks, since logs are read forwards. */
@@ -88,7 +90,8 @@ final class CertifiedEntries {
     /** One or more proved entries from a slot on. The certified mark must cover {@code endSlot} entries. */
     CompletionStage<List<SealedEntry>> page(long fromSlot, long endSlot, Mark certified) {
         return download(certified.process(), fromSlot, endSlot)
-                .thenCompose(page -> link(Mark.after(page.get(page.size() - 1)), certified).thenApply(linked -> page));
+                .thenCompose(page ->
+                        link(Mark.after(page.get(page.size() - 1)), certified).thenApply(linked -> page));
     }
 
     private CompletionStage<List<SealedEntry>> download(ProcessId process, long fromSlot, long endSlot) {
@@ -99,11 +102,19 @@ final class CertifiedEntries {
                 .setMaxBytes(PAGE_BYTES)
                 .build();
         String log = "the log of " + process.brief();
-        return verification.evidence(log, Retries.CALL.read(
-                        timer, "reading " + log, () -> gateway.readEntries(request), () -> new Page(process, request), Page::add))
+        return verification
+                .evidence(
+                        log,
+                        Retries.CALL.read(
+                                timer,
+                                "reading " + log,
+                                () -> gateway.readEntries(request),
+                                () -> new Page(process, request),
+                                Page::add))
                 .thenApply(page -> {
                     if (page.entries.isEmpty()) {
-                        throw verification.unavailable("withholds the certified entry " + fromSlot + " of " + process.brief());
+                        throw verification.unavailable(
+                                "withholds the certified entry " + fromSlot + " of " + process.brief());
                     }
                     return page.entries;
                 });
@@ -127,10 +138,14 @@ final class CertifiedEntries {
             require(received <= request.getMaxEntries(), process);
             if (bytes < PAGE_BYTES) {
                 bytes += next.getEntry().size();
-                SealedEntry entry = verification.check("log entry", () -> EntryCodec.read(process, Ids.bytes(next.getEntry())));
+                SealedEntry entry =
+                        verification.check("log entry", () -> EntryCodec.read(process, Ids.bytes(next.getEntry())));
                 require(
                         entry.draft().slot() == request.getFromSlot() + entries.size()
-                                && (entries.isEmpty() || entry.previous().equals(entries.get(entries.size() - 1).hash())),
+                                && (entries.isEmpty()
+                                        || entry.previous()
+                                                .equals(entries.get(entries.size() - 1)
+                                                        .hash())),
                         process);
                 entries.add(entry);
             }
@@ -140,7 +155,8 @@ final class CertifiedEntries {
 
     private void require(boolean linked, ProcessId process) {
         if (!linked) {
-            throw verification.lie("shows entries of " + process.brief() + ", but that log differs from the checkpoint");
+            throw verification.lie(
+                    "shows entries of " + process.brief() + ", but that log differs from the checkpoint");
         }
     }
 }

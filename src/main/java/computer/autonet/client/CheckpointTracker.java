@@ -1,26 +1,26 @@
 package computer.autonet.client;
 
-import java.util.concurrent.atomic.AtomicReference;
-import computer.autonet.protocol.committee.Batch;
-import computer.autonet.codec.BatchCodec;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
-import computer.autonet.protocol.committee.Certificate;
-import computer.autonet.codec.CheckpointProof;
-import java.util.stream.Collectors;
-import computer.autonet.protocol.committee.CommitteeState;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
 import computer.autonet.base.Hash;
-import computer.autonet.protocol.law.Law;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import computer.autonet.protocol.law.Parameter;
-import java.util.ServiceLoader;
-import computer.autonet.protocol.committee.ValidatorStakes;
 import computer.autonet.client.CheckpointVerifier.Succession;
 import computer.autonet.client.CheckpointVerifier.Validators;
+import computer.autonet.codec.BatchCodec;
+import computer.autonet.codec.CheckpointProof;
+import computer.autonet.protocol.committee.Batch;
+import computer.autonet.protocol.committee.Certificate;
+import computer.autonet.protocol.committee.CommitteeState;
+import computer.autonet.protocol.committee.ValidatorStakes;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Advances a client's trusted checkpoint to the ones that come with proofs, and never back (PROOF-02). */
 final class CheckpointTracker {
@@ -30,7 +30,8 @@ final class CheckpointTracker {
     private final NetworkClient live;
     private final Verification verification;
     private volatile @Nullable VerifiedCheckpoint newest;
-    private final AtomicReference<CompletableFuture<?>> last = new AtomicReference<>(CompletableFuture.completedFuture(null));
+    private final AtomicReference<CompletableFuture<?>> last =
+            new AtomicReference<>(CompletableFuture.completedFuture(null));
 
     // Used by one verification at a time.
     private Optional<TrustedCheckpoint> trusted;
@@ -69,7 +70,8 @@ final class CheckpointTracker {
     }
 
     private CompletionStage<Optional<VerifiedCheckpoint>> verifyInTurn(Hash network, Bytes encoded) {
-        if (newest().filter(known -> known.trusted().validators().equals(encoded)).isPresent()) {
+        if (newest().filter(known -> known.trusted().validators().equals(encoded))
+                .isPresent()) {
             return CompletableFuture.completedFuture(newest());
         }
         CheckpointProof proof = verification.check("checkpoint", () -> CheckpointProof.decode(network, encoded));
@@ -112,18 +114,22 @@ final class CheckpointTracker {
         return new Validators(
                 proof.signed().certificate().number(),
                 atMillis,
-                state.members().values().stream().map(CommitteeState.Member::chain).collect(Collectors.toSet()),
+                state.members().values().stream()
+                        .map(CommitteeState.Member::chain)
+                        .collect(Collectors.toSet()),
                 ValidatorStakes.of(state.members(), state.epoch()));
     }
 
     private CompletionStage<Optional<VerifiedCheckpoint>> followValidators(Hash from, CheckpointProof proof) {
         Certificate shown = proof.signed().certificate();
-        return live.waits.during(lightClient().follow(live, from, proof.signed()))
+        return live.waits
+                .during(lightClient().follow(live, from, proof.signed()))
                 .exceptionally(failure -> {
                     Throwable cause = Causes.of(failure);
                     throw cause instanceof UnreachableException lost
                             ? lost
-                            : verification.untrusted("shows no valid log of the validators (" + cause.getMessage() + ")");
+                            : verification.untrusted(
+                                    "shows no valid log of the validators (" + cause.getMessage() + ")");
                 })
                 .thenCompose(found -> {
                     validators = validators.or(() -> found.map(Succession::first));
@@ -142,12 +148,14 @@ final class CheckpointTracker {
     private CompletionStage<Optional<VerifiedCheckpoint>> accept(CheckpointProof proof) {
         Certificate shown = proof.signed().certificate();
         long maxBytes = BatchCodec.mostBytes((int) Math.min(MAX_BATCH_LOGS, shown.entries()));
-        return verification.evidence("the batch of checkpoint " + shown.number(), live.getBlob(shown.batch(), maxBytes))
+        return verification
+                .evidence("the batch of checkpoint " + shown.number(), live.getBlob(shown.batch(), maxBytes))
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
                         Causes.of(failure).getCause() instanceof BlobCalls.MismatchException
                                 ? verification.lie("sent a false batch for checkpoint " + shown.number())
                                 : failure))
-                .thenApply(bytes -> Optional.of(advance(proof, verification.check("batch", () -> BatchCodec.decodeHeader(bytes)))));
+                .thenApply(bytes ->
+                        Optional.of(advance(proof, verification.check("batch", () -> BatchCodec.decodeHeader(bytes)))));
     }
 
     private VerifiedCheckpoint advance(CheckpointProof proof, Batch batch) {
@@ -172,10 +180,14 @@ final class CheckpointTracker {
     /** SYNC-10. */
     private void reportIfStale(Validators before, Validators next, Law law) {
         long age = live.timer().millis() - before.atMillis();
-        if (!stale && age > law.get(Parameter.COMMITTEE_LOCK) && !before.chainKeys().equals(next.chainKeys())) {
+        if (!stale
+                && age > law.get(Parameter.COMMITTEE_LOCK)
+                && !before.chainKeys().equals(next.chainKeys())) {
             stale = true;
-            verification.listener().stale("the trusted checkpoint is " + Duration.ofMillis(age).toDays()
-                    + " days old and the validators have changed, so its signers may have no stake left");
+            verification
+                    .listener()
+                    .stale("the trusted checkpoint is " + Duration.ofMillis(age).toDays()
+                            + " days old and the validators have changed, so its signers may have no stake left");
         }
     }
 }

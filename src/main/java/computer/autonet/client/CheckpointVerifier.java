@@ -1,13 +1,13 @@
 package computer.autonet.client;
 
 import computer.autonet.base.Bytes;
-import java.util.Set;
-import computer.autonet.protocol.committee.SignedCertificate;
-import computer.autonet.protocol.committee.ValidatorStakes;
 import computer.autonet.base.Hash;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.protocol.committee.LogHead;
+import computer.autonet.protocol.committee.SignedCertificate;
+import computer.autonet.protocol.committee.ValidatorStakes;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** Verifies checkpoints for a client. The light client provides this service, and is loaded only when it is needed. */

@@ -1,8 +1,8 @@
 package computer.autonet.client;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.CompletionStage;
 import java.time.Duration;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Counts a client's waits for checkpoints. They have their own limit, so a caller's timeout should not end them. */
 final class CheckpointWaits {

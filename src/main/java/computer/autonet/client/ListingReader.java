@@ -19,7 +19,8 @@ final class ListingReader {
         this.request = request;
     }
 
-    static CompletionStage<Changes> read(GatewayApi gateway, Timer timer, Retries retries, ListProcessesRequest request) {
+    static CompletionStage<Changes> read(
+            GatewayApi gateway, Timer timer, Retries retries, ListProcessesRequest request) {
         return retries.read(
                 timer,
                 "asking for the processes",

@@ -1,9 +1,5 @@
 package computer.autonet.client;
 
-import java.util.Collections;
-import java.util.concurrent.ConcurrentHashMap;
-import computer.autonet.protocol.process.Input;
-import computer.autonet.base.LruMap;
 import com.google.protobuf.Message;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
@@ -12,7 +8,9 @@ import computer.autonet.base.Changes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
+import computer.autonet.base.LruMap;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.CertifiedEntries.Mark;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.GenesisCodec;
 import computer.autonet.codec.Ids;
@@ -34,6 +32,7 @@ import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.message.DataItem;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
+import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.project.ProjectState;
@@ -59,12 +58,14 @@ import computer.autonet.v1.SubmitRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -72,7 +73,6 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import computer.autonet.client.CertifiedEntries.Mark;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -206,14 +206,16 @@ public final class NetworkClient {
      */
     public <S, F> CompletionStage<Optional<F>> prove(ProcessId process, Class<S> type, Function<S, F> fact) {
         return verifies()
-                ? verifying().fact(process, state -> decode(process, type, state).map(fact))
+                ? verifying()
+                        .fact(process, state -> decode(process, type, state).map(fact))
                 : state(process, type).thenApply(state -> state.map(fact));
     }
 
     /** If this client verifies, waits until a checkpoint shows that the log's first {@code nextSlot} entries end in this hash. */
     public CompletionStage<Void> confirm(ProcessId process, long nextSlot, Hash head) {
         return verifies() && nextSlot != 0
-                ? verifying().covering(process, nextSlot)
+                ? verifying()
+                        .covering(process, nextSlot)
                         .thenCompose(certified -> certifiedEntries.link(new Mark(process, nextSlot, head), certified))
                 : CompletableFuture.completedFuture(null);
     }
@@ -231,13 +233,18 @@ public final class NetworkClient {
             return CompletableFuture.completedFuture(null);
         }
         Hash sent = live.messages.get(receipt);
-        return verifying().covering(receipt.process(), receipt.slot() + 1)
+        return verifying()
+                .covering(receipt.process(), receipt.slot() + 1)
                 .thenCompose(certified -> certifiedEntries.page(receipt.slot(), receipt.slot() + 1, certified))
                 .thenAccept(page -> {
                     SealedEntry entry = page.get(0);
-                    boolean own = entry.draft().input() instanceof Input.Signed signed && (sent == null || signed.id().equals(sent));
-                    if (!own || !Receipt.of(entry.process(), entry.draft(), entry.hash()).equals(receipt)) {
-                        throw lie("gave a false receipt for a command to " + receipt.process().brief());
+                    boolean own = entry.draft().input() instanceof Input.Signed signed
+                            && (sent == null || signed.id().equals(sent));
+                    if (!own
+                            || !Receipt.of(entry.process(), entry.draft(), entry.hash())
+                                    .equals(receipt)) {
+                        throw lie("gave a false receipt for a command to "
+                                + receipt.process().brief());
                     }
                 });
     }
@@ -258,7 +265,13 @@ public final class NetworkClient {
         return waits.during(CheckpointTracker.lightClient().awaitHead(this, trusted, entry))
                 .thenCompose(head -> head.isEmpty()
                         ? CompletableFuture.completedFuture(false)
-                        : certifiedEntries.link(Mark.after(entry), new Mark(entry.process(), head.get().entries(), head.get().head()))
+                        : certifiedEntries
+                                .link(
+                                        Mark.after(entry),
+                                        new Mark(
+                                                entry.process(),
+                                                head.get().entries(),
+                                                head.get().head()))
                                 .thenApply(linked -> true));
     }
 
@@ -302,14 +315,15 @@ public final class NetworkClient {
 
     /** Asks the live view's gateway for the network, and checks all that needs no checkpoint. */
     CompletionStage<GetNetworkResponse> describe() {
-        return ask("network", () -> gateway.getNetwork(GetNetworkRequest.getDefaultInstance())).thenApply(response -> {
-            verification.listener().network(Ids.hash(response.getNetworkId()));
-            networkId(response);
-            if (verifies()) {
-                requireGenesis(response);
-            }
-            return response;
-        });
+        return ask("network", () -> gateway.getNetwork(GetNetworkRequest.getDefaultInstance()))
+                .thenApply(response -> {
+                    verification.listener().network(Ids.hash(response.getNetworkId()));
+                    networkId(response);
+                    if (verifies()) {
+                        requireGenesis(response);
+                    }
+                    return response;
+                });
     }
 
     private void requireGenesis(GetNetworkResponse response) {
@@ -357,7 +371,7 @@ public final class NetworkClient {
         long now = timer.millis();
         return heard != null && now < heard.untilMillis()
                 ? CompletableFuture.completedFuture(heard.law())
-: ask("law", () -> gateway.getNetwork(GetNetworkRequest.getDefaultInstance()))
+                : ask("law", () -> gateway.getNetwork(GetNetworkRequest.getDefaultInstance()))
                         .thenApply(response -> {
                             LawInForce next = LawInForce.of(response, now);
                             law = next;
@@ -370,7 +384,7 @@ public final class NetworkClient {
         Genesis read = live.genesis;
         return read != null
                 ? CompletableFuture.completedFuture(read)
-: live.describe().thenApply(live::rememberGenesis);
+                : live.describe().thenApply(live::rememberGenesis);
     }
 
     private Genesis rememberGenesis(GetNetworkResponse response) {
@@ -437,10 +451,11 @@ public final class NetworkClient {
                 throw new RefusedException(why.code().name(), why.detail(), why.remedy());
             }
             var message = (MessageCodec.Accepted) parsed;
-ProcessId target = message.target(info.id());
+            ProcessId target = message.target(info.id());
             return Retries.CALL
                     .run(timer, "sending a message", () -> gateway.submit(request))
-                    .thenApply(response -> received(ActQueue.receipt(response, target), message.input().id()));
+                    .thenApply(response -> received(
+                            ActQueue.receipt(response, target), message.input().id()));
         });
     }
 
@@ -458,7 +473,9 @@ ProcessId target = message.target(info.id());
     }
 
     private static <S> Optional<S> decode(ProcessId process, Class<S> type, Message state) {
-        return Optional.of(KindCodec.of(process.kind()).stateFromProto(state)).filter(type::isInstance).map(type::cast);
+        return Optional.of(KindCodec.of(process.kind()).stateFromProto(state))
+                .filter(type::isInstance)
+                .map(type::cast);
     }
 
     /**
@@ -681,7 +698,7 @@ ProcessId target = message.target(info.id());
 
     private CompletionStage<Changes> list(ListProcessesRequest.Builder request) {
         ListProcessesRequest built = request.build();
-return ListingReader.read(gateway, timer, VerifyingGateway.isProved(built) ? reads : Retries.CALL, built);
+        return ListingReader.read(gateway, timer, VerifyingGateway.isProved(built) ? reads : Retries.CALL, built);
     }
 
     /** Entries of a log as they are stored, from a slot on: so many, or fewer if they have so many bytes or no more stand now. */

@@ -1,24 +1,24 @@
 package computer.autonet.client;
 
-import java.util.function.BiFunction;
 import computer.autonet.base.Causes;
-import computer.autonet.v1.CertifiedAnswer;
+import computer.autonet.base.LruMap;
+import computer.autonet.base.ProcessId;
 import computer.autonet.codec.CertifiedAnswers;
-import java.util.Collections;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
+import computer.autonet.codec.CertifiedAnswers.State;
+import computer.autonet.codec.Ids;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.v1.CertifiedAnswer;
 import computer.autonet.v1.GetCertifiedStateRequest;
 import computer.autonet.v1.GetCertifiedStateResponse;
-import computer.autonet.codec.Ids;
-import computer.autonet.base.LruMap;
+import computer.autonet.v1.ProofQuery;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
-import computer.autonet.protocol.law.Parameter;
-import computer.autonet.base.ProcessId;
-import computer.autonet.v1.ProofQuery;
 import java.util.Set;
-import computer.autonet.codec.CertifiedAnswers.State;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 
 /** Asks a gateway's sources for proofs until one is new enough, and checks them (PROOF-04). Thread-safe. */
 final class ProofReader {
@@ -54,17 +54,25 @@ final class ProofReader {
 
     /** The gateway's newest checkpoint, on its word alone; empty if it has none or serves no proofs. */
     static CompletionStage<Optional<VerifiedCheckpoint>> onFirstUse(NetworkClient live, Verification verification) {
-        var request = GetCertifiedStateRequest.newBuilder().setProof(ProofQuery.getDefaultInstance()).build();
+        var request = GetCertifiedStateRequest.newBuilder()
+                .setProof(ProofQuery.getDefaultInstance())
+                .build();
         CompletionStage<Optional<VerifiedCheckpoint>> none = CompletableFuture.completedFuture(Optional.empty());
         return live.certifiedState(request)
-                .thenCompose(response -> response.getServesProofs() && response.getProof().isEmpty()
-                        ? live.committee().thenApply(seen -> seen.state().certification().last().isPresent())
+                .thenCompose(response -> response.getServesProofs()
+                                && response.getProof().isEmpty()
+                        ? live.committee()
+                                .thenApply(seen ->
+                                        seen.state().certification().last().isPresent())
                         : CompletableFuture.completedFuture(response.getServesProofs()))
                 .thenCompose(expected -> expected
-                        ? new ProofReader(live, verification).checkpoint(Freshness.FIXED).thenApply(Optional::of)
+                        ? new ProofReader(live, verification)
+                                .checkpoint(Freshness.FIXED)
+                                .thenApply(Optional::of)
                         : none)
-                .exceptionallyCompose(failure ->
-                        Causes.of(failure) instanceof RefusedException ? none : CompletableFuture.failedFuture(failure));
+                .exceptionallyCompose(failure -> Causes.of(failure) instanceof RefusedException
+                        ? none
+                        : CompletableFuture.failedFuture(failure));
     }
 
     CompletionStage<VerifiedCheckpoint> checkpoint(Freshness freshness) {
@@ -79,7 +87,11 @@ final class ProofReader {
     }
 
     static ProofQuery page(ProcessId process, int fromRow, int maxRows) {
-        return ProofQuery.newBuilder().setProcess(Ids.toProto(process)).setFromRow(fromRow).setMaxRows(maxRows).build();
+        return ProofQuery.newBuilder()
+                .setProcess(Ids.toProto(process))
+                .setFromRow(fromRow)
+                .setMaxRows(maxRows)
+                .build();
     }
 
     /**
@@ -106,7 +118,10 @@ final class ProofReader {
                                 (answer, at) -> Optional.of(answer)
                                         .filter(covering -> covering.getRootsCount() > 0)
                                         .map(covering -> CertifiedAnswers.state(covering, query, at.stateRoot())
-                                                .orElseGet(() -> State.of(Replica.of(process, genesis).process(), query)))
+                                                .orElseGet(() -> State.of(
+                                                        Replica.of(process, genesis)
+                                                                .process(),
+                                                        query)))
                                         .filter(state -> state.head().getNextSlot() >= needed)
                                         .map(state -> new Cached(state, at, timer.millis())))
                         .start())
@@ -122,7 +137,8 @@ final class ProofReader {
                         "the id " + query.getIdPrefix(),
                         query,
                         freshness,
-                        (answer, at) -> Optional.of(CertifiedAnswers.roots(answer, query, at.stateRoot()).keySet())
+                        (answer, at) -> Optional.of(CertifiedAnswers.roots(answer, query, at.stateRoot())
+                                        .keySet())
                                 .filter(ids -> ids.containsAll(listed)))
                 .start();
     }
@@ -147,7 +163,11 @@ final class ProofReader {
         private String obstacle = "serves no proofs";
 
         /** @param reader gives nothing while the checkpoint is too early, and throws if the answer is false */
-        Poll(String subject, ProofQuery query, Freshness freshness, BiFunction<CertifiedAnswer, VerifiedCheckpoint, Optional<T>> reader) {
+        Poll(
+                String subject,
+                ProofQuery query,
+                Freshness freshness,
+                BiFunction<CertifiedAnswer, VerifiedCheckpoint, Optional<T>> reader) {
             this.subject = subject;
             this.query = query;
             this.freshness = freshness;
@@ -161,9 +181,11 @@ final class ProofReader {
 
         private void ask() {
             Optional<VerifiedCheckpoint> known = checkpoints.newest();
-            var request = GetCertifiedStateRequest.newBuilder().setSource(source).setProof(query);
+            var request =
+                    GetCertifiedStateRequest.newBuilder().setSource(source).setProof(query);
             known.ifPresent(checkpoint -> request.getProofBuilder().setKnownCheckpoint(Ids.bytes(checkpoint.id())));
-            var unused = verification.evidence("a proof", live.certifiedState(request.build()))
+            var unused = verification
+                    .evidence("a proof", live.certifiedState(request.build()))
                     .thenCompose(response -> examine(response, known))
                     .thenAccept(found -> found.ifPresentOrElse(this::finish, this::askAgain))
                     .exceptionally(failure -> {
@@ -172,7 +194,8 @@ final class ProofReader {
                     });
         }
 
-        private CompletionStage<Optional<T>> examine(GetCertifiedStateResponse response, Optional<VerifiedCheckpoint> known) {
+        private CompletionStage<Optional<T>> examine(
+                GetCertifiedStateResponse response, Optional<VerifiedCheckpoint> known) {
             sources = Math.max(1, Math.min(MAX_SOURCES, response.getSources()));
             if (response.getProof().isEmpty()) {
                 emptyAnswers++;
@@ -180,9 +203,10 @@ final class ProofReader {
             }
             emptyAnswers = 0;
             CertifiedAnswer answer = verification.check("proof", () -> CertifiedAnswers.parse(response.getProof()));
-            CompletionStage<Optional<VerifiedCheckpoint>> checkpoint = answer.getCheckpoint().isEmpty() && known.isPresent()
-                    ? CompletableFuture.completedFuture(known)
-                    : checkpoints.verify(Ids.bytes(answer.getCheckpoint()));
+            CompletionStage<Optional<VerifiedCheckpoint>> checkpoint =
+                    answer.getCheckpoint().isEmpty() && known.isPresent()
+                            ? CompletableFuture.completedFuture(known)
+                            : checkpoints.verify(Ids.bytes(answer.getCheckpoint()));
             return checkpoint.thenApply(verified -> {
                 obstacle = "shows only checkpoints from before the trusted one";
                 return verified.flatMap(at -> read(answer, at));
@@ -193,7 +217,8 @@ final class ProofReader {
             Optional<T> found = verification.check("proof for " + subject, () -> reader.apply(answer, at));
             if (at.isRecent(timer.millis())) {
                 patience = PATIENCE.plusMillis(at.law().get(Parameter.CERTIFICATE_PAUSE));
-                obstacle = "showed no checkpoint within " + patience.toMinutes() + " minutes that covers its answer about " + subject;
+                obstacle = "showed no checkpoint within " + patience.toMinutes()
+                        + " minutes that covers its answer about " + subject;
             } else {
                 obstacle = "shows no checkpoint from the last "
                         + Duration.ofMillis(timer.millis() - at.atMillis()).toMinutes() + " minutes";

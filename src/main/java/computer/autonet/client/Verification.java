@@ -1,15 +1,15 @@
 package computer.autonet.client;
 
 import computer.autonet.base.Causes;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import computer.autonet.base.Hash;
+import computer.autonet.codec.UnknownVersionException;
 import computer.autonet.protocol.process.Kernel;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import computer.autonet.codec.UnknownVersionException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a client checks a gateway that it does not trust (docs/spec/proofs.md).
@@ -84,7 +84,8 @@ public record Verification(String gateway, Optional<TrustedCheckpoint> checkpoin
             return check.get();
         } catch (RuntimeException e) {
             throw UnknownVersionException.behind(e)
-                    .map(newer -> refusal(UNAVAILABLE, "sent a " + what + " that cannot be read: " + newer.found(), newer.remedy()))
+                    .map(newer -> refusal(
+                            UNAVAILABLE, "sent a " + what + " that cannot be read: " + newer.found(), newer.remedy()))
                     .orElseGet(() -> lie("sent a false " + what + " (" + e.getMessage() + ")"));
         }
     }
@@ -98,6 +99,7 @@ public record Verification(String gateway, Optional<TrustedCheckpoint> checkpoin
     }
 
     private RefusedException refusal(String code, String what, String remedy) {
-        return new RefusedException(code, (gateway.isEmpty() ? "the gateway" : "gateway " + gateway) + " " + what, remedy);
+        return new RefusedException(
+                code, (gateway.isEmpty() ? "the gateway" : "gateway " + gateway) + " " + what, remedy);
     }
 }

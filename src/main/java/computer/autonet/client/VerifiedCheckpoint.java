@@ -1,7 +1,7 @@
 package computer.autonet.client;
 
-import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.base.Hash;
+import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.RulesFeature;

@@ -1,29 +1,29 @@
 package computer.autonet.codec;
 
-import java.util.Arrays;
-import java.nio.ByteBuffer;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import computer.autonet.base.Bytes;
-import computer.autonet.v1.CertifiedAnswer;
-import computer.autonet.protocol.committee.CertifiedHeads;
-import java.util.function.Function;
 import computer.autonet.base.Hash;
-import java.util.HexFormat;
 import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.base.TableExcerpt;
+import computer.autonet.base.Tables;
+import computer.autonet.protocol.committee.CertifiedHeads;
+import computer.autonet.protocol.process.ProcessState;
+import computer.autonet.v1.CertifiedAnswer;
+import computer.autonet.v1.Head;
+import computer.autonet.v1.ProofQuery;
+import computer.autonet.v1.PrunedTrie;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import computer.autonet.base.ProcessId;
-import computer.autonet.protocol.process.ProcessState;
-import computer.autonet.v1.ProofQuery;
-import computer.autonet.v1.PrunedTrie;
-import computer.autonet.base.TableExcerpt;
-import computer.autonet.base.Tables;
 import java.util.TreeMap;
-import com.google.protobuf.Message;
-import computer.autonet.v1.Head;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * Writes and checks the answers to a {@link ProofQuery} (PROOF-03). A state's bytes are decoded only after their hashes have led to
@@ -69,8 +69,9 @@ public final class CertifiedAnswers {
                 addState(answer, query, states.apply(process));
             }
         }
-        prefixes(query).forEach(prefix -> answer.addRoots(
-                toProto(TableExcerpt.ofPrefix(heads.states(), (process, root) -> root.toArray(), prefix))));
+        prefixes(query)
+                .forEach(prefix -> answer.addRoots(
+                        toProto(TableExcerpt.ofPrefix(heads.states(), (process, root) -> root.toArray(), prefix))));
         return answer;
     }
 
@@ -80,8 +81,9 @@ public final class CertifiedAnswers {
                 .setState(StateProof.of(state, query.getTable(), Ids.bytes(query.getKey()))
                         .orElseGet(() -> StateProof.of(state))
                         .message());
-        parts.ownTables().forEach(table -> answer.addTables(
-                toProto(table.excerpt(query.getFromRow(), Math.min(MAX_ROWS, query.getMaxRows())))));
+        parts.ownTables()
+                .forEach(table -> answer.addTables(
+                        toProto(table.excerpt(query.getFromRow(), Math.min(MAX_ROWS, query.getMaxRows())))));
     }
 
     private static List<TableExcerpt.Prefix> prefixes(ProofQuery query) {
@@ -106,8 +108,10 @@ public final class CertifiedAnswers {
         require(answer.getRootsCount() == prefixes.size(), "it answers another question");
         Map<ProcessId, Hash> roots = new TreeMap<>();
         for (int i = 0; i < prefixes.size(); i++) {
-            fromProto(answer.getRoots(i)).rows(stateRoot, prefixes.get(i))
-                    .forEach(row -> roots.put(process(row.key().toArray()), Hash.of(row.row().toArray())));
+            fromProto(answer.getRoots(i))
+                    .rows(stateRoot, prefixes.get(i))
+                    .forEach(row -> roots.put(
+                            process(row.key().toArray()), Hash.of(row.row().toArray())));
         }
         return roots;
     }
@@ -120,7 +124,9 @@ public final class CertifiedAnswers {
 
     /** Empty if the answer proves that the process has no certified entry. */
     public static Optional<State> state(CertifiedAnswer answer, ProofQuery query, Hash stateRoot) {
-        return roots(answer, query, stateRoot).values().stream().findFirst().map(root -> readState(answer, query, root));
+        return roots(answer, query, stateRoot).values().stream()
+                .findFirst()
+                .map(root -> readState(answer, query, root));
     }
 
     private static State readState(CertifiedAnswer answer, ProofQuery query, Hash root) {
@@ -133,7 +139,8 @@ public final class CertifiedAnswers {
         require(answer.getTablesCount() == own.size(), "it has a wrong number of tables");
         require(
                 proof.asked()
-                        .map(asked -> asked.table().equals(query.getTable()) && asked.key().equals(Ids.bytes(query.getKey())))
+                        .map(asked -> asked.table().equals(query.getTable())
+                                && asked.key().equals(Ids.bytes(query.getKey())))
                         .orElseGet(() -> !names.contains(query.getTable())),
                 "it does not show the requested row");
         Map<String, List<Bytes>> tables = new LinkedHashMap<>();
@@ -156,7 +163,9 @@ public final class CertifiedAnswers {
                         .setEntryHash(Ids.bytes(state.head()))
                         .setStateRoot(Ids.bytes(root))
                         .build(),
-                StateCodec.domain(state.id().kind(), Ids.bytes(StateCodec.compose(proof.rest(), tables).getDomain())),
+                StateCodec.domain(
+                        state.id().kind(),
+                        Ids.bytes(StateCodec.compose(proof.rest(), tables).getDomain())),
                 whole ? rows : Math.max(rows, answer.getRows()),
                 proof);
     }

@@ -2,13 +2,13 @@ package computer.autonet.codec;
 
 import com.google.protobuf.ByteString;
 import computer.autonet.base.Bytes;
-import computer.autonet.v1.CertifiedCheckpoint;
-import computer.autonet.protocol.committee.CertifiedHeads;
-import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
-import computer.autonet.protocol.process.ProcessState;
+import computer.autonet.protocol.committee.CertifiedHeads;
+import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.committee.SignedCertificate;
+import computer.autonet.protocol.process.ProcessState;
+import computer.autonet.v1.CertifiedCheckpoint;
 
 /** A checkpoint with the committee's state under its state root. Its signatures are not checked here. */
 public record CheckpointProof(SignedCertificate signed, ProcessState<?> committee, Bytes encoded) {

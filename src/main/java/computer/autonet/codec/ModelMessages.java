@@ -1,13 +1,13 @@
 package computer.autonet.codec;
 
-import java.util.ArrayList;
 import computer.autonet.base.Kind;
-import java.util.List;
 import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.project.ProjectState.Founded;
 import computer.autonet.v1.Model;
 import computer.autonet.v1.ProjectState;
 import computer.autonet.v1.RoundSummary;
-import computer.autonet.protocol.project.ProjectState.Founded;
+import java.util.ArrayList;
+import java.util.List;
 
 /** A project's published models as the gateway's messages (GATE-10). */
 public final class ModelMessages {

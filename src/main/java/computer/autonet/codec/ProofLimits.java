@@ -4,9 +4,9 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
-import java.io.IOException;
 import com.google.protobuf.Message;
 import com.google.protobuf.WireFormat;
+import java.io.IOException;
 
 /** Checks a proof's size, number of fields and nesting before any object is built from it (PROOF-08). */
 final class ProofLimits {

@@ -1,10 +1,10 @@
 package computer.autonet.codec;
 
-import computer.autonet.base.TableExcerpt;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.RowBytes;
 import computer.autonet.base.RowProof;
+import computer.autonet.base.TableExcerpt;
 import computer.autonet.base.Tables;
 import java.util.List;
 import java.util.Optional;

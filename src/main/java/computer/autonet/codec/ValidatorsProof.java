@@ -1,6 +1,5 @@
 package computer.autonet.codec;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;

@@ -1,16 +1,11 @@
 package computer.autonet.gateway;
 
-import computer.autonet.codec.ModelMessages;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
-import computer.autonet.codec.Ids;
-import computer.autonet.codec.KindCodec;
-import computer.autonet.protocol.project.ProjectState.Founded;
+import computer.autonet.codec.ModelMessages;
 import computer.autonet.v1.Model;
 import computer.autonet.v1.ProjectState;
-import computer.autonet.v1.RoundSummary;
 import io.grpc.Status;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -60,5 +55,4 @@ final class Models {
                         "every model of the project was withdrawn after a challenge",
                         "wait for the next round; model list names the trials"));
     }
-
 }

@@ -1,19 +1,20 @@
 package computer.autonet.base;
 
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.SortedMap;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import computer.autonet.base.TableExcerpt.Node;
-import computer.autonet.base.TableExcerpt.Row;
+
 import computer.autonet.base.TableExcerpt.Fork;
-import computer.autonet.base.TableExcerpt.Pruned;
+import computer.autonet.base.TableExcerpt.Node;
 import computer.autonet.base.TableExcerpt.Prefix;
+import computer.autonet.base.TableExcerpt.Pruned;
+import computer.autonet.base.TableExcerpt.Row;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 class TableExcerptTest {
     private static final RowBytes<Hash, Integer> FORM = (key, value) -> new byte[] {value.byteValue()};
@@ -21,7 +22,8 @@ class TableExcerptTest {
     private final Hash root = Tables.root(table, FORM);
 
     private static SortedMap<Hash, Integer> table(int rows) {
-        return Tables.<Hash, Integer>copyOf(IntStream.range(0, rows).boxed().collect(Collectors.toMap(i -> Hash.digest("row " + i), i -> i)));
+        return Tables.<Hash, Integer>copyOf(
+                IntStream.range(0, rows).boxed().collect(Collectors.toMap(i -> Hash.digest("row " + i), i -> i)));
     }
 
     private static Prefix digit(int value) {
@@ -36,12 +38,18 @@ class TableExcerptTest {
             List<Bytes> keys = rows.keySet().stream().map(Tables::keyBytes).toList();
             for (int from = 0; from <= size + 1; from++) {
                 var page = TableExcerpt.ofPage(rows, FORM, from, 3);
-                assertThat(page.page(top, from, 3)).map(Row::key).isEqualTo(keys.stream().skip(from).limit(3).toList());
+                assertThat(page.page(top, from, 3))
+                        .map(Row::key)
+                        .isEqualTo(keys.stream().skip(from).limit(3).toList());
                 assertThat(page.continues()).isEqualTo(from + 3 < size);
             }
-            IntStream.range(0, 16).forEach(value -> assertThat(TableExcerpt.ofPrefix(rows, FORM, digit(value)).rows(top, digit(value)))
-                    .map(Row::key)
-                    .isEqualTo(keys.stream().filter(key -> key.toHex().startsWith(Integer.toHexString(value))).toList()));
+            IntStream.range(0, 16)
+                    .forEach(value -> assertThat(TableExcerpt.ofPrefix(rows, FORM, digit(value))
+                                    .rows(top, digit(value)))
+                            .map(Row::key)
+                            .isEqualTo(keys.stream()
+                                    .filter(key -> key.toHex().startsWith(Integer.toHexString(value)))
+                                    .toList()));
         }
     }
 
@@ -51,16 +59,19 @@ class TableExcerptTest {
         for (int i = 0; i < all.size(); i++) {
             if (all.get(i) instanceof Row row) {
                 for (Node other : List.of(
-                        new Row(row.key(), Bytes.EMPTY), new Pruned(RowProof.leaf(row.key().toArray(), row.row().toArray())))) {
+                        new Row(row.key(), Bytes.EMPTY),
+                        new Pruned(RowProof.leaf(row.key().toArray(), row.row().toArray())))) {
                     var nodes = new ArrayList<>(all);
                     nodes.set(i, other);
                     var forged = new TableExcerpt(nodes);
                     assertThatThrownBy(() -> forged.page(root, 0, 40)).isInstanceOf(IllegalArgumentException.class);
-                    assertThatThrownBy(() -> forged.rows(root, new Prefix(row.key(), 4))).isInstanceOf(IllegalArgumentException.class);
+                    assertThatThrownBy(() -> forged.rows(root, new Prefix(row.key(), 4)))
+                            .isInstanceOf(IllegalArgumentException.class);
                 }
             }
         }
-        assertThatThrownBy(() -> TableExcerpt.ofPage(table, FORM, 1, 3).page(root, 0, 3)).hasMessageContaining("skips rows");
+        assertThatThrownBy(() -> TableExcerpt.ofPage(table, FORM, 1, 3).page(root, 0, 3))
+                .hasMessageContaining("skips rows");
     }
 
     @Test

@@ -1,17 +1,17 @@
 package computer.autonet.client;
 
-import computer.autonet.base.Amount;
-import org.junit.jupiter.params.provider.CsvSource;
-import computer.autonet.base.Hash;
-import java.util.HashSet;
-import java.util.stream.IntStream;
-import org.junit.jupiter.params.ParameterizedTest;
-import computer.autonet.protocol.process.Receipt;
-import java.util.Set;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Hash;
+import computer.autonet.protocol.process.Receipt;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class IdleNetworkTest {
     @ParameterizedTest
@@ -22,11 +22,14 @@ class IdleNetworkTest {
         long before = idle.checkpoints();
         idle.network.elapse(4 * ProvedNetwork.HEARTBEAT + 75_000);
         assertThat(idle.checkpoints() - before).isEqualTo(heartbeats);
-        assertThat(idle.get(client.account(ProvedNetwork.PAYEE)).state().balance()).isEqualTo(Amount.ofTokens(1));
+        assertThat(idle.get(client.account(ProvedNetwork.PAYEE)).state().balance())
+                .isEqualTo(Amount.ofTokens(1));
 
         Receipt paid = idle.pay();
         idle.get(client.confirm(paid));
-        assertThat(idle.network.clock.millis() - paid.timestampMillis()).as("virtual time").isLessThan(5_000);
+        assertThat(idle.network.clock.millis() - paid.timestampMillis())
+                .as("virtual time")
+                .isLessThan(5_000);
     }
 
     /** Prints the figures of docs/operate/capacity.md. */
@@ -43,9 +46,16 @@ class IdleNetworkTest {
         idle.network.onUpload(batches::add);
         IntStream.range(0, 144).forEach(beat -> idle.network.elapse(ProvedNetwork.HEARTBEAT));
 
-        var journal = idle.network.log(idle.committee).stream().skip(from).mapToInt(entry -> entry.stored().size()).summaryStatistics();
-        System.out.printf("%d validators: %d checkpoints, %d entries, %d bytes of journal, %d of batches%n",
-                validators, idle.checkpoints() - before, journal.getCount(), journal.getSum(),
+        var journal = idle.network.log(idle.committee).stream()
+                .skip(from)
+                .mapToInt(entry -> entry.stored().size())
+                .summaryStatistics();
+        System.out.printf(
+                "%d validators: %d checkpoints, %d entries, %d bytes of journal, %d of batches%n",
+                validators,
+                idle.checkpoints() - before,
+                journal.getCount(),
+                journal.getSum(),
                 batches.stream().mapToInt(id -> idle.network.blob(id).length).sum());
         assertThat(idle.checkpoints() - before).isBetween(143L, 144L);
         assertThat(journal.getSum()).isLessThan(300_000L * validators);

@@ -1,25 +1,25 @@
 package computer.autonet.client;
 
-import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.base.Amount;
-import computer.autonet.protocol.committee.CommitteeState;
-import java.util.concurrent.CompletionStage;
-import computer.autonet.protocol.crypto.Ed25519Key;
-import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
-import java.util.stream.IntStream;
 import computer.autonet.base.Kind;
-import computer.autonet.protocol.law.Law;
-import java.util.List;
-import computer.autonet.protocol.law.Parameter;
 import computer.autonet.base.ProcessId;
-import computer.autonet.protocol.process.Receipt;
-import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.base.Tables;
-import java.util.TreeMap;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.committee.CommitteeState;
+import computer.autonet.protocol.crypto.Ed25519Key;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.process.Receipt;
 import computer.autonet.testkit.VirtualNetwork;
 import computer.autonet.testkit.VirtualValidators;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 
 /** A virtual network with validators and a payer. */
 final class ProvedNetwork {
@@ -37,10 +37,22 @@ final class ProvedNetwork {
         var funds = new TreeMap<Identity, Amount>();
         IntStream.range(0, 8).forEach(i -> funds.put(validator(i).identity(), Amount.ofTokens(100_000)));
         funds.put(PAYER.identity(), Amount.ofTokens(100_000));
-        genesis = new Genesis("proved", Law.FIRST.with(Parameter.RULES_VERSION, rulesVersion), 1, funds, Tables.empty(), key("treasury").identity(), List.of());
+        genesis = new Genesis(
+                "proved",
+                Law.FIRST.with(Parameter.RULES_VERSION, rulesVersion),
+                1,
+                funds,
+                Tables.empty(),
+                key("treasury").identity(),
+                List.of());
         network = new VirtualNetwork(genesis);
-        validators = new VirtualValidators(network, IntStream.range(0, validatorCount).mapToObj(ProvedNetwork::validator).toList());
-        account = ProcessId.owned(Kind.ACCOUNT, genesis.networkId(), PAYER.identity().address());
+        validators = new VirtualValidators(
+                network,
+                IntStream.range(0, validatorCount)
+                        .mapToObj(ProvedNetwork::validator)
+                        .toList());
+        account = ProcessId.owned(
+                Kind.ACCOUNT, genesis.networkId(), PAYER.identity().address());
         committee = ProcessId.committee(genesis.networkId());
         pay();
     }

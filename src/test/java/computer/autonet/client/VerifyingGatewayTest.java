@@ -1,51 +1,52 @@
 package computer.autonet.client;
 
-import computer.autonet.protocol.account.AccountState;
+import static computer.autonet.client.ProvedNetwork.PAYEE;
+import static computer.autonet.client.ProvedNetwork.PAYER;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import computer.autonet.base.Amount;
-import java.util.ArrayList;
 import computer.autonet.base.BlobId;
-import computer.autonet.v1.CertifiedAnswer;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
 import computer.autonet.codec.CertifiedAnswers;
-import computer.autonet.v1.CertifiedCheckpoint;
-import computer.autonet.protocol.committee.CommitteeCommand;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
-import java.time.Duration;
 import computer.autonet.codec.EntryCodec;
-import java.util.concurrent.Flow;
-import java.util.function.Function;
+import computer.autonet.codec.Ids;
+import computer.autonet.codec.LawCodec;
+import computer.autonet.codec.SealedEntry;
+import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.committee.CommitteeCommand;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.service.local.IndexedFeed;
+import computer.autonet.testkit.VirtualValidators;
+import computer.autonet.v1.CertifiedAnswer;
+import computer.autonet.v1.CertifiedCheckpoint;
 import computer.autonet.v1.GetAccountRequest;
 import computer.autonet.v1.GetBlobRequest;
 import computer.autonet.v1.GetCertifiedStateRequest;
 import computer.autonet.v1.GetNetworkRequest;
 import computer.autonet.v1.GetNetworkResponse;
-import computer.autonet.base.Hash;
-import java.util.HashMap;
-import java.io.IOException;
-import computer.autonet.codec.Ids;
-import computer.autonet.service.local.IndexedFeed;
-import computer.autonet.base.Kind;
-import computer.autonet.codec.LawCodec;
-import java.util.List;
 import computer.autonet.v1.ListProcessesRequest;
-import java.util.Map;
-import java.util.Optional;
-import computer.autonet.protocol.law.Parameter;
-import computer.autonet.base.ProcessId;
 import computer.autonet.v1.ReadEntriesRequest;
 import computer.autonet.v1.ReadEntriesResponse;
-import computer.autonet.codec.SealedEntry;
 import computer.autonet.v1.SubmitRequest;
-import computer.autonet.base.Tables;
-import org.junit.jupiter.api.Test;
-import java.util.function.UnaryOperator;
-import computer.autonet.testkit.VirtualValidators;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.io.IOException;
 import java.lang.reflect.Proxy;
-import static computer.autonet.client.ProvedNetwork.PAYEE;
-import static computer.autonet.client.ProvedNetwork.PAYER;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Flow;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
 
 /** All times are virtual. */
 class VerifyingGatewayTest implements Verification.Listener {
@@ -89,32 +90,43 @@ class VerifyingGatewayTest implements Verification.Listener {
     }
 
     private void assertFails(String code, CompletionStage<?> read) {
-        assertThatThrownBy(() -> net.get(read)).matches(Verification::failed).cause()
+        assertThatThrownBy(() -> net.get(read))
+                .matches(Verification::failed)
+                .cause()
                 .hasMessageStartingWith(code + ": gateway " + VirtualValidators.GATEWAY);
     }
 
     private void changeProofs(Consumer<CertifiedAnswer.Builder> change) {
-        lies.put("getCertifiedState", request -> honest.getCertifiedState((GetCertifiedStateRequest) request).thenApply(response -> {
-            if (response.getProof().isEmpty()) {
-                return response;
-            }
-            var answer = CertifiedAnswers.parse(response.getProof()).toBuilder();
-            change.accept(answer);
-            return response.toBuilder().setProof(answer.build().toByteString()).build();
-        }));
+        lies.put(
+                "getCertifiedState",
+                request -> honest.getCertifiedState((GetCertifiedStateRequest) request)
+                        .thenApply(response -> {
+                            if (response.getProof().isEmpty()) {
+                                return response;
+                            }
+                            var answer = CertifiedAnswers.parse(response.getProof()).toBuilder();
+                            change.accept(answer);
+                            return response.toBuilder()
+                                    .setProof(answer.build().toByteString())
+                                    .build();
+                        }));
     }
 
     private void changeRequests(Consumer<GetCertifiedStateRequest.Builder> change) {
         lies.put("getCertifiedState", request -> {
             var other = ((GetCertifiedStateRequest) request).toBuilder();
             change.accept(other);
-            return honest.getCertifiedState(other.build()).thenApply(response -> response.toBuilder().setSources(3).build());
+            return honest.getCertifiedState(other.build())
+                    .thenApply(response -> response.toBuilder().setSources(3).build());
         });
     }
 
     private void changeNetwork(UnaryOperator<GetNetworkResponse.Builder> change) {
-        lies.put("getNetwork", request -> honest.getNetwork((GetNetworkRequest) request)
-                .thenApply(response -> change.apply(response.toBuilder()).build()));
+        lies.put(
+                "getNetwork",
+                request -> honest.getNetwork((GetNetworkRequest) request)
+                        .thenApply(
+                                response -> change.apply(response.toBuilder()).build()));
     }
 
     private static CompletionStage<Object> denial() {
@@ -125,13 +137,20 @@ class VerifyingGatewayTest implements Verification.Listener {
     void proof01RestingStatesRowsAndAbsenceAreProvedWithoutAWait() {
         assertThat(balance(client)).isEqualTo(Amount.ofTokens(1));
         assertThat(net.get(client.account(Hash.digest("nobody"))).nextSlot()).isZero();
-        assertThat(net.get(client.proof(net.account, "nonces", Tables.keyBytes(PAYER.identity()))).check().there()).isTrue();
-        assertThat(net.get(client.proof(net.account, "nonces", Tables.keyBytes(PAYEE))).check().there()).isFalse();
+        assertThat(net.get(client.proof(net.account, "nonces", Tables.keyBytes(PAYER.identity())))
+                        .check()
+                        .there())
+                .isTrue();
+        assertThat(net.get(client.proof(net.account, "nonces", Tables.keyBytes(PAYEE)))
+                        .check()
+                        .there())
+                .isFalse();
         assertThat(net.get(client.committee()).state().members()).hasSize(2);
         assertThat(net.get(client.law())).isEqualTo(net.genesis.law());
         lies.put("getProcess", request -> denial());
         assertThat(net.get(client.process(net.account, 0, 0)).nextSlot()).isPositive();
-        assertThatThrownBy(() -> net.get(client.process(new ProcessId(Kind.PROJECT, PAYEE), 0, 0))).hasMessageContaining("NO_SUCH_PROCESS");
+        assertThatThrownBy(() -> net.get(client.process(new ProcessId(Kind.PROJECT, PAYEE), 0, 0)))
+                .hasMessageContaining("NO_SUCH_PROCESS");
         assertThat(waits).isEmpty();
     }
 
@@ -154,7 +173,9 @@ class VerifyingGatewayTest implements Verification.Listener {
             assertThat(balance(client.at(Freshness.RECENT))).isEqualTo(Amount.ofTokens(1));
         }
         assertThat(calls).containsOnlyOnce("getCertifiedState");
-        assertThat(net.get(client.prove(net.account, AccountState.class, state -> state.locks().size()))).contains(0);
+        assertThat(net.get(client.prove(
+                        net.account, AccountState.class, state -> state.locks().size())))
+                .contains(0);
         assertThat(waits).isEmpty();
 
         var changed = client.prove(net.account, AccountState.class, AccountState::balance);
@@ -198,8 +219,11 @@ class VerifyingGatewayTest implements Verification.Listener {
         changeRequests(request -> request.getProofBuilder().setKey(Ids.bytes(PAYEE)));
         assertFails("GATEWAY_LIED", client.proof(net.account, "nonces", Tables.keyBytes(PAYER.identity())));
         lies.clear();
-        lies.put("getAccount", request -> honest.getAccount((GetAccountRequest) request)
-                .thenApply(response -> response.toBuilder().clearAccount().build()));
+        lies.put(
+                "getAccount",
+                request -> honest.getAccount((GetAccountRequest) request)
+                        .thenApply(
+                                response -> response.toBuilder().clearAccount().build()));
         assertFails("GATEWAY_LIED", client.account(PAYEE));
     }
 
@@ -239,7 +263,8 @@ class VerifyingGatewayTest implements Verification.Listener {
         assertFails("CHECKPOINT_UNTRUSTED", client.law());
         changeProofs(answer -> answer.setCheckpoint(Ids.bytes(first.validators())));
         assertFails("PROOF_UNAVAILABLE", client(second).law());
-        assertFails("PROOF_UNAVAILABLE", client(TrustedCheckpoint.of(second.id())).law());
+        assertFails(
+                "PROOF_UNAVAILABLE", client(TrustedCheckpoint.of(second.id())).law());
         assertThat(saved).isEmpty();
     }
 
@@ -285,14 +310,22 @@ class VerifyingGatewayTest implements Verification.Listener {
     void proof05AResealedEntryIsNeverDelivered() {
         net.pay();
         net.validators.certify();
-        SealedEntry forged = EntryCodec.seal(net.account, net.network.log(net.account).get(0).draft(), PAYEE);
+        SealedEntry forged =
+                EntryCodec.seal(net.account, net.network.log(net.account).get(0).draft(), PAYEE);
         assertFails("GATEWAY_LIED", client.confirm(forged));
         Flow.Publisher<ReadEntriesResponse> page = subscriber -> subscriber.onSubscribe(new IndexedFeed<>(
                 subscriber,
-                index -> Optional.of(ReadEntriesResponse.newBuilder().setEntry(Ids.bytes(forged.stored())).build()).filter(any -> index == 0),
+                index -> Optional.of(ReadEntriesResponse.newBuilder()
+                                .setEntry(Ids.bytes(forged.stored()))
+                                .build())
+                        .filter(any -> index == 0),
                 false,
                 Runnable::run));
-        lies.put("readEntries", request -> ((ReadEntriesRequest) request).getFromSlot() == 0 ? page : honest.readEntries((ReadEntriesRequest) request));
+        lies.put(
+                "readEntries",
+                request -> ((ReadEntriesRequest) request).getFromSlot() == 0
+                        ? page
+                        : honest.readEntries((ReadEntriesRequest) request));
         List<SealedEntry> seen = new ArrayList<>();
         assertFails("GATEWAY_LIED", client.entries(net.account, () -> 0, seen::add));
         assertFails("GATEWAY_LIED", client.watch(net.account, 0, seen::add).ended());
@@ -312,8 +345,13 @@ class VerifyingGatewayTest implements Verification.Listener {
 
     @Test
     void aListingCannotHideTheProcessOfAShortId() {
-        lies.put("listProcesses", request -> honest.listProcesses(ListProcessesRequest.newBuilder().setIdPrefix("00000000").build()));
-        assertThat(net.get(client.processes(net.account.hash().toHex().substring(0, 9)))).containsExactly(net.account);
+        lies.put(
+                "listProcesses",
+                request -> honest.listProcesses(ListProcessesRequest.newBuilder()
+                        .setIdPrefix("00000000")
+                        .build()));
+        assertThat(net.get(client.processes(net.account.hash().toHex().substring(0, 9))))
+                .containsExactly(net.account);
         assertThat(net.get(client.processes(Kind.ACCOUNT, "00000000"))).isEmpty();
     }
 
@@ -328,7 +366,11 @@ class VerifyingGatewayTest implements Verification.Listener {
         assertThat(calls).doesNotContain("submit");
         lies.clear();
         BlobId other = net.get(client.putBlob(PAYER, new byte[1]));
-        lies.put("getBlob", request -> honest.getBlob(GetBlobRequest.newBuilder().setId(Ids.bytes(other.hash())).build()));
+        lies.put(
+                "getBlob",
+                request -> honest.getBlob(GetBlobRequest.newBuilder()
+                        .setId(Ids.bytes(other.hash()))
+                        .build()));
         assertFails("GATEWAY_LIED", client.law());
     }
 }

@@ -1,6 +1,5 @@
 package computer.autonet.gateway;
 
-import computer.autonet.codec.ModelMessages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.base.Amount;
@@ -11,6 +10,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.KindCodec;
+import computer.autonet.codec.ModelMessages;
 import computer.autonet.protocol.project.OwnerData;
 import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectEvent;

@@ -1,6 +1,5 @@
 package computer.autonet.testkit;
 
-import computer.autonet.engine.sync.StateServer;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import computer.autonet.base.BlobId;
@@ -13,6 +12,7 @@ import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Witness;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.SealedEntry;
+import computer.autonet.engine.sync.StateServer;
 import computer.autonet.gateway.Problem;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.process.Code;

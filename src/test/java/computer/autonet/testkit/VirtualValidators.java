@@ -1,24 +1,24 @@
 package computer.autonet.testkit;
 
-import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.base.Amount;
-import java.util.ArrayList;
-import computer.autonet.engine.governance.Certifier;
-import computer.autonet.protocol.committee.CommitteeCommand;
-import computer.autonet.client.GatewayApi;
-import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.base.Kind;
-import java.util.List;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.GatewayApi;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.NetworkInfo;
-import java.util.Optional;
-import computer.autonet.base.ProcessId;
-import computer.autonet.codec.SealedEntry;
-import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.engine.sync.StateServer;
 import computer.autonet.client.TrustedCheckpoint;
 import computer.autonet.client.Verification;
 import computer.autonet.client.Witness;
+import computer.autonet.codec.SealedEntry;
+import computer.autonet.engine.governance.Certifier;
+import computer.autonet.engine.sync.StateServer;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.KeyUse;
+import computer.autonet.protocol.committee.CommitteeCommand;
+import computer.autonet.protocol.crypto.SigningKey;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 
 /** Validators on one machine that make real checkpoints of a {@link VirtualNetwork}, whose gateway then serves proofs. */
 public final class VirtualValidators {
@@ -76,7 +76,10 @@ public final class VirtualValidators {
     }
 
     private TrustedCheckpoint newest() {
-        return network.clock.await(client.checkpoint().toCompletableFuture()).orElseThrow().trusted();
+        return network.clock
+                .await(client.checkpoint().toCompletableFuture())
+                .orElseThrow()
+                .trusted();
     }
 
     /** A verifying client that trusts a checkpoint of all entries so far. */
@@ -85,6 +88,7 @@ public final class VirtualValidators {
     }
 
     public NetworkClient client(TrustedCheckpoint trusted, GatewayApi gateway, Verification.Listener listener) {
-        return new NetworkClient(gateway, Witness.NONE, network.clock, new Verification(GATEWAY, Optional.of(trusted), listener));
+        return new NetworkClient(
+                gateway, Witness.NONE, network.clock, new Verification(GATEWAY, Optional.of(trusted), listener));
     }
 }

@@ -122,7 +122,9 @@ final class RunningNode {
         Runtime.getRuntime().addShutdownHook(hook);
         Optional<AutoJoiner> joiner = Optional.empty();
         try {
-            certifier.servingWhile(node.serveStates(snapshot, certifier.proofs())::isKeeper).start();
+            certifier
+                    .servingWhile(node.serveStates(snapshot, certifier.proofs())::isKeeper)
+                    .start();
             tell(node);
             joiner = policy.map(limits -> new AutoJoiner(
                     node.client(), work, node.keys(), JoinPolicy.candidates(jobs, node.keys()), limits, console));

@@ -141,7 +141,8 @@ public final class CertifiedPast implements AutoCloseable {
         Optional<CommitteeStart> newest = fetch(network, genesis, Optional.empty());
         Optional<CommitteeState> current =
                 known.map(id -> NetworkLogs.await(network, network.committee()).state());
-        Optional<CommitteeStart> first = newest.filter(start -> current.isEmpty() || start.precedes(known.orElseThrow(), current.get()))
+        Optional<CommitteeStart> first = newest.filter(
+                        start -> current.isEmpty() || start.precedes(known.orElseThrow(), current.get()))
                 .or(() -> known.flatMap(id -> fetch(network, genesis, known)));
         long beganMillis = NetworkLogs.await(network, network.network()).nowMillis();
         logs.began(beganMillis);

@@ -1,7 +1,5 @@
 package computer.autonet.engine.governance;
 
-import computer.autonet.engine.sync.ProofSource;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.audit.CertifiedLogs;
 import computer.autonet.audit.TimeMarks;
 import computer.autonet.base.BlobId;
@@ -19,6 +17,7 @@ import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.engine.sync.CommitteeFeed;
 import computer.autonet.engine.sync.CommitteeStart;
+import computer.autonet.engine.sync.ProofSource;
 import computer.autonet.port.journal.SnapshotStore;
 import computer.autonet.protocol.account.KeyUse;
 import computer.autonet.protocol.committee.Candidate;
@@ -35,6 +34,7 @@ import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.ProcessState;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.support.DaemonThreads;
 import computer.autonet.support.PeriodicTasks;
 import java.time.Duration;
@@ -232,7 +232,10 @@ public final class Certifier implements AutoCloseable {
     }
 
     private void publish(CheckpointValidator read) {
-        read.committee().state().certification().last()
+        read.committee()
+                .state()
+                .certification()
+                .last()
                 .filter(last -> read.hasRootsOf(last.certificate()))
                 .ifPresent(last -> proofs.publish(last, read.committee().id(), read.logs()));
     }
@@ -450,7 +453,9 @@ public final class Certifier implements AutoCloseable {
                 .map(last -> last.atMillis() + pause)
                 .orElse(sinceMillis);
         // The members of a machine share one pause, so the first in turn looks for all.
-        if (heartbeats && turn > 0 && members.get().stream().map(SigningKey::identity).anyMatch(turns.subList(0, turn)::contains)) {
+        if (heartbeats
+                && turn > 0
+                && members.get().stream().map(SigningKey::identity).anyMatch(turns.subList(0, turn)::contains)) {
             return;
         }
         // Others get their turn if those before them do nothing.
@@ -491,7 +496,8 @@ public final class Certifier implements AutoCloseable {
     private boolean isHeartbeatDue(CommitteeState state, Law law, long nowMillis) {
         return heartbeats
                 && RulesFeature.IDLE_CHECKPOINTS.isEnacted(law)
-                && state.certification().last()
+                && state.certification()
+                        .last()
                         .filter(last -> nowMillis >= last.atMillis() + law.get(Parameter.HEARTBEAT))
                         .isPresent();
     }

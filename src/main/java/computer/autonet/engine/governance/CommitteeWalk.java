@@ -1,19 +1,19 @@
 package computer.autonet.engine.governance;
 
-import computer.autonet.base.Bytes;
-import computer.autonet.protocol.committee.CommitteeEvent;
-import computer.autonet.engine.sync.CommitteeStart;
-import computer.autonet.protocol.committee.CommitteeState;
-import computer.autonet.codec.EntryCodec;
-import computer.autonet.protocol.genesis.Genesis;
-import computer.autonet.base.Hash;
-import java.util.List;
 import computer.autonet.audit.LogSource;
-import computer.autonet.client.NetworkClient;
-import java.util.Optional;
+import computer.autonet.base.Bytes;
+import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Replica;
+import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.SealedEntry;
+import computer.autonet.engine.sync.CommitteeStart;
+import computer.autonet.protocol.committee.CommitteeEvent;
+import computer.autonet.protocol.committee.CommitteeState;
+import computer.autonet.protocol.genesis.Genesis;
+import java.util.List;
+import java.util.Optional;
 
 /** Reads the validators' log into a {@link LightClient} until a subclass has found what it needs. It blocks. */
 abstract class CommitteeWalk {
@@ -61,7 +61,8 @@ abstract class CommitteeWalk {
     /** Returns whether the log has grown. */
     final boolean readPage() {
         long from = replica.nextSlot();
-        List<Bytes> page = NetworkLogs.await(network, network.stored(committee, from, PAGE_ENTRIES, LogSource.PART_BYTES));
+        List<Bytes> page =
+                NetworkLogs.await(network, network.stored(committee, from, PAGE_ENTRIES, LogSource.PART_BYTES));
         for (int i = 0; i < page.size() && !isDone(); i++) {
             SealedEntry entry = EntryCodec.read(committee, page.get(i));
             if (replica.take(entry)) {

@@ -1,25 +1,16 @@
 package computer.autonet.engine.governance;
 
-import computer.autonet.audit.LogSource;
-import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
-import computer.autonet.base.ProcessId;
 import computer.autonet.client.CheckpointVerifier;
 import computer.autonet.client.NetworkClient;
-import computer.autonet.client.Replica;
 import computer.autonet.client.Timer;
-import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.engine.sync.CommitteeStart;
 import computer.autonet.protocol.committee.Batch;
-import computer.autonet.protocol.committee.CommitteeEvent;
-import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.committee.LogHead;
 import computer.autonet.protocol.committee.SignedCertificate;
-import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.support.DaemonThreads;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -30,7 +21,7 @@ public final class CoveringCheckpoint implements CheckpointVerifier {
     private static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private static final long POLL_MILLIS = 1_000;
-    
+
     @Override
     public CompletionStage<Optional<LogHead>> awaitHead(NetworkClient network, Hash trusted, SealedEntry entry) {
         return CompletableFuture.supplyAsync(
@@ -41,13 +32,14 @@ public final class CoveringCheckpoint implements CheckpointVerifier {
     @Override
     public CompletionStage<Optional<Succession>> follow(NetworkClient network, Hash trusted, SignedCertificate target) {
         return CompletableFuture.supplyAsync(
-                () -> new ValidatorSuccession(network, trusted, target).run(PATIENCE), network.timer().blocking());
+                () -> new ValidatorSuccession(network, trusted, target).run(PATIENCE),
+                network.timer().blocking());
     }
 
     private static final class Search extends CommitteeWalk {
-                        private final SealedEntry wanted;
-                                private final DepartedValidators departed;
-        
+        private final SealedEntry wanted;
+        private final DepartedValidators departed;
+
         /** From the first batch that covers the entry. Any trusted checkpoint from then on confirms it through its parents. */
         private Optional<LogHead> head = Optional.empty();
 
@@ -55,9 +47,9 @@ public final class CoveringCheckpoint implements CheckpointVerifier {
 
         Search(NetworkClient network, Hash trusted, SealedEntry wanted) {
             super(network, trusted);
-                        this.wanted = wanted;
-                                                this.departed = new DepartedValidators(genesis);
-                    }
+            this.wanted = wanted;
+            this.departed = new DepartedValidators(genesis);
+        }
 
         Optional<LogHead> run() {
             Timer timer = network.timer();
@@ -85,8 +77,7 @@ public final class CoveringCheckpoint implements CheckpointVerifier {
 
         /** A batch names only the logs that grew, so a start must not skip the entry's. */
         private Optional<CommitteeStart> start(Optional<Hash> checkpoint) {
-            return fetch(checkpoint)
-                    .filter(start -> !mayCover(start.checkpoint()));
+            return fetch(checkpoint).filter(start -> !mayCover(start.checkpoint()));
         }
 
         private boolean mayCover(SignedCertificate made) {
@@ -124,6 +115,5 @@ public final class CoveringCheckpoint implements CheckpointVerifier {
             head = head.or(() -> Optional.ofNullable(batch.logs().get(wanted.process()))
                     .filter(named -> named.entries() > wanted.draft().slot()));
         }
-
     }
 }

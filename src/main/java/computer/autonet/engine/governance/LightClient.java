@@ -1,21 +1,17 @@
 package computer.autonet.engine.governance;
 
-import computer.autonet.protocol.committee.Batch;
-import computer.autonet.client.CheckpointVerifier;
-import java.util.Objects;
-import computer.autonet.protocol.committee.ValidatorStakes;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.client.CheckpointVerifier;
+import computer.autonet.protocol.committee.Batch;
 import computer.autonet.protocol.committee.Certificate;
 import computer.autonet.protocol.committee.CommitteeState;
 import computer.autonet.protocol.committee.CommitteeState.Member;
 import computer.autonet.protocol.committee.LogHead;
 import computer.autonet.protocol.committee.SignedCertificate;
-import computer.autonet.protocol.crypto.Secp256k1Key;
-import java.math.BigInteger;
-import java.util.HashMap;
-import java.util.Map;
+import computer.autonet.protocol.committee.ValidatorStakes;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;

@@ -1,15 +1,15 @@
 package computer.autonet.engine.governance;
 
+import computer.autonet.base.Hash;
+import computer.autonet.client.CheckpointVerifier.Succession;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.engine.sync.CommitteeStart;
 import computer.autonet.protocol.committee.Batch;
 import computer.autonet.protocol.committee.Certificate;
-import computer.autonet.engine.sync.CommitteeStart;
 import computer.autonet.protocol.committee.CommitteeState;
-import java.time.Duration;
-import computer.autonet.base.Hash;
-import computer.autonet.client.NetworkClient;
-import java.util.Optional;
 import computer.autonet.protocol.committee.SignedCertificate;
-import computer.autonet.client.CheckpointVerifier.Succession;
+import java.time.Duration;
+import java.util.Optional;
 
 /** Follows the changes of the validator set from a trusted checkpoint, until it vouches for a target (PROOF-02). */
 final class ValidatorSuccession extends CommitteeWalk {
@@ -49,7 +49,8 @@ final class ValidatorSuccession extends CommitteeWalk {
         if (light.judge(state(), false) == LightClient.Standing.TRUSTED) {
             Batches.read(network, made.batch()).ifPresent(this::learn);
         }
-        done |= light.problem().isPresent() || (found.isPresent() && made.number() >= target.certificate().number());
+        done |= light.problem().isPresent()
+                || (found.isPresent() && made.number() >= target.certificate().number());
     }
 
     private void learn(Batch batch) {

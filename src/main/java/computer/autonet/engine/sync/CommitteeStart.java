@@ -1,6 +1,5 @@
 package computer.autonet.engine.sync;
 
-import computer.autonet.client.Risk;
 import com.google.protobuf.ByteString;
 import computer.autonet.audit.LogSource;
 import computer.autonet.base.Bytes;
@@ -9,6 +8,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Replica;
+import computer.autonet.client.Risk;
 import computer.autonet.codec.CodecException;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.Ids;

@@ -1,26 +1,26 @@
 package computer.autonet.engine.sync;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import com.google.protobuf.ByteString;
-import computer.autonet.protocol.committee.Certificate;
-import computer.autonet.codec.CertifiedAnswers;
-import computer.autonet.protocol.committee.CertifiedHeads;
 import computer.autonet.audit.CertifiedLogs;
-import computer.autonet.codec.CheckpointProof;
-import java.util.Collections;
-import java.util.function.Function;
 import computer.autonet.base.Hash;
-import computer.autonet.codec.Ids;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import computer.autonet.base.LruMap;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
+import computer.autonet.codec.CertifiedAnswers;
+import computer.autonet.codec.CheckpointProof;
+import computer.autonet.codec.Ids;
+import computer.autonet.protocol.committee.Certificate;
+import computer.autonet.protocol.committee.CertifiedHeads;
+import computer.autonet.protocol.committee.SignedCertificate;
 import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.v1.ProofQuery;
-import computer.autonet.protocol.committee.SignedCertificate;
-import computer.autonet.base.Tables;
+import java.util.Collections;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Proves states against the newest checkpoint that a certifier has reached, without ever blocking it (PROOF-09). Thread-safe. */
 public final class ProofSource {
@@ -65,7 +65,8 @@ public final class ProofSource {
         try {
             var answer = CertifiedAnswers.write(query, now.heads(), process -> state(now, process));
             if (!query.getKnownCheckpoint().equals(Ids.bytes(certificate.id()))) {
-                answer.setCheckpoint(CheckpointProof.encode(now.checkpoint(), state(now, now.committee()), now.heads()));
+                answer.setCheckpoint(
+                        CheckpointProof.encode(now.checkpoint(), state(now, now.committee()), now.heads()));
             }
             return answer.setNumber(certificate.number()).build().toByteString();
         } catch (RuntimeException e) {

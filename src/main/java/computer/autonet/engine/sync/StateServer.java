@@ -31,7 +31,9 @@ public record StateServer(List<? extends SnapshotStore> sources, ProofSource pro
             return response.build();
         }
         if (request.hasProof()) {
-            return response.setServesProofs(true).setProof(proofs.answer(request.getProof())).build();
+            return response.setServesProofs(true)
+                    .setProof(proofs.answer(request.getProof()))
+                    .build();
         }
         SnapshotStore store = sources.get(request.getSource());
         try {

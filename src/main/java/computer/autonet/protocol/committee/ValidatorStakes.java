@@ -1,17 +1,17 @@
 package computer.autonet.protocol.committee;
 
-import java.math.BigInteger;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.protocol.committee.CommitteeState.Member;
+import computer.autonet.protocol.crypto.Secp256k1Key;
+import java.math.BigInteger;
 import java.util.HashMap;
 import java.util.HashSet;
-import computer.autonet.base.Identity;
 import java.util.Map;
-import java.util.function.Predicate;
-import computer.autonet.protocol.crypto.Secp256k1Key;
 import java.util.Set;
 import java.util.SortedMap;
-import computer.autonet.protocol.committee.CommitteeState.Member;
+import java.util.function.Predicate;
 
 /**
  * The stakes of validators, under the addresses of chain keys.
@@ -30,22 +30,21 @@ public record ValidatorStakes(Map<Bytes, BigInteger> counting, Map<Bytes, BigInt
         Map<Bytes, BigInteger> stakes = new HashMap<>();
         members.values().stream()
                 .filter(which)
-                .forEach(member ->
-                        stakes.merge(member.chain(), member.stake().units(), BigInteger::add));
+                .forEach(member -> stakes.merge(member.chain(), member.stake().units(), BigInteger::add));
         return Map.copyOf(stakes);
     }
 
     /** CERT-15: whether more than a third of either stake has signed it. */
     public boolean vouchFor(SignedCertificate made) {
         Hash id = made.certificate().id();
-Set<Bytes> signers = new HashSet<>();
-for (Bytes signature : made.signatures().values()) {
-Secp256k1Key.signer(id, signature).ifPresent(signers::add);
-if (exceedThird(signers, counting) || exceedThird(signers, coming)) {
-return true;
-}
-}
-return false;
+        Set<Bytes> signers = new HashSet<>();
+        for (Bytes signature : made.signatures().values()) {
+            Secp256k1Key.signer(id, signature).ifPresent(signers::add);
+            if (exceedThird(signers, counting) || exceedThird(signers, coming)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean exceedThird(Set<Bytes> signers, Map<Bytes, BigInteger> stakes) {
@@ -56,4 +55,3 @@ return false;
         return signed.multiply(BigInteger.valueOf(3)).compareTo(all) > 0;
     }
 }
-

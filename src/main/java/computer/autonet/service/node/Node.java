@@ -1,6 +1,5 @@
 package computer.autonet.service.node;
 
-import computer.autonet.engine.sync.ProofSource;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import computer.autonet.adapter.journal.EmbeddedJournal;
@@ -19,6 +18,7 @@ import computer.autonet.engine.awareness.Awareness;
 import computer.autonet.engine.survival.PaidKeeping;
 import computer.autonet.engine.survival.SnapshotCollector;
 import computer.autonet.engine.survival.Survival;
+import computer.autonet.engine.sync.ProofSource;
 import computer.autonet.engine.sync.StateServer;
 import computer.autonet.entity.Entities;
 import computer.autonet.gateway.Backlog;
