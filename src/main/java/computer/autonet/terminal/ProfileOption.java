@@ -101,18 +101,19 @@ public final class ProfileOption {
         return command.commandLine().getParseResult().matchedOptionValue(GatewayAddress.TRUST, false);
     }
 
-    /** Notes go to stderr, before the command's first output. */
+    /** Notes go to stderr, before the command's first output. A quiet command prints only the warnings. */
     private static void printNotes(CommandLine command, GatewayNotes notes) {
         Optional<OutputOptions> output = mixin(command.getCommandSpec(), OutputOptions.class);
         output.ifPresent(options -> options.beforeOutput = notes::release);
-        if (PhaseLine.LOGS) {
-            notes.sendTo(
-                    line -> {
+        boolean warns = !variable("AUTONET_PROGRESS").equals(Optional.of("json"));
+        notes.sendTo(
+                line -> {
+                    if (PhaseLine.LOGS || (warns && line.startsWith("warning: "))) {
                         command.getErr().println(PhaseLine.clearing() + TerminalText.escape(line));
                         command.getErr().flush();
-                    },
-                    output.isPresent());
-        }
+                    }
+                },
+                output.isPresent());
     }
 
     /** Gives a prepared command's notes about its gateway to a front end that has no terminal. */

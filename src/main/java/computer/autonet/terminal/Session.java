@@ -158,7 +158,7 @@ public final class Session implements AutoCloseable {
         try {
             return client.timer().equals(Timer.MACHINE)
                     ? answer.toCompletableFuture().get(millis, TimeUnit.MILLISECONDS)
-                    : client.timer().await(answer.toCompletableFuture());
+                    : awaitSimulated(answer.toCompletableFuture());
         } catch (ExecutionException | CompletionException e) {
             throw failure(e);
         } catch (TimeoutException e) {
@@ -172,6 +172,17 @@ public final class Session implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw CliException.ours("INTERRUPTED", "the command was interrupted", "run it again");
+        }
+    }
+
+    private <T> T awaitSimulated(CompletableFuture<T> answer) throws TimeoutException {
+        try {
+            return client.timer().await(answer);
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof TimeoutException late && !answer.isCompletedExceptionally()) {
+                throw late;
+            }
+            throw e;
         }
     }
 

@@ -34,6 +34,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -168,6 +169,7 @@ class ProfileConnectionTest {
     }
 
     @Test
+    @Tag("faults")
     void invite17AGatewayReplacesNoCheckpointAndStoppedValidatorsAreNotRequired() throws IOException {
         VirtualValidators validators = validators();
         Profile old = store.read("lab");
@@ -219,6 +221,7 @@ class ProfileConnectionTest {
     }
 
     @Test
+    @Tag("faults")
     void invite18AProfileThatCannotBeWrittenStillVerifies() throws IOException {
         Hash invited = validators().certify().id();
         store.write(store.read("lab").withCheckpoint(invited));

@@ -132,10 +132,10 @@ class InvitationTest {
 
     @Test
     void invite01TheNetworkItselfRefusesAnExpiredGrantAndTheInviterKeepsIt() throws IOException {
-        network.invite(file, "--expires", "1h");
+        network.invite(file, "--expires", "1m");
         try (InvitationClaim claim = connect()) {
             InvitationGrant open = claim.grant();
-            network.shell.network.pass(Duration.ofHours(1).toMillis());
+            network.shell.network.pass(Duration.ofMinutes(1).toMillis());
 
             assertThat(claim.claim(open, network.shell.identity("bob")).claimant())
                     .isEmpty();

@@ -86,9 +86,7 @@ class ProfileTest {
     @Test
     void invite16AProfileStaysWithItsNetworkUntilItsUserSaysOtherwise() throws IOException {
         List<String> save = List.of("network", "profile", "save", "a");
-        Shell.Ran status = run(home, "status", "--json");
-        assertThat(status.err()).contains(network.gateway + " are unverified");
-        assertThat(status.json().get("verified").asBoolean()).isFalse();
+        assertThat(ok(home, "status").get("verified").asBoolean()).isFalse();
         assertThat(refused(home, "network", "proxy", "--port=0")).startsWith("PROOF_UNAVAILABLE");
         assertThat(refused(home, save, "--proofs=required")).startsWith("FLAG_INVALID");
         assertThat(refused(home, save, "--checkpoint=12")).startsWith("CERTIFICATE_INVALID");

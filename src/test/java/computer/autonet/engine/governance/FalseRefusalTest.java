@@ -41,6 +41,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import computer.autonet.client.Timer;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** WORK-01: a payment is made once whatever the gateway says, and programs can still share a key. */
@@ -317,10 +318,33 @@ class FalseRefusalTest {
         assertThat(sent).hasSize(1);
     }
 
+    /** Gives up each wait after 9 ms of real time. */
+    private record Impatient(Timer clock) implements Timer {
+        @Override
+        public long millis() {
+            return clock.millis();
+        }
+
+        @Override
+        public Executor after(long millis) {
+            return clock.after(millis);
+        }
+
+        @Override
+        public <T> CompletableFuture<T> within(long millis, CompletableFuture<T> answer) {
+            return clock.within(millis, answer);
+        }
+
+        @Override
+        public <T> T await(CompletableFuture<T> answer) {
+            return MACHINE.await(MACHINE.within(9, answer.copy()));
+        }
+    }
+
     @Test
     void aSessionsTimeoutDoesNotEndTheWaitForACheckpoint() {
         try (var session =
-                new Session(gateway.api(), new HostPort("localhost", 0), Duration.ofMillis(9), gateway, () -> {})) {
+                new Session(gateway.api(), new HostPort("localhost", 0), Duration.ofMillis(9), new Impatient(gateway), () -> {})) {
             session.client().trustCheckpoint(network.grow(1).id());
             gateway.beforeNextSubmit = this::rivalPays;
             session.submit(GUEST, transfer(10));
