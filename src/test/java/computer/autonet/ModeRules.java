@@ -62,8 +62,8 @@ final class ModeRules {
 
     /** The classes, or single methods, that may read a mode, by reason. */
     private static final Map<String, Set<String>> MODE_READERS = Map.of(
-            "selects the policies, or defines the legal combinations",
-            Set.of(FACTORY, "ProjectTermsValidator"),
+            "selects the policies, or checks that their combination is legal",
+            Set.of(FACTORY, "ProjectTermsValidator", "RoundProofs"),
             "implements part of one policy, and reads its parameters",
             Set.of(
                     "BountyStatus",

@@ -109,8 +109,6 @@ class GoldenJournalTest {
             ProjectAccess.class,
             TaskProposers.class,
             BountyTerms.class,
-            BountyFit.class,
-            BountyLedger.class,
             ProgramEvent.Spawned.class);
 
     private static final Map<String, Object> WITH_HEAD_START =
@@ -414,9 +412,13 @@ class GoldenJournalTest {
                 boolean holdsProposers = hasProposers()
                         && List.<Type>of(OwnerData.class, DataAssignment.class, RoundReport.class)
                                 .contains(arguments[0]);
-                boolean holdsBounty = (arguments[0] == Safeguards.class
-                                && extension.equals(Optional.of(BountyTerms.class)))
-                        || (arguments[0] == RoundReport.class && extension.equals(Optional.of(BountyFit.class)));
+                boolean hasBounty = extension.equals(Optional.of(BountyTerms.class));
+                if (!hasBounty
+                        && List.<Type>of(BountyFit.class, BountyLedger.class).contains(arguments[0])) {
+                    return Optional.empty();
+                }
+                boolean holdsBounty = hasBounty
+                        && List.<Type>of(Safeguards.class, RoundReport.class).contains(arguments[0]);
                 return EXTENSIONS.contains(arguments[0])
                                 && !holdsBounty
                                 && !holdsProposers

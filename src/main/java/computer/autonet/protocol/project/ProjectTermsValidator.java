@@ -6,7 +6,6 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.challenge.ChallengeTerms;
-import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
@@ -312,7 +311,9 @@ public record ProjectTermsValidator(ProjectTerms terms, Law law) {
     /** BOUNTY-10: an owner with a court of its own could withdraw every round, and keep the updates. */
     Optional<Refusal> unfitCourt(Genesis genesis) {
         Optional<ProcessId> court = terms.challenges().map(ChallengeTerms::court);
-        return terms.bounty().isEmpty() || court.isEmpty() || court.equals(NetworkCourt.of(genesis))
+        boolean isNetworks = RulesFeature.NETWORK_COURT.isEnacted(genesis.law())
+                && court.equals(Optional.of(ProcessId.owned(Kind.COURT, genesis.networkId(), genesis.networkId())));
+        return terms.bounty().isEmpty() || court.isEmpty() || isNetworks
                 ? Optional.empty()
                 : no("a bounty names a court that is not the network's", "name the network's court, or none");
     }

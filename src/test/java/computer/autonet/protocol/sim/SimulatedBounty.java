@@ -198,7 +198,8 @@ final class SimulatedBounty {
                 throw new AssertionError("seed " + seed + " is stuck: " + state().stage());
             }
             if (world.read(world.committee(), CommitteeState.class).stream()
-                    .anyMatch(committee -> !committee.awaited().isEmpty())) {
+                    .allMatch(committee -> committee.members().isEmpty()
+                            || !committee.waiting().isEmpty())) {
                 validator.sit(true);
             }
             play();
