@@ -55,7 +55,7 @@ record BountyPreview(BountyOffer offer, ProjectTerms terms, Law law, BountyRecip
                 "fees       at most %s ATN more, for the coordinators and the aggregator",
                 cost().minus(amount()).briefUp());
         listener.line(
-                "stake      %s ATN is locked as security that this command supplies each round's test rows",
+                "stake      %s ATN will be locked as security that this command supplies each round's test rows",
                 stake().briefUp());
         listener.line(
                 "test rows  anyone can read up to %,d of them with their labels, each from its round on; round 1 uses %,d",

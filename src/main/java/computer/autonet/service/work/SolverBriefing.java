@@ -28,9 +28,8 @@ import java.util.function.Consumer;
  * @param facts sentences by topic
  */
 public record SolverBriefing(Examples examples, Map<String, String> facts) {
-    private static final String RISKS =
-            "the owner can take nearly all of the bounty under a second identity, or cut your pay with partly false labels,"
-                    + " and still keep your update; a revealed update stays public if its round fails";
+    private static final String RISKS = "the owner can keep your update and pay nothing, by solving under a second identity or by running most coordinators;"
++ " its false labels, or holders that pool their rows, lower your pay; a revealed update stays public if its round fails or is withdrawn";
 
     /** {@code worker --dry-run}: only reads from the network. */
     public static Report dryRun(NetworkClient client, ProcessId id, ParticipantConfig job, Consumer<String> notes) {
