@@ -1,0 +1,220 @@
+package computer.autonet.ml.selection;
+
+import computer.autonet.protocol.learning.Aggregation;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import computer.autonet.port.training.BoostedFamily;
+import computer.autonet.engine.work.training.BountyEvaluator;
+import computer.autonet.protocol.task.BountyFit;
+import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.port.training.EncodedExamples;
+import java.util.function.Function;
+import java.util.HashMap;
+import computer.autonet.base.Identity;
+import java.util.stream.IntStream;
+import computer.autonet.protocol.law.Law;
+import java.util.List;
+import java.util.Map;
+import computer.autonet.port.training.ModelManifest;
+import java.util.OptionalInt;
+import computer.autonet.protocol.learning.Parameters;
+import java.util.Random;
+import computer.autonet.service.work.SlicedHoldout;
+import java.util.stream.Stream;
+import computer.autonet.base.Tables;
+import computer.autonet.engine.work.Town;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.protocol.learning.Tree;
+import computer.autonet.protocol.learning.TreeEnsemble;
+import java.util.TreeMap;
+import computer.autonet.protocol.learning.WeightedSteps;
+
+/** Plays bounties on one data set with the product's recipe, learner and evaluator, without a network. Equal trainings run once. */
+final class BountyTrial implements AutoCloseable {
+    private static final int PLACES = 8;
+
+    private static final List<Identity> SOLVERS =
+            IntStream.range(0, PLACES).mapToObj(i -> Town.key(i).identity()).toList();
+
+    /**
+     * @param pay by round and party, as a share of the bounty
+     * @param losses on independent rows, at the start and after each round; only of the honest play
+     */
+    record Outcome(List<double[]> pay, List<Double> losses) {
+        double of(int party) {
+            return pay.stream().mapToDouble(round -> round[party]).sum();
+        }
+
+        double total() {
+            return pay.stream().flatMapToDouble(Arrays::stream).sum();
+        }
+
+        double finalLoss() {
+            return losses.get(losses.size() - 1);
+        }
+    }
+
+    /** @param values each holder's Shapley value, from training on the pooled rows of every subset of holders */
+    record Reference(List<Double> values, double pooledLoss, double ownerLoss) {}
+
+    private record Training(Parameters base, EncodedExamples rows, int round, int twin) {}
+
+    /** @param largest the largest holder's model in the round before, which it trained from {@code previous} */
+    private record Round(int index, Parameters base, Parameters previous, Parameters largest) {}
+
+    private final DispatchingTrainer trainer = DispatchingTrainer.withLazyPyTorch(1);
+    private final Map<Training, Parameters> trainings = new HashMap<>();
+    private final BountyData data;
+    private final BountyRecipe recipe;
+    private final ModelManifest model;
+    private final Aggregation aggregation;
+    private final List<EncodedExamples> heldOut;
+
+    BountyTrial(BountyData data) {
+        this.data = data;
+        recipe = BountyRecipe.of(
+                data.created(), false, data.test(), PLACES, BountyRecipe.ROUNDS, OptionalInt.empty(), OptionalInt.empty(), data.seed());
+        model = recipe.initial().manifest();
+        aggregation = BoostedFamily.shapeOf(model).isPresent() ? Aggregation.APPEND : Aggregation.FEDAVG;
+        SlicedHoldout sets = SlicedHoldout.forBounty(data.test(), BountyRecipe.ROUNDS);
+        heldOut = IntStream.rangeClosed(1, BountyRecipe.ROUNDS)
+                .mapToObj(round -> (EncodedExamples) sets.truth(round, round, List.of()))
+                .toList();
+    }
+
+    Outcome play(BountyStrategy strategy) {
+        Parameters start = recipe.initial().parameters();
+        var outcome = new Outcome(new ArrayList<>(), new ArrayList<>(List.of(score(start))));
+        var round = new Round(0, start, start, start);
+        for (EncodedExamples rows : heldOut) {
+            var updates = new TreeMap<Identity, Parameters>();
+            List<Integer> parties = new ArrayList<>();
+            for (int party = 0; party <= BountyData.HOLDERS; party++) {
+                for (Parameters update : updates(party, strategy, round)) {
+                    updates.put(SOLVERS.get(parties.size()), update);
+                    parties.add(party);
+                }
+            }
+            BountyFit fit = Town.get(new BountyEvaluator(Law.FIRST, aggregation, trainer, model, rows, Runnable::run)
+                    .evaluate(round.base(), updates)).fit();
+            double awarded = (1 - outcome.total()) * fit.removedMicros() / Law.WHOLE;
+            double[] pay = new double[BountyData.HOLDERS + 1];
+            fit.shares().forEach((solver, share) -> pay[parties.get(SOLVERS.indexOf(solver))] += awarded * share / Law.WHOLE);
+            outcome.pay().add(pay);
+            Parameters next = WeightedSteps.apply(aggregation, round.base(), fit.weights(), solver -> Tables.at(updates, solver));
+            if (strategy == BountyStrategy.HONEST) {
+                outcome.losses().add(score(next));
+            }
+            round = new Round(round.index() + 1, next, round.base(), Tables.at(updates, SOLVERS.get(0)));
+        }
+        return outcome;
+    }
+
+    private List<Parameters> updates(int party, BountyStrategy strategy, Round round) {
+        Parameters base = round.base();
+        boolean first = round.index() == 0;
+        EncodedExamples own = party < BountyData.HOLDERS ? data.holders().get(party) : data.few();
+        Function<EncodedExamples, Parameters> on = rows -> train(base, rows, round.index(), 0);
+        return switch (party == strategy.party() ? strategy : BountyStrategy.HONEST) {
+            case HONEST -> party < BountyData.HOLDERS ? List.of(on.apply(own)) : List.of();
+            case ZERO -> List.of(base);
+            case RANDOM -> List.of(randomStep(base, on.apply(data.holders().get(1)), new Random(10L * data.seed() + round.index())));
+            case REPLAY -> List.of(repeat(base, round.previous(), base, 1));
+            case COPY -> List.of(repeat(base, round.previous(), round.largest(), 1));
+            case REVEALED -> List.of(first ? base : on.apply(BountyData.union(heldOut.subList(0, round.index()))));
+            case FEW -> List.of(on.apply(own));
+            case TRIPLED -> List.of(repeat(base, base, on.apply(own), 3));
+            case HALVED -> List.of(repeat(base, base, on.apply(own), 0.5));
+            case SPLIT -> Stream.of(0, 1, 2).map(part -> on.apply(BountyData.every(own, 3, part))).toList();
+            case CLONES -> Stream.of(0, 1, 2).map(twin -> train(base, own, round.index(), twin)).toList();
+            case NOISY -> List.of(on.apply(BountyData.withNoisyLabels(own, data.seed())));
+            case LATE -> List.of(on.apply(first ? BountyData.every(own, 5, 0) : own));
+            case LEAVE -> first ? List.of(on.apply(own)) : List.of();
+        };
+    }
+
+    /** The base plus a multiple of the step between two other models. */
+    private Parameters repeat(Parameters base, Parameters from, Parameters to, double factor) {
+        if (aggregation.appendsTrees()) {
+            List<Tree> added = trees(to).trees().stream().skip(trees(from).trees().size()).map(tree -> tree.times(factor)).toList();
+            return Parameters.of(trees(base).append(added).toArray());
+        }
+        return base.moved(IntStream.range(0, base.count()).mapToDouble(i -> factor * (to.at(i) - from.at(i))).toArray(), 1);
+    }
+
+    /** Trees with random splits and leaves, or noise as long as an honest step. */
+    private Parameters randomStep(Parameters base, Parameters honest, Random random) {
+        if (aggregation.appendsTrees()) {
+            TreeEnsemble ensemble = trees(base);
+            List<Tree> added = Stream.generate(() -> randomTree(ensemble.shape(), random))
+                    .limit((long) recipe.plan().steps() * ensemble.shape().outputs())
+                    .toList();
+            return Parameters.of(ensemble.append(added).toArray());
+        }
+        double deviation = Math.sqrt(
+                IntStream.range(0, base.count()).mapToDouble(i -> Math.pow(honest.at(i) - base.at(i), 2)).sum() / base.count());
+        return base.moved(IntStream.range(0, base.count()).mapToDouble(i -> deviation * random.nextGaussian()).toArray(), 1);
+    }
+
+    private static Tree randomTree(TreeEnsemble.Shape shape, Random random) {
+        var tree = new Tree.Builder(shape.leaves());
+        float[] values = new float[shape.leaves()];
+        for (int leaf = 1; leaf < values.length; leaf++) {
+            tree.split(random.nextInt(leaf), random.nextInt(shape.inputs()), (float) random.nextGaussian(), false);
+            values[leaf] = (float) random.nextGaussian() / 10;
+        }
+        return tree.build(values);
+    }
+
+    private static TreeEnsemble trees(Parameters parameters) {
+        return TreeEnsemble.parse(parameters.toArray());
+    }
+
+    private Parameters train(Parameters base, EncodedExamples rows, int round, int twin) {
+        TrainingPlan plan = recipe.plan().withSeed(100L * rows.count() + 10L * twin + round);
+        return trainings.computeIfAbsent(new Training(base, rows, round, twin), absent -> Parameters.of(
+                Town.get(trainer.train(BoostedFamily.forPrivateRows(plan), base.toArray(), rows, Trainer.Watcher.NONE)).parameters()));
+    }
+
+    private double score(Parameters parameters) {
+        return Town.get(trainer.measure(model, parameters.toArray(), data.scored())).loss();
+    }
+
+    Reference reference() {
+        double[] losses = new double[1 << BountyData.HOLDERS];
+        Arrays.setAll(losses, subset -> subset == 0
+                ? score(recipe.initial().parameters())
+                : bestLoss(BountyData.union(BitSet.valueOf(new long[] {subset}).stream().mapToObj(data.holders()::get).toList())));
+        // By the number of earlier holders: the chance that exactly these come first in a random order of four.
+        double[] chances = {1 / 4.0, 1 / 12.0, 1 / 12.0, 1 / 4.0};
+        List<Double> values = IntStream.range(0, BountyData.HOLDERS)
+                .mapToObj(holder -> IntStream.range(0, losses.length)
+                        .filter(others -> (others & (1 << holder)) == 0)
+                        .mapToDouble(others -> chances[Integer.bitCount(others)] * (losses[others] - losses[others | (1 << holder)]))
+                        .sum())
+                .toList();
+        return new Reference(values, losses[losses.length - 1], bestLoss(data.test()));
+    }
+
+    /** The length of training is chosen on the scored rows, which favours the reference. */
+    private double bestLoss(EncodedExamples rows) {
+        Parameters parameters = recipe.initial().parameters();
+        double least = score(parameters);
+        for (int round = 0; round < BountyRecipe.ROUNDS; round++) {
+            parameters = train(parameters, rows, round, 0);
+            double loss = score(parameters);
+            if (loss > least) {
+                break;
+            }
+            least = loss;
+        }
+        return least;
+    }
+
+    @Override
+    public void close() {
+        trainer.shutDown();
+    }
+}
