@@ -1,5 +1,8 @@
 package computer.autonet.engine.work;
 
+import computer.autonet.protocol.project.ContestedWork;
+import computer.autonet.engine.work.training.RoundAuditor;
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import computer.autonet.protocol.account.AccountCommand;
 import org.junit.jupiter.api.AfterEach;
@@ -109,9 +112,13 @@ class BountyWorkTest {
         float[] model = Parameters.decode(town.network.blob(end.models().get(0).hash())).toArray();
         assertThat(TreeShap.leafCounts(TreeEnsemble.parse(model), useful).stream().flatMapToInt(Arrays::stream)).allMatch(rows -> rows >= 20);
         assertThat(recipe.initial().open(1).evaluate(model, TinyBounty.rows(9, 500)).accuracy()).isGreaterThan(0.8);
+        var juror = new RoundAuditor(town.client, trainer, Town.key(9));
+        assertThat(town.network.processes()).filteredOn(process -> process.kind() == Kind.TASK).hasSize(2)
+                .allSatisfy(task -> assertThat(juror.findFault(ContestedWork.average(task))).isEmpty());
     }
 
     @Test
+    @Tag("faults")
     void anOwnerWithFalseLabelsSeesNoUpdate() {
         ProcessId project = found(TinyBounty.recipe("trees", TEST), 1, MINUTE);
         holder(project, 3, TinyBounty.rows(2, 300));
@@ -124,6 +131,7 @@ class BountyWorkTest {
     }
 
     @Test
+    @Tag("faults")
     void aNonFiniteUpdateIsUnreadableAndTheOtherNetworksArePaid() {
         ProcessId project = found(TinyBounty.recipe("mlp", TEST), 2, MINUTE);
         holder(project, 3, TinyBounty.rows(2, 300));
@@ -142,6 +150,7 @@ class BountyWorkTest {
 
     /** FIT-11. */
     @Test
+    @Tag("faults")
     void aSlowEvaluationIsRefusedBeforeAnyStakeUnlessTheDeadlinesAllowForIt() {
         BountyRecipe recipe = TinyBounty.recipe("trees", TEST);
         trainer.exampleTime = Duration.ofMillis(50);

@@ -22,13 +22,12 @@ record BountyFigures(String name, List<Map<BountyStrategy, BountyTrial.Outcome>>
         Map<String, BountyFigures> sets = new LinkedHashMap<>();
         for (BountyData data : splits) {
             BountyFigures set = sets.computeIfAbsent(data.name(), name -> new BountyFigures(name, new ArrayList<>(), new ArrayList<>()));
-            try (var trial = new BountyTrial(data)) {
+            var trial = new BountyTrial(data);
                 set.plays.add(Stream.concat(Stream.of(BountyStrategy.HONEST), strategies.stream())
                         .distinct()
                         .collect(Collectors.toMap(strategy -> strategy, trial::play)));
                 if (withReferences) {
                     set.references.add(trial.reference());
-                }
             }
         }
         return List.copyOf(sets.values());
@@ -52,7 +51,7 @@ record BountyFigures(String name, List<Map<BountyStrategy, BountyTrial.Outcome>>
     /** The pay of each round after the first that lowered the loss on independent rows by 1%. */
     List<Double> improvingRounds() {
         return outcomes(BountyStrategy.HONEST).stream()
-                .flatMap(outcome -> IntStream.range(1, BountyRecipe.ROUNDS)
+                .flatMap(outcome -> IntStream.range(1, outcome.pay().size())
                         .filter(round -> outcome.losses().get(round + 1) < 0.99 * outcome.losses().get(round))
                         .mapToObj(round -> Arrays.stream(outcome.pay().get(round)).sum()))
                 .toList();

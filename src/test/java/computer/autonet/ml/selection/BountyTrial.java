@@ -1,5 +1,6 @@
 package computer.autonet.ml.selection;
 
+import computer.autonet.testkit.TinyBounty;
 import computer.autonet.protocol.learning.Aggregation;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,7 +33,7 @@ import java.util.TreeMap;
 import computer.autonet.protocol.learning.WeightedSteps;
 
 /** Plays bounties on one data set with the product's recipe, learner and evaluator, without a network. Equal trainings run once. */
-final class BountyTrial implements AutoCloseable {
+final class BountyTrial {
     private static final int PLACES = 8;
 
     private static final List<Identity> SOLVERS =
@@ -64,7 +65,7 @@ final class BountyTrial implements AutoCloseable {
     /** @param largest the largest holder's model in the round before, which it trained from {@code previous} */
     private record Round(int index, Parameters base, Parameters previous, Parameters largest) {}
 
-    private final DispatchingTrainer trainer = DispatchingTrainer.withLazyPyTorch(1);
+    private final TinyBounty.DirectTrainer trainer = new TinyBounty.DirectTrainer();
     private final Map<Training, Parameters> trainings = new HashMap<>();
     private final BountyData data;
     private final BountyRecipe recipe;
@@ -86,7 +87,7 @@ final class BountyTrial implements AutoCloseable {
 
     Outcome play(BountyStrategy strategy) {
         Parameters start = recipe.initial().parameters();
-        var outcome = new Outcome(new ArrayList<>(), new ArrayList<>(List.of(score(start))));
+        var outcome = new Outcome(new ArrayList<>(), new ArrayList<>(strategy == BountyStrategy.HONEST ? List.of(score(start)) : List.of()));
         var round = new Round(0, start, start, start);
         for (EncodedExamples rows : heldOut) {
             var updates = new TreeMap<Identity, Parameters>();
@@ -174,8 +175,7 @@ final class BountyTrial implements AutoCloseable {
 
     private Parameters train(Parameters base, EncodedExamples rows, int round, int twin) {
         TrainingPlan plan = recipe.plan().withSeed(100L * rows.count() + 10L * twin + round);
-        return trainings.computeIfAbsent(new Training(base, rows, round, twin), absent -> Parameters.of(
-                Town.get(trainer.train(BoostedFamily.forPrivateRows(plan), base.toArray(), rows, Trainer.Watcher.NONE)).parameters()));
+        return trainings.computeIfAbsent(new Training(base, rows, round, twin), absent -> trainer.trained(BoostedFamily.forPrivateRows(plan), base, rows));
     }
 
     private double score(Parameters parameters) {
@@ -211,10 +211,5 @@ final class BountyTrial implements AutoCloseable {
             least = loss;
         }
         return least;
-    }
-
-    @Override
-    public void close() {
-        trainer.shutDown();
     }
 }

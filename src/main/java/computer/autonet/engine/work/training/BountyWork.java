@@ -108,16 +108,11 @@ record BountyWork(ParticipantContext context, TaskTerms terms) {
 
     /** The next model, from the weights that the committee agreed on (FIT-05). */
     CompletionStage<Parameters> nextModel(TaskResult result) {
-        SortedMap<Identity, Long> weights =
-                result.report().flatMap(RoundReport::bounty).orElseThrow().weights();
         return new OwnerDataset(context)
                 .start(terms)
                 .thenCompose(start -> readable(start.base(), result.averaged())
                         .thenApplyAsync(
-                                updates -> WeightedSteps.apply(
-                                        aggregation(),
-                                        start.base(),
-                                        weights,
+                                updates -> start.nextModel(result,
                                         solver -> Optional.ofNullable(updates.get(solver))
                                                 .orElseThrow(() -> Averages.unreadable(solver))),
                                 context.executor()));
@@ -166,11 +161,7 @@ record BountyWork(ParticipantContext context, TaskTerms terms) {
 
     private BountyEvaluator evaluator(TestRows rows) {
         Trainer cpu = new CpuConfirmation(context, terms).cpu().trainer();
-        return new BountyEvaluator(terms.law(), aggregation(), cpu, model(), rows.examples(), context.executor());
-    }
-
-    private Aggregation aggregation() {
-        return terms.safeguardsOrNone().aggregation();
+        return new BountyEvaluator(terms.law(), terms.safeguardsOrNone().aggregation(), cpu, model(), rows.examples(), context.executor());
     }
 
     private ModelManifest model() {

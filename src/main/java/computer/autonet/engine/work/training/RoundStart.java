@@ -1,5 +1,8 @@
 package computer.autonet.engine.work.training;
 
+import computer.autonet.protocol.task.RoundReport;
+import computer.autonet.protocol.task.TaskResult;
+import computer.autonet.protocol.learning.WeightedSteps;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
 import computer.autonet.client.BlobCipher;
@@ -51,5 +54,13 @@ record RoundStart(TaskTerms terms, Parameters base, Parameters start, BlobCipher
     /** The round's model. Without updates it is the base, which also resets the momentum. */
     Parameters average(List<Identity> order, Function<Identity, Parameters> update) {
         return order.isEmpty() ? base : terms.aggregationRule().aggregate(start, order, update);
+    }
+
+    /** The model of a decided round: under a bounty the weighted steps (FIT-05), and otherwise the average. */
+    Parameters nextModel(TaskResult result, Function<Identity, Parameters> update) {
+        return result.report()
+                .flatMap(RoundReport::bounty)
+                .map(fit -> WeightedSteps.apply(terms.safeguardsOrNone().aggregation(), base, fit.weights(), update))
+                .orElseGet(() -> average(result.averaged().stream().map(Update::solver).toList(), update));
     }
 }

@@ -53,7 +53,7 @@ class BountyEvaluatorTest {
                 trained(recipe, TinyBounty.rows(3, 300)), trained(recipe, TinyBounty.rows(4, 300, true)));
 
         assertThat(fit.weights()).containsOnlyKeys(solver(0), solver(2), solver(3));
-        assertThat(List.of(fit.weights().values(), fit.shares().values(), fit.removedMicros())).hasToString("RECORD");
+        assertThat(List.of(fit.weights().values(), fit.shares().values(), fit.removedMicros())).hasToString("[[724601, 724601, 1198367], [278294, 278294, 443410], 535210]");
     }
 
     @Test
