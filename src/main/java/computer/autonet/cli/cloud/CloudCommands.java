@@ -3,6 +3,7 @@ package computer.autonet.cli.cloud;
 import computer.autonet.adapter.workload.WorkloadManifest;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.ClientCommands;
 import computer.autonet.client.RefusedException;
@@ -15,6 +16,8 @@ import computer.autonet.protocol.deployment.DeploymentCommand;
 import computer.autonet.protocol.deployment.DeploymentRules;
 import computer.autonet.protocol.deployment.DeploymentState;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.service.cloud.CircleSigners;
 import computer.autonet.service.cloud.CloudClient;
 import computer.autonet.service.cloud.DeploymentWatcher;
 import computer.autonet.service.cloud.LogToken;
@@ -85,7 +88,7 @@ public final class CloudCommands implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "give a command: pack, propose, list, show, logs, watch, scale or stop");
+                spec.commandLine(), "give a command: pack, propose, list, show, logs, watch, scale, stop or pin");
     }
 
     @Command(
@@ -266,6 +269,35 @@ public final class CloudCommands implements Runnable {
             AccountCommand.Lock lock = DeploymentCommand.Stop.lock(id, session.nowMillis());
             proposer.check(lock.amount(), Amount.ZERO);
             target.output.print(proposer.propose("Stop " + id.brief(), lock));
+        }
+        return 0;
+    }
+
+    @Command(
+            name = "pin",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Print the pin with which a provider verifies a circle's hybrid signatures.",
+                "Check every address with its owner before you hand the pin to a provider."
+            },
+            footer = "Example: autonet cloud pin dao:1234abcd")
+    int pin(
+            @Mixin OutputOptions output,
+            @Mixin GatewayOptions gateway,
+            @Parameters(paramLabel = "ID", description = "The circle.") String circle) {
+        try (Session session = gateway.open(context.connector())) {
+            session.require(RulesFeature.HYBRID_SIGNATURES);
+            ProcessId id = session.process(Kind.DAO, circle);
+            CircleSigners signers = new CloudClient(session.client()).signers(id);
+            output.print(new Report()
+                    .with("pin", id + "@" + signers.pin(id))
+                    .with("signatures", signers.threshold())
+                    .with("last change", signers.lastChange())
+                    .with(
+                            "members",
+                            signers.members().stream()
+                                    .map(member -> new Report().with("address", member.toString()))
+                                    .toList()));
         }
         return 0;
     }

@@ -1,7 +1,6 @@
 package computer.autonet.cli.governance;
 
 import computer.autonet.base.Hash;
-import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Risk;
 import computer.autonet.codec.BoundCommand;
@@ -10,13 +9,10 @@ import computer.autonet.protocol.charter.Count;
 import computer.autonet.protocol.charter.Procedure;
 import computer.autonet.protocol.crypto.SignatureScheme;
 import computer.autonet.protocol.crypto.SigningKey;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.proposal.Motion;
 import computer.autonet.protocol.proposal.ProposalCommand;
 import computer.autonet.protocol.proposal.ProposalRules;
 import computer.autonet.protocol.proposal.ProposalState;
-import computer.autonet.service.cloud.CircleSigners;
-import computer.autonet.service.cloud.CloudClient;
 import computer.autonet.terminal.CliContext;
 import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayOptions;
@@ -55,7 +51,7 @@ public final class CircleCommands implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "give a command: approve, decline or pin");
+        throw new ParameterException(spec.commandLine(), "give a command: approve or decline");
     }
 
     @Command(
@@ -84,35 +80,6 @@ public final class CircleCommands implements Runnable {
             @Mixin DigestOption digest,
             @Parameters(paramLabel = "ID", description = "The proposal.") String proposal) {
         return sign(output, gateway, signer, digest, proposal, 0);
-    }
-
-    @Command(
-            name = "pin",
-            mixinStandardHelpOptions = true,
-            description = {
-                "Print the pin with which a provider verifies a circle's hybrid signatures.",
-                "Check every address with its owner before you hand the pin to a provider."
-            },
-            footer = "Example: autonet circle pin dao:1234abcd")
-    int pin(
-            @Mixin OutputOptions output,
-            @Mixin GatewayOptions gateway,
-            @Parameters(paramLabel = "ID", description = "The circle.") String circle) {
-        try (Session session = gateway.open(equipment.connector())) {
-            session.require(RulesFeature.HYBRID_SIGNATURES);
-            ProcessId id = session.process(Kind.DAO, circle);
-            CircleSigners signers = new CloudClient(session.client()).signers(id);
-            output.print(new Report()
-                    .with("pin", id + "@" + signers.pin(id))
-                    .with("signatures", signers.threshold())
-                    .with("last change", signers.lastChange())
-                    .with(
-                            "members",
-                            signers.members().stream()
-                                    .map(member -> new Report().with("address", member.toString()))
-                                    .toList()));
-        }
-        return 0;
     }
 
     private int sign(

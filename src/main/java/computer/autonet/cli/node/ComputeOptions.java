@@ -38,7 +38,7 @@ final class ComputeOptions {
             names = "--circle",
             paramLabel = "ID",
             description =
-                    "Serve only this circle; repeatable. With ID@PIN from circle pin, verify its hybrid signatures. Default: any.")
+                    "Serve only this circle; repeatable. With ID@PIN from cloud pin, verify its hybrid signatures. Default: any.")
     List<String> circles = new ArrayList<>();
 
     @Option(
@@ -143,7 +143,7 @@ final class ComputeOptions {
             circles.forEach(circle -> require(
                     circle.matches("(dao:)?[0-9a-fA-F]{64}@[0-9a-fA-F]{64}"),
                     "--circle " + circle + " is not a whole pin",
-                    "pin every circle or none, each exactly as circle pin prints it"));
+                    "pin every circle or none, each exactly as cloud pin prints it"));
             require(pins().size() == circles.size(), "--circle pins one circle twice", "give only its newest pin");
         }
         require(!trustGateway || certificate == null, "--certificate with --trust-gateway", "give one of them");

@@ -66,7 +66,7 @@ public final class PinnedCircle {
             throw new WorkloadException(
                     "PIN_MISMATCH",
                     "the gateway's log of " + circle.brief() + " never has the pinned signers",
-                    "ask a member for the output of circle pin, or use another gateway");
+                    "ask a member for the output of cloud pin, or use another gateway");
         }
     }
 

@@ -414,7 +414,7 @@ class CloudCommandsTest {
         ProcessId id = approve(propose("~/app --budget 10"));
 
         Process farm = launchProvider(
-                " --circle " + ok("circle pin " + cloud.circle()).get("pin").asText());
+                " --circle " + ok("cloud pin " + cloud.circle()).get("pin").asText());
         try {
             awaitProviderOutput("DECLINED: version 1 lacks the hybrid signatures");
             Files.writeString(folder.resolve("app/version"), "2");

@@ -96,8 +96,8 @@ final class CircleLedger {
     static ApprovedTerms terms(Path folder, String program, Consumer<byte[]> upload) throws IOException {
         Path app = Files.createDirectories(folder.resolve(program));
         Files.writeString(app.resolve("program"), program);
-        WorkloadManifest manifest = WorkloadPacker.pack(
-                app, WorkloadSettings.parse("{\"command\": [\"" + program + "\"]}"), upload::accept);
+        WorkloadManifest manifest =
+                WorkloadPacker.pack(app, WorkloadSettings.parse("{\"command\": [\"" + program + "\"]}"), upload);
         Amount one = Amount.ofTokens(1);
         return new ApprovedTerms(manifest.id(), 1, 1, one, one, 60_000, 60_000, Optional.empty(), List.of());
     }
