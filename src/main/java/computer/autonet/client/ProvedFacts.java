@@ -1,5 +1,6 @@
 package computer.autonet.client;
 
+import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.project.ProjectState;
@@ -14,9 +15,20 @@ import java.util.function.Function;
 /** Reads from busy logs, which are always ahead of their checkpoint. These wait only if the fact that matters is new. */
 public final class ProvedFacts {
     /** In a shorter phase, waiting for a checkpoint could miss the deadline: under load one takes up to 48 s. */
-    public static final long MIN_PHASE_MILLIS = 60_000;
+    private static final long MIN_PHASE_MILLIS = 60_000;
 
     private ProvedFacts() {}
+
+    /** Refuses, before a stake is locked, a duty whose phase is too short to wait for a checkpoint. */
+    public static void requireTime(NetworkClient client, long phaseMillis) {
+        if (client.verifies() && phaseMillis < MIN_PHASE_MILLIS) {
+            throw new RefusedException(
+                    "PHASE_TOO_SHORT",
+                    "a phase has " + phaseMillis / 1_000 + " s, and checking the gateway's answers in it needs "
+                            + MIN_PHASE_MILLIS / 1_000,
+                    "ask for terms with longer phases, or take part unverified with --trust-gateway");
+        }
+    }
 
     /** A certified answer that has the current {@code fact}. Its other parts may be as old as the newest checkpoint. */
     public static <T> CompletionStage<T> current(
@@ -52,6 +64,24 @@ public final class ProvedFacts {
                 .thenAccept(certified -> {
                     if (!certified.equals(Optional.of(founding(shown)))) {
                         throw client.lie("shows false terms for " + id.brief());
+                    }
+                });
+    }
+
+    /** Fails unless a checkpoint shows that the project started from this model, or published it. */
+    public static CompletionStage<Void> confirmModel(NetworkClient client, ProcessId id, BlobId model) {
+        if (!client.verifies()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return client.at(Freshness.FIXED)
+                .prove(
+                        id,
+                        ProjectState.Founded.class,
+                        project -> project.terms().initialModel().equals(model)
+                                || project.models().contains(model))
+                .thenAccept(known -> {
+                    if (!known.orElse(false)) {
+                        throw client.lie("shows a model that " + id.brief() + " does not have");
                     }
                 });
     }

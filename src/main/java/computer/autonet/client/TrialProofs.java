@@ -4,6 +4,7 @@ import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.court.Docket;
+import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.protocol.trial.JurySeat;
 import computer.autonet.protocol.trial.TrialState;
 import java.util.List;
@@ -26,6 +27,11 @@ public final class TrialProofs {
             throw new CompletionException(client.lie("shows false terms for " + court.brief()));
         }
         return shown;
+    }
+
+    /** Refuses a court at which a verifying juror would miss deadlines. */
+    public static void requireTime(NetworkClient client, CourtTerms terms) {
+        ProvedFacts.requireTime(client, Math.min(terms.sealMillis(), terms.openMillis()));
     }
 
     /** Whether the juror may seal or reveal its vote, as the trial's stage asks. */
@@ -61,8 +67,7 @@ public final class TrialProofs {
             return false;
         }
         return certified.stage() == TrialState.Stage.OPENING
-                || (certified.stage() == TrialState.Stage.SEALING && nowMillis >= certified.dueMillis())
-                || certified.matter().terms().openMillis() < ProvedFacts.MIN_PHASE_MILLIS;
+                || (certified.stage() == TrialState.Stage.SEALING && nowMillis >= certified.dueMillis());
     }
 
     private static List<List<Identity>> jurors(TrialState.Opened trial) {

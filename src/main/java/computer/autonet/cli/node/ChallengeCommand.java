@@ -1,6 +1,5 @@
 package computer.autonet.cli.node;
 
-import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Freshness;
@@ -10,7 +9,6 @@ import computer.autonet.engine.challenge.ChallengeFiler;
 import computer.autonet.engine.work.training.RoundAuditor;
 import computer.autonet.engine.work.training.TaskHistory;
 import computer.autonet.ml.training.DispatchingTrainer;
-import computer.autonet.port.keys.KeyFiles;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.project.ContestedWork;
 import computer.autonet.protocol.project.ProjectCommand;
@@ -18,9 +16,7 @@ import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.RoundChallenges;
 import computer.autonet.support.Cores;
 import computer.autonet.terminal.CliContext;
-import computer.autonet.terminal.Connector;
 import computer.autonet.terminal.GatewayOptions;
-import computer.autonet.terminal.GrpcConnector;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Program;
 import computer.autonet.terminal.Report;
@@ -83,8 +79,6 @@ public final class ChallengeCommand implements Callable<Integer> {
 
     @Option(names = "--force", description = "File without checking that the work is false.")
     boolean force;
-
-    
 
     public ChallengeCommand(CliContext context) {
         this.context = context;

@@ -11,6 +11,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Readers;
+import computer.autonet.client.TrialProofs;
 import computer.autonet.client.Witness;
 import computer.autonet.engine.challenge.ChallengeExaminer;
 import computer.autonet.engine.challenge.ComputingJuror;
@@ -269,6 +270,7 @@ public final class JudgeCommand implements Callable<Integer> {
     }
 
     private void lockStake(NetworkClient client, SigningKey key, ProcessId id, CourtState.Founded founded) {
+        TrialProofs.requireTime(client, founded.terms());
         var network = client.network().toCompletableFuture().join();
         ProcessId account = network.owned(Kind.ACCOUNT, key.identity().address());
         Readers.missing(client, key)

@@ -188,8 +188,8 @@ public final class ModelCommands implements Runnable {
                             paramLabel = "NAME",
                             description =
                                     "Fetch only this layer, in the same format: hidden, output, or for a cnn also "
-                                            + "filters-1 and filters-2; for a model from train, a tensor name or prefix. A partial download cannot be verified, so use a --gateway "
-                                            + "that you trust.")
+                                            + "filters-1 and filters-2; for a model from train, a tensor name or prefix. A part cannot be verified, so a profile "
+                                            + "that verifies its gateway fetches the whole file.")
                     @Nullable
                     String layer,
             @Option(

@@ -304,7 +304,7 @@ public final class BlobCommands implements Runnable {
                             paramLabel = "NAME",
                             description =
                                     "Fetch only this tensor of a safetensors model, or all tensors under this dotted "
-                                            + "prefix. A partial download cannot be verified, so use a --gateway that you trust.")
+                                            + "prefix. A part cannot be verified, so a profile that verifies its gateway fetches the whole file.")
                     @Nullable
                     String layer,
             @Option(

@@ -31,10 +31,13 @@ import computer.autonet.v1.Recipe;
 import computer.autonet.v1.StatBlobRequest;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -228,24 +231,56 @@ public final class FileTransfer {
                 leg);
     }
 
-    /** Some bytes of a blob, which nobody can check without the others. */
-    byte[] part(BlobId id, long firstByte, long size) {
-        var bytes = new ByteArrayOutputStream();
-        fetchExactly(id, firstByte, size, bytes);
-        return bytes.toByteArray();
-    }
+    /** Reads ranges of a blob. No hash covers a range, so a client that verifies cuts them from a checked copy of the whole. */
+    private final class Ranges implements Closeable {
+        private final BlobId id;
+        private final @Nullable Path whole;
 
-    /** No hash covers a range, so its length is the only sign of a truncated source (CLI-08). */
-    private void fetchExactly(BlobId id, long firstByte, long size, OutputStream out) {
-        long before = moved.get();
-        if (size > 0) {
-            fetch(id, firstByte, size, out);
+        Ranges(BlobId id, Path beside) throws IOException {
+            this.id = id;
+            this.whole = session.client().verifies() ? beside.resolveSibling(beside.getFileName() + ".whole") : null;
+            if (whole != null) {
+                output.progress("fetching the whole file to verify it; --trust-gateway fetches only the layer");
+                get(id, whole);
+            }
         }
-        if (moved.get() - before != size) {
-            throw CliException.users(
-                    "BLOB_TOO_SHORT",
-                    "blob " + id + " ends before byte " + Long.toUnsignedString(firstByte + size),
-                    "check the id, and whether the file was complete when it was stored");
+
+        byte[] read(long firstByte, long size) throws IOException {
+            var bytes = new ByteArrayOutputStream();
+            copy(firstByte, size, bytes);
+            return bytes.toByteArray();
+        }
+
+        /** The length is the only sign of a truncated source (CLI-08). */
+        void copy(long firstByte, long size, OutputStream out) throws IOException {
+            if ((size > 0 ? copyUpTo(firstByte, size, out) : 0) != size) {
+                throw CliException.users(
+                        "BLOB_TOO_SHORT",
+                        "blob " + id + " ends before byte " + Long.toUnsignedString(firstByte + size),
+                        "check the id, and whether the file was complete when it was stored");
+            }
+        }
+
+        private long copyUpTo(long firstByte, long size, OutputStream out) throws IOException {
+            if (whole == null) {
+                long before = moved.get();
+                fetch(id, firstByte, size, out);
+                return moved.get() - before;
+            }
+            try (FileChannel source = FileChannel.open(whole)) {
+                long done = 0;
+                while (done < size && firstByte >= 0 && firstByte + done < source.size()) {
+                    done += source.transferTo(firstByte + done, size - done, Channels.newChannel(out));
+                }
+                return done;
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            if (whole != null) {
+                Files.deleteIfExists(whole);
+            }
         }
     }
 
@@ -255,22 +290,27 @@ public final class FileTransfer {
      * @return how many there are
      */
     int layer(BlobId id, String name, Path file) throws IOException {
-        byte[] header = part(id, TensorFile.LENGTH_BYTES, TensorFile.headerSize(part(id, 0, TensorFile.LENGTH_BYTES)));
-        return writeLayer(id, TensorFile.read(header), name, file);
+        try (var ranges = new Ranges(id, file)) {
+            byte[] header = ranges.read(
+                    TensorFile.LENGTH_BYTES, TensorFile.headerSize(ranges.read(0, TensorFile.LENGTH_BYTES)));
+            return writeLayer(ranges, TensorFile.read(header), name, file);
+        }
     }
 
     /** Fetches only the tensors of one layer of a published model, and returns the size of their safetensors file. */
     public long tensors(BlobId id, List<TrainableModel.TensorShape> layout, String name, Path file) throws IOException {
-        writeLayer(id, TensorFile.ofParameters(layout), name, file);
+        try (var ranges = new Ranges(id, file)) {
+            writeLayer(ranges, TensorFile.ofParameters(layout), name, file);
+        }
         return Files.size(file);
     }
 
-    private int writeLayer(BlobId id, TensorFile model, String name, Path file) throws IOException {
+    private static int writeLayer(Ranges ranges, TensorFile model, String name, Path file) throws IOException {
         List<TensorFile.Tensor> tensors = model.layer(name);
         try (OutputStream out = Files.newOutputStream(file)) {
             out.write(model.head(tensors));
             for (TensorFile.Tensor tensor : tensors) {
-                fetchExactly(id, tensor.from(), tensor.size(), out);
+                ranges.copy(tensor.from(), tensor.size(), out);
             }
         }
         return tensors.size();
@@ -292,13 +332,13 @@ public final class FileTransfer {
         for (ModelSpec.Layer layer : shape.layers()) {
             if (layer.name().equals(name)) {
                 long first = Parameters.size(before);
-                byte[] content = Parameters.ofValues(part(
-                                new BlobId(Ids.hash(model.getId())),
-                                first,
-                                Parameters.size(before + layer.parameters()) - first))
-                        .encode();
-                Files.write(file, content);
-                return content.length;
+                try (var ranges = new Ranges(new BlobId(Ids.hash(model.getId())), file)) {
+                    byte[] content = Parameters.ofValues(
+                                    ranges.read(first, Parameters.size(before + layer.parameters()) - first))
+                            .encode();
+                    Files.write(file, content);
+                    return content.length;
+                }
             }
             before += layer.parameters();
         }

@@ -48,6 +48,7 @@ record CapabilityCheck(
     CompletionStage<Void> check(ProjectState.Founded project) {
         ProjectTerms terms = project.terms();
         requireMemory(terms);
+        RoundProofs.requireTime(context, terms);
         objection.apply(terms).ifPresent(refusal -> {
             throw refusal;
         });

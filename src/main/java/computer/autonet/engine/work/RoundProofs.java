@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks what decides who can read a participant's work (WORK-34). The participant follows its logs live, and waits for a checkpoint
- * only for a new project, and for seats that have not had its data before.
+ * for a new project, and for seats that have not had its data before.
  */
 final class RoundProofs {
     private enum Source {
@@ -43,6 +43,16 @@ final class RoundProofs {
     RoundProofs(ParticipantContext context) {
         this.context = context;
         this.network = context.network();
+    }
+
+    /** A solver with its own data proves the base model before it commits, and the seats before it shares. */
+    static void requireTime(ParticipantContext context, ProjectTerms terms) {
+        if (context.role() == Role.SOLVER && source(terms) != Source.OWNER) {
+            ProvedFacts.requireTime(context.network(), terms.phases().commitMillis());
+            if (source(terms) == Source.SHARED) {
+                ProvedFacts.requireTime(context.network(), terms.phases().revealMillis());
+            }
+        }
     }
 
     CompletionStage<Void> confirmTerms(ProjectState.Founded shown) {
@@ -74,16 +84,15 @@ final class RoundProofs {
                 : confirmSeats(project.terms(), task, seats).thenRun(() -> readers = seats);
     }
 
-    /** The draw decides nothing if it seats every coordinator. In a short phase there is no time to prove it. */
+    /** The draw decides nothing if it seats every coordinator. */
     private CompletionStage<Void> confirmSeats(ProjectTerms terms, ProcessState<?> task, Map<Identity, Hash> seats) {
         return network.at(Freshness.RECENT)
                 .state(context.project(), ProjectState.Founded.class)
                 .thenCompose(certified -> {
                     Map<Identity, Hash> staked =
                             certified.map(RoundProofs::coordinators).orElse(Map.of());
-                    boolean suffices = staked.size() <= terms.coordinators()
-                            || terms.phases().revealMillis() < ProvedFacts.MIN_PHASE_MILLIS;
-                    return suffices && staked.entrySet().containsAll(seats.entrySet())
+                    return staked.size() <= terms.coordinators()
+                                    && staked.entrySet().containsAll(seats.entrySet())
                             ? Duty.NOTHING
                             : network.confirm(task.id(), task.nextSlot(), task.head());
                 });
@@ -118,6 +127,8 @@ final class RoundProofs {
                 && task.samples() == terms.samples()
                 && task.recipe().model().equals(terms.recipe().model())
                 && task.recipe().manifest().equals(terms.recipe().manifest())
+                && (source(terms) == Source.OWNER
+                        || task.recipe().learningRateMicros() == terms.recipe().learningRateMicros())
                 && task.recipe().steps() == terms.recipe().steps()
                 && task.recipe().batch() == terms.recipe().batch();
     }

@@ -139,6 +139,7 @@ final class AutoJury implements AutoCloseable {
                 .toList();
         if (!missing.isEmpty() && now >= nextEnlistMillis) {
             nextEnlistMillis = now + ENLIST_PAUSE_MILLIS;
+            TrialProofs.requireTime(client, state.terms());
             Amount locked = missing.stream()
                     .map(key -> enlist(key, state.terms().bond()))
                     .reduce(Amount.ZERO, Amount::plus);

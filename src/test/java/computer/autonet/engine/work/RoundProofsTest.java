@@ -15,6 +15,7 @@ import computer.autonet.codec.SealedEntry;
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.role.Role;
@@ -94,6 +95,42 @@ class RoundProofsTest {
             assertThatThrownBy(() -> town.network.clock.await(ProvedFacts.confirmTerms(client, project, town.state())
                             .toCompletableFuture()))
                     .hasMessageContaining("GATEWAY_LIED");
+        }
+    }
+
+    @Test
+    void work34APrivateSolverCommitsOnlyOnceItsBaseModelIsCertified() {
+        try (var town = new Town(2, 2, 3, true)) {
+            VirtualValidators validators = validators(town, 3);
+            town.staff(verifying(town, validators), 2, 3);
+            town.run(state -> state.models().size() == 1);
+            validators.pause(true);
+            town.run(state -> state.stage() instanceof Stage.Running);
+            var task = ((Stage.Running) town.state().stage()).task();
+
+            town.network.elapse(30_000);
+
+            assertThat(((TaskState.Committing) town.network.state(task)).commitments())
+                    .isEmpty();
+            validators.pause(false);
+            town.finishes();
+            town.chargedNobody(Role.SOLVER);
+        }
+    }
+
+    @Test
+    void work34ASolverRefusesPhasesThatLeaveNoTimeForAProof() {
+        try (var town = new Town(1, 2, 3)) {
+            town.phases = PhaseTimes.each(59_000);
+            ProcessId project = town.found(Parameters.of(town.trainer.initial(Town.MODEL, 0)), 1, 2, 3, false, 1, 0);
+            verifying(town, validators(town, 3))
+                    .solver(Town.key(3), project, Town.STAKE, Town.stripes(3, 400), Duties.OWED);
+
+            town.network.elapse(30_000);
+
+            assertThat(town.events).anyMatch(event -> event.contains("PHASE_TOO_SHORT"));
+            assertThat(((ProjectState.Founded) town.network.state(project)).roster())
+                    .isEmpty();
         }
     }
 
