@@ -10,6 +10,7 @@ import computer.autonet.codec.CertifiedAnswers;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.GenesisCodec;
 import computer.autonet.codec.Ids;
+import computer.autonet.codec.SealedEntry;
 import computer.autonet.codec.StateCodec;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.process.ProcessState;
@@ -22,7 +23,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import computer.autonet.codec.SealedEntry;
 import org.junit.jupiter.api.Test;
 
 /** Proves the states of released logs, once after each type of event. */
@@ -50,11 +50,12 @@ class RecordedProofsTest {
             Replica replica = Replica.of(process, genesis);
             logs.entries(process, 0).stream().limit(40).forEach(stored -> {
                 SealedEntry entry = EntryCodec.read(process, stored);
-replica.take(entry);
-if (provedEvents.addAll(entry.draft().events().stream().map(Object::getClass).toList())) {
-prove(Replica.of(process, genesis).process());
-prove(replica.process());
-}
+                replica.take(entry);
+                if (provedEvents.addAll(
+                        entry.draft().events().stream().map(Object::getClass).toList())) {
+                    prove(Replica.of(process, genesis).process());
+                    prove(replica.process());
+                }
             });
         }
         return logs.processes().stream().map(ProcessId::kind).toList();

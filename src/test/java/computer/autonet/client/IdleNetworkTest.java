@@ -7,7 +7,6 @@ import computer.autonet.base.Hash;
 import computer.autonet.protocol.process.Receipt;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,12 +38,17 @@ class IdleNetworkTest {
     void aDayOfHeartbeatsCostsLittle(int validators) {
         var idle = new ProvedNetwork(5, validators);
         idle.validators.certify();
-        idle.network.elapse(ProvedNetwork.HEARTBEAT / 2);
         long before = idle.checkpoints();
+        long beganMillis = idle.network.clock.millis();
         int from = idle.network.log(idle.committee).size();
         Set<Hash> batches = new HashSet<>();
         idle.network.onUpload(batches::add);
-        IntStream.range(0, 144).forEach(beat -> idle.network.elapse(ProvedNetwork.HEARTBEAT));
+        for (int beat = 0; beat < 144; beat++) {
+            idle.network.pass(ProvedNetwork.HEARTBEAT - 5_000);
+            long last = idle.checkpoints();
+            idle.network.run("a heartbeat", () -> idle.checkpoints() > last);
+            idle.network.elapse(1_000);
+        }
 
         var journal = idle.network.log(idle.committee).stream()
                 .skip(from)
@@ -57,7 +61,8 @@ class IdleNetworkTest {
                 journal.getCount(),
                 journal.getSum(),
                 batches.stream().mapToInt(id -> idle.network.blob(id).length).sum());
-        assertThat(idle.checkpoints() - before).isBetween(143L, 144L);
+        assertThat((idle.network.clock.millis() - beganMillis) / ProvedNetwork.HEARTBEAT)
+                .isBetween(143L, 144L);
         assertThat(journal.getSum()).isLessThan(300_000L * validators);
     }
 }
