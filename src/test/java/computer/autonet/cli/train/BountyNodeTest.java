@@ -1,5 +1,6 @@
 package computer.autonet.cli.train;
 
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -158,7 +159,7 @@ return node;
             Keyring nodes = keys("net/a");
             Stream.concat(
                             Stream.of("solver-1", "solver-2", "solver-3").map(holders::identity),
-                            Stream.of("coordinator-1", "coordinator-2", "coordinator-3", "aggregator")
+                            Stream.concat(Stream.of("aggregator"), IntStream.rangeClosed(1, 6).mapToObj(seat -> "coordinator-" + seat))
                                     .map(nodes::identity))
                     .forEach(who -> expected.put(who.address(), wealth(client, who.address())));
 
