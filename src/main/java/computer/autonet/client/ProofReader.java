@@ -70,7 +70,8 @@ final class ProofReader {
                                 .checkpoint(Freshness.FIXED)
                                 .thenApply(Optional::of)
                         : none)
-                .exceptionallyCompose(failure -> Causes.of(failure) instanceof RefusedException
+                .exceptionallyCompose(failure -> Causes.of(failure) instanceof RefusedException refused
+                                && !refused.code().equals("GATEWAY_LIED")
                         ? none
                         : CompletableFuture.failedFuture(failure));
     }

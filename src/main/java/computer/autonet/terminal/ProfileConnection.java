@@ -84,7 +84,7 @@ final class ProfileConnection implements Verification.Listener {
                 new Verification(link.address().toString(), checkpoint, this));
     }
 
-    /** A failed refresh stops nothing: a command that needs a proof meets the same failure itself. */
+    /** A missing proof does not stop it here: a command that needs one meets the same failure itself. */
     private NetworkClient verifying(TrustedCheckpoint known) {
         NetworkClient client = from(Optional.of(known));
         if (saved.isDue(link.timer().millis())) {
@@ -95,7 +95,7 @@ final class ProfileConnection implements Verification.Listener {
                         .filter(newest -> newest.id().equals(known.id()))
                         .ifPresent(newest -> advanced(newest.number(), newest.trusted()));
             } catch (CliException | RefusedException | UnreachableException e) {
-                notes.note("warning: the profile's checkpoint is not advanced: " + e.getMessage());
+                warnUnlessLie(e);
             }
         }
         return client;
@@ -111,7 +111,9 @@ final class ProfileConnection implements Verification.Listener {
             }
             if (newest.isEmpty() || stale) {
                 return unverified(
-                        stale ? "the profile's checkpoint is too old" : "it has proved no recent checkpoint yet");
+                        stale
+                                ? "the profile's checkpoint is too old"
+                                : "it has proved no recent checkpoint under rules version 5 or later");
             }
             if (save(newest.get().number(), newest.get().trusted())) {
                 pins.put(ProfilePins.PROOFS, ProofMode.REQUIRED.toString());
@@ -121,11 +123,18 @@ final class ProfileConnection implements Verification.Listener {
             }
             return from(Optional.of(newest.get().trusted()));
         } catch (CliException | RefusedException | UnreachableException e) {
-            if (e instanceof RefusedException refused && refused.is(Code.WRONG_NETWORK)) {
-                throw e;
-            }
-            return unverified("no checkpoint could be verified: " + e.getMessage());
+            warnUnlessLie(e);
+            return unverified("no checkpoint could be verified");
         }
+    }
+
+    /** An honest gateway can fail in all other ways, for example after a restore. */
+    private void warnUnlessLie(RuntimeException failure) {
+        if (failure instanceof RefusedException refused
+                && (refused.is(Code.WRONG_NETWORK) || refused.code().equals("GATEWAY_LIED"))) {
+            throw failure;
+        }
+        notes.note("warning: the profile's checkpoint is not advanced: " + failure.getMessage());
     }
 
     /** Asks once without retries, so that a gateway that is down delays the command's own error only briefly. */

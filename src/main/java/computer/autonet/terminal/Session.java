@@ -135,6 +135,8 @@ public final class Session implements AutoCloseable {
     /** The newest checkpoint, if the gateway proves it and validators are at work. Without proofs it is trusted as it comes. */
     public Optional<VerifiedCheckpoint> recentCheckpoint() {
         return await(client.checkpoint())
+                // Under earlier rules another gateway of the network may be too old to give proofs.
+                .filter(newest -> RulesFeature.IDLE_CHECKPOINTS.isEnacted(newest.law()))
                 .filter(newest -> client.timer().millis() - newest.atMillis() < RECENT.toMillis())
                 .filter(newest -> !newest.validators().electorate().isEmpty())
                 .filter(newest ->

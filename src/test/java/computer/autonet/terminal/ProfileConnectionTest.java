@@ -3,6 +3,7 @@ package computer.autonet.terminal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -49,6 +50,7 @@ class ProfileConnectionTest {
     private final List<String> calls = new ArrayList<>();
     private UnaryOperator<GetNetworkResponse.Builder> lie = answer -> answer;
     private boolean withholdsProofs;
+    private ByteString falseProof = ByteString.EMPTY;
     private ProfileStore store;
     private ProfilePins pins;
 
@@ -99,7 +101,10 @@ class ProfileConnectionTest {
                                 .thenApply(shown -> lie.apply(shown.toBuilder()).build());
                     }
                     return withholdsProofs && method.getName().equals("getCertifiedState")
-                            ? CompletableFuture.completedFuture(GetCertifiedStateResponse.getDefaultInstance())
+                            ? CompletableFuture.completedFuture(GetCertifiedStateResponse.newBuilder()
+                                    .setServesProofs(!falseProof.isEmpty())
+                                    .setProof(falseProof)
+                                    .build())
                             : method.invoke(network.gateway(), arguments);
                 });
         return place.session(gateway, Duration.ofMinutes(1), network.clock, () -> {});
@@ -150,6 +155,14 @@ class ProfileConnectionTest {
     }
 
     @Test
+    void invite17AFalseProofEndsACommandThatWouldRunWithoutOne() {
+        withholdsProofs = true;
+        falseProof = ByteString.copyFromUtf8("forged");
+        assertThatThrownBy(() -> pay(place())).hasMessageStartingWith("GATEWAY_LIED: gateway a.test:1");
+        assertThat(calls).doesNotContain("submit");
+    }
+
+    @Test
     void invite17OnceAProfileHasSeenProofsOnlyItsUserCanDoWithout() throws IOException {
         validators();
         withholdsProofs = true;
@@ -175,7 +188,7 @@ class ProfileConnectionTest {
         Profile old = store.read("lab");
         store.write(old.withCheckpoint(OTHER));
         assertThat(open(place()).client().verifies()).isFalse();
-        assertThat(notes).last().asString().contains("unverified", "CHECKPOINT_UNTRUSTED");
+        assertThat(String.join("\n", notes)).contains("unverified", "warning: ", "CHECKPOINT_UNTRUSTED");
         assertThat(checkpoint()).contains(OTHER);
 
         store.write(old);

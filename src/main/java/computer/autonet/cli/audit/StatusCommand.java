@@ -77,11 +77,13 @@ public final class StatusCommand implements Callable<Integer> {
                         .ifPresent(last -> report.with(
                                         "certificate", last.certificate().number())
                                 .with("certified until", Instant.ofEpochMilli(last.atMillis())));
-                Optional<CommitteeState> proved = provedValidators(session);
+                Optional<VerifiedCheckpoint> proved = provedCheckpoint(session);
+                proved.ifPresent(newest -> report.with("certificate", newest.number())
+                        .with("certified until", Instant.ofEpochMilli(newest.atMillis())));
                 report.with("verified", proved.isPresent());
                 StakeHolders.addTo(
                         report,
-                        proved.orElse(shown),
+                        proved.map(VerifiedCheckpoint::validators).orElse(shown),
                         session.await(session.client().genesis()));
             }
             output.print(report);
@@ -90,11 +92,9 @@ public final class StatusCommand implements Callable<Integer> {
     }
 
     /** This command diagnoses, so a missing proof is a warning. */
-    private Optional<CommitteeState> provedValidators(Session session) {
+    private Optional<VerifiedCheckpoint> provedCheckpoint(Session session) {
         try {
-            return session.client().verifies()
-                    ? session.await(session.client().checkpoint()).map(VerifiedCheckpoint::validators)
-                    : Optional.empty();
+            return session.client().verifies() ? session.await(session.client().checkpoint()) : Optional.empty();
         } catch (RefusedException e) {
             output.progress("warning: " + e.getMessage());
             return Optional.empty();

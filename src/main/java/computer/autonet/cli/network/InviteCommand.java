@@ -311,6 +311,8 @@ public final class InviteCommand implements Callable<Integer> {
         }
         if (invitation.checkpoint().isEmpty()) {
             output.progress("note: the network has no checkpoint yet; the newcomer will trust the first that it sees");
+        } else if (!invitation.proofs()) {
+            output.progress("warning: the checkpoint is unverified, and the invitation does not require proofs");
         }
     }
 

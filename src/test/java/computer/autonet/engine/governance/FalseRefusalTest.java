@@ -13,6 +13,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.client.Intent;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.Timer;
 import computer.autonet.client.UnreachableException;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.MessageCodec;
@@ -41,7 +42,6 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import computer.autonet.client.Timer;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** WORK-01: a payment is made once whatever the gateway says, and programs can still share a key. */
@@ -343,8 +343,8 @@ class FalseRefusalTest {
 
     @Test
     void aSessionsTimeoutDoesNotEndTheWaitForACheckpoint() {
-        try (var session =
-                new Session(gateway.api(), new HostPort("localhost", 0), Duration.ofMillis(9), new Impatient(gateway), () -> {})) {
+        try (var session = new Session(
+                gateway.api(), new HostPort("localhost", 0), Duration.ofMillis(9), new Impatient(gateway), () -> {})) {
             session.client().trustCheckpoint(network.grow(1).id());
             gateway.beforeNextSubmit = this::rivalPays;
             session.submit(GUEST, transfer(10));
