@@ -1,6 +1,5 @@
 package computer.autonet.engine.work.training;
 
-import java.util.function.Supplier;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -304,7 +304,9 @@ public class SolverDuty implements Duty {
                 .thenComposeAsync(
                         base -> train(task, terms, base)
                                 .thenCombineAsync(
-                                        updateKey(terms),
+                                        TrainingSource.of(terms)
+                                                .confirmBase(context, terms)
+                                                .thenCompose(confirmed -> updateKey(terms)),
                                         (trained, key) -> {
                                             byte[] plaintext = encode(terms, base, trained);
                                             TrainingDigest digest = TrainingDigest.of(plaintext, trained);

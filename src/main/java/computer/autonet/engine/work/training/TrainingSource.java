@@ -100,6 +100,11 @@ public abstract sealed class TrainingSource permits OwnerDataSource, SolverDataS
     /** The parameters that a solver starts from. */
     abstract CompletionStage<Parameters> base(SolverInputs inputs, TaskTerms terms);
 
+    /** Completes when an update of the task's base model may leave this machine. It runs beside the training. */
+    CompletionStage<Void> confirmBase(ParticipantContext context, TaskTerms terms) {
+        return Duty.NOTHING;
+    }
+
     /** The examples that a solver trains on. */
     abstract CompletionStage<Examples> examples(SolverInputs inputs, TaskTerms terms);
 
