@@ -81,7 +81,9 @@ final class SpreadBlobs {
                         releases,
                         (all, signed) -> StatBlobResponse.newBuilder()
                                 .addAllReleases(signed.stream().map(Ids::bytes).toList())
-                                .addAllBlobs(protos(all))
+                                .addAllBlobs(all.stream()
+                                        .map(blob -> toProto(blob, request.getWithReleases()))
+                                        .toList())
                                 .setReceived(storage.received(id))
                                 .build());
     }

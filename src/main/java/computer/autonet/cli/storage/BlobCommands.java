@@ -31,7 +31,6 @@ import computer.autonet.terminal.SignerOptions;
 import computer.autonet.v1.ListBlobsRequest;
 import computer.autonet.v1.RepairBlobRequest;
 import computer.autonet.v1.SpreadBlob;
-import computer.autonet.v1.StatBlobRequest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -240,7 +239,7 @@ public final class BlobCommands implements Runnable {
         SigningKey key = signer.key(equipment.keyFiles());
         return FileTransfer.run(gateway, equipment.connector(), output, (session, transfer) -> {
             BlobOwner who = BlobOwner.of(session, key);
-            List<SpreadBlob> forms = forms(session, id);
+            List<SpreadBlob> forms = SignedForms.read(session, id);
             long until = keepUntil(output, who, forms, time, false);
             Zones zones = spread.zones().isConfined() ? spread.zones() : who.confinement(forms);
             if (!zones.equals(spread.zones())) {
@@ -253,6 +252,9 @@ public final class BlobCommands implements Runnable {
             Policy policy = spread.policy().orElseGet(() -> Policy.usual(size, time, spread.smallBytes(), nodes));
             Bytes signed = who.keep(id, size, policy, zones, until, forms);
             SpreadBlob stored = transfer.put(id, file, size, signed).getSpread();
+            if (zones.isConfined() && SignedForms.claim(session, signed, stored).isEmpty()) {
+                throw session.client().lie("confirms another upload than that of blob " + id);
+            }
             return zones.isConfined() ? confine(output, who, stored, forms) : BlobReport.of(stored);
         });
     }
@@ -265,7 +267,7 @@ public final class BlobCommands implements Runnable {
             who.keepOnly(stored);
             output.progress("your earlier copy is released: the blob is now confined to " + zones);
         }
-        List<SpreadBlob> others = forms(who.session(), new BlobId(Ids.hash(stored.getId()))).stream()
+        List<SpreadBlob> others = SignedForms.read(who.session(), new BlobId(Ids.hash(stored.getId()))).stream()
                 .filter(elsewhere)
                 .toList();
         if (!others.isEmpty()) {
@@ -395,19 +397,8 @@ public final class BlobCommands implements Runnable {
         return 0;
     }
 
-    /** The blob under each policy by which it is stored. */
-    private static List<SpreadBlob> forms(Session session, BlobId id) {
-        var request = StatBlobRequest.newBuilder().setId(Ids.bytes(id.hash())).build();
-        List<SpreadBlob> forms =
-                session.await(session.gateway().statBlob(request)).getBlobsList();
-        if (!forms.stream().allMatch(form -> form.getId().equals(request.getId()))) {
-            throw session.client().lie("describes another blob than " + id);
-        }
-        return forms;
-    }
-
     private static List<SpreadBlob> known(Session session, BlobId id) {
-        List<SpreadBlob> forms = forms(session, id);
+        List<SpreadBlob> forms = SignedForms.read(session, id);
         if (forms.isEmpty()) {
             throw CliException.users(
                     "NO_SUCH_BLOB",

@@ -29,7 +29,9 @@ import java.util.stream.Stream;
  */
 record BlobOwner(Session session, SigningKey key, NetworkInfo network) {
     static BlobOwner of(Session session, SigningKey key) {
-        return new BlobOwner(session, key, session.await(session.client().network()));
+        NetworkInfo network = session.await(session.client().network());
+        session.client().requireClock(network.nowMillis());
+        return new BlobOwner(session, key, network);
     }
 
     /** Signs a claim. It replaces the owner's claim in {@code forms}, so it names the same agreement (CLI-13). */

@@ -123,6 +123,7 @@ record JobMarkets(Session session, BatchOrder order, SoldWork work) {
     /** Claims a stored file by its hash (BLOB-18), or returns it. Its upload then reports any other cause than absence. */
     private CompletionStage<Optional<BlobRef>> claim(BlobRef file) {
         NetworkInfo network = session.await(session.client().network());
+        session.client().requireClock(network.nowMillis());
         var whole =
                 new Wish(Optional.empty(), file.id(), file.size(), Optional.empty(), 0, Optional.empty(), List.of());
         var request = ProlongBlobRequest.newBuilder()
