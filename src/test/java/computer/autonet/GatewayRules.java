@@ -16,12 +16,16 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Keeps new code from acting on a gateway's unproved answer. A reviewed file lists every method that reads one. */
+/** Keeps new code from acting on a gateway's unproved answer. A reviewed file lists the methods that can get one. */
 final class GatewayRules {
     private static final Path LISTED = Path.of("src/test/resources/unproved-reads.txt");
 
     private static final Set<String> LISTINGS =
             Set.of("processes", "revisions", "changes", "openProjects", "openMarkets");
+
+    /** These accept a risk for their callers. */
+    private static final Set<String> LIVE_STATES = Set.of(
+            "MarketClient.observe", "MarketClient.state", "ProvedFacts.projectForWork", "GatewayLogSource.forExport");
 
     /** Demos and benchmarks run their own nodes. */
     private static final Pattern OWN_NODES = Pattern.compile("computer\\.autonet\\.app\\.(demo|bench).*");
@@ -68,6 +72,7 @@ final class GatewayRules {
                 : access.getTargetOwner().isAssignableTo(GatewayApi.class)
                         && Stream.of(GatewayApi.class.getMethods())
                                 .anyMatch(method -> method.getName().equals(access.getName()));
+        unproved |= LIVE_STATES.contains(access.getTargetOwner().getSimpleName() + "." + access.getName());
         return unproved
                 ? Stream.of(caller + " calls " + access.getTargetOwner().getSimpleName() + "." + access.getName())
                 : Stream.empty();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks what decides who can read a participant's work (WORK-34). The participant follows its logs live, and waits for a checkpoint
- * for a new project, and for seats that have not had its data before.
+ * for a new project, for seats that have not had its data before, and before it reveals a bounty's test rows.
  */
 final class RoundProofs {
     private enum Source {
@@ -47,12 +47,20 @@ final class RoundProofs {
 
     /** A solver with its own data proves the base model before it commits, and the seats before it shares. */
     static void requireTime(ParticipantContext context, ProjectTerms terms) {
+        if (holdsTestRows(context, terms)) {
+            ProvedFacts.requireTime(context.network(), terms.phases().revealMillis());
+        }
         if (context.role() == Role.SOLVER && source(terms) != Source.OWNER) {
             ProvedFacts.requireTime(context.network(), terms.phases().commitMillis());
             if (source(terms) == Source.SHARED) {
                 ProvedFacts.requireTime(context.network(), terms.phases().revealMillis());
             }
         }
+    }
+
+    /** A holder that saw a bounty's test rows before it committed could take the whole bounty. */
+    private static boolean holdsTestRows(ParticipantContext context, ProjectTerms terms) {
+        return context.role() == Role.PROPOSER && terms.bounty().isPresent();
     }
 
     CompletionStage<Void> confirmTerms(ProjectState.Founded shown) {
@@ -72,6 +80,11 @@ final class RoundProofs {
         var state = (TaskState) task.domain();
         if (terms(state).filter(terms -> !belongsTo(project, terms)).isPresent()) {
             throw network.lie("shows terms for " + task.id().brief() + " that are not its project's");
+        }
+        if (holdsTestRows(context, project.terms())
+                && state instanceof TaskState.AwaitingTruth awaiting
+                && awaiting.awaits(context.me())) {
+            return network.confirm(task.id(), task.nextSlot(), task.head());
         }
         if (context.role() != Role.SOLVER
                 || !(state instanceof TaskState.Sharing sharing && sharing.awaits(context.me()))

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
+@org.junit.jupiter.api.Tag("faults")
 class VerifiedLayerTest {
     @Test
     void aVerifyingClientCutsALayerFromTheWholeModel(@TempDir Path profiles, @TempDir Path out) throws IOException {
@@ -43,7 +44,8 @@ class VerifiedLayerTest {
             Connector connector = (unused, timeout) -> place.session(serving, timeout, town.network.clock, () -> {});
             byte[] model = Parameters.of(new float[] {1, 2, 3, 4, 5}).encode();
             BlobId id = town.network.result(town.client.putBlob(Town.key(0), model));
-            var output = CommandLine.populateCommand(new OutputOptions());
+            var output = new OutputOptions();
+            output.command = new CommandLine(CommandLine.Model.CommandSpec.create()).getCommandSpec();
             Path file = out.resolve("layer");
 
             long fetched = FileTransfer.run(new GatewayOptions(), connector, output, (session, transfer) -> {

@@ -3,6 +3,7 @@ package computer.autonet.engine.work.training;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.client.ProvedFacts;
 import computer.autonet.client.RefusedException;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.Examples;
@@ -48,6 +49,12 @@ abstract sealed class SolverDataSource extends TrainingSource permits PledgedDat
     @Override
     CompletionStage<Parameters> base(SolverInputs inputs, TaskTerms terms) {
         return inputs.context().model(terms.base(), terms.recipe());
+    }
+
+    /** WORK-34: the update of a crafted model can expose the solver's rows. */
+    @Override
+    CompletionStage<Void> confirmBase(ParticipantContext context, TaskTerms terms) {
+        return ProvedFacts.confirmModel(context.network(), context.project(), terms.base());
     }
 
     @Override
