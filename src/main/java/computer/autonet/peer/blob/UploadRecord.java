@@ -25,13 +25,14 @@ record UploadRecord(boolean permanent, Map<Identity, Stamp> uploads) {
 
     private static final String PERMANENT_TEXT = "permanent";
 
-    /** Release 0.4 passes a stamp on without {@code temporary}. */
+    /** It is {@code temporary} only if all uploads of its identity were, on every node. Release 0.4 drops that mark. */
     record Stamp(long millis, boolean pruned, boolean temporary) {
         Stamp later(Stamp other) {
-            if (millis == other.millis) {
-                return new Stamp(millis, pruned || other.pruned, temporary || other.temporary);
-            }
-            return millis > other.millis ? this : other;
+            long latest = Math.max(millis, other.millis);
+            return new Stamp(
+                    latest,
+                    (pruned && millis == latest) || (other.pruned && other.millis == latest),
+                    temporary && other.temporary);
         }
     }
 
@@ -49,12 +50,11 @@ record UploadRecord(boolean permanent, Map<Identity, Stamp> uploads) {
         return permanent || other.permanent || all.size() > MAX_UPLOADERS ? PERMANENT : new UploadRecord(false, all);
     }
 
-    /** The new upload is the identity's latest, even if the clock has gone back. It cannot make an earlier one temporary. */
+    /** The new upload is the identity's latest, even if the clock has gone back. */
     UploadRecord uploaded(Identity uploader, long nowMillis, boolean temporary) {
         Stamp previous = uploads.get(uploader);
         long millis = previous == null ? nowMillis : Math.max(nowMillis, previous.millis() + 1);
-        boolean expires = temporary && (previous == null || previous.temporary() || previous.pruned());
-        return merge(new UploadRecord(false, Map.of(uploader, new Stamp(millis, false, expires))));
+        return merge(new UploadRecord(false, Map.of(uploader, new Stamp(millis, false, temporary))));
     }
 
     /** The temporary uploads that are not pruned yet. */

@@ -112,7 +112,6 @@ class UploadLedgerTest {
     @Test
     void retain13AHostQueuesAGatewaysTemporaryUploadUntilItIsPruned() {
         var queue = new TemporaryUploads(rows);
-        Town.get(ledger.merge(ID, UploadRecord.decode(ALICE + " 90 false")));
         Town.get(ledger.merge(
                 ID,
                 UploadRecord.decode(UploadRecord.NONE.uploaded(ALICE, 90, true).encode())));
@@ -120,6 +119,15 @@ class UploadLedgerTest {
         assertThat(queue.madeBy(90, "", 9)).containsExactly(new TemporaryUploads.Upload(90, ID, ALICE));
         Town.get(ledger.prune(ID, Map.of(ALICE, 90L)));
         assertThat(queue.madeBy(90, "", 9)).isEmpty();
+    }
+
+    @Test
+    void retain13ATemporaryUploadThroughAnotherNodeDoesNotEndAnOrdinaryOne() {
+        UploadRecord ordinary = UploadRecord.NONE.uploaded(ALICE, 10, false);
+        UploadRecord temporary = UploadRecord.NONE.uploaded(ALICE, 20, true);
+
+        assertThat(ordinary.merge(temporary)).isEqualTo(temporary.merge(ordinary));
+        assertThat(ordinary.merge(temporary).temporary(ID)).isEmpty();
     }
 
     @Test
