@@ -13,6 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import java.util.function.Consumer;
 
 /** The private folder of one job's journal, which one process uses at a time. */
@@ -21,6 +25,9 @@ record JournalFolder(Path path, OwnedFile lock, BatchJournal journal) {
     private static final String PREFIX = "job-";
     private static final String LOCK = "lock";
     private static final String JOURNAL = "journal";
+
+    /** Each is a JVM on this machine. */
+    private static final int MAX_EQUAL_JOBS = 1_024;
 
     /**
      * A user without a writable cache can still buy, and is told how to resume.
@@ -48,16 +55,28 @@ record JournalFolder(Path path, OwnedFile lock, BatchJournal journal) {
     }
 
     private static JournalFolder open(Path parent, Hash job, boolean exclusive) throws IOException {
-        Path path = Files.createDirectories(parent).resolve(PREFIX + job.toHex().substring(0, 32));
-        Folders.createPrivate(path);
-        Optional<OwnedFile> taken = OwnedFile.take(path, LOCK);
-        if (taken.isEmpty() && !exclusive) {
-            return open(parent, Hash.digest(job.toArray()), false);
+        Files.createDirectories(parent);
+        // An abandoned journal comes first, whichever of several equal commands has left it.
+        Map<Boolean, List<Path>> byUse = Stream.iterate(job, id -> Hash.digest(id.toArray()))
+                .limit(exclusive ? 1 : MAX_EQUAL_JOBS)
+                .map(id -> parent.resolve(PREFIX + id.toHex().substring(0, 32)))
+                .collect(Collectors.partitioningBy(path -> path.toFile().exists()));
+        for (boolean used : List.of(true, false)) {
+            for (Path path : byUse.getOrDefault(used, List.of())) {
+                Folders.createPrivate(path);
+                Optional<OwnedFile> lock = OwnedFile.take(path, LOCK);
+                if (lock.isPresent()) {
+                    return read(parent, path, lock.get());
+                }
+            }
         }
-        OwnedFile lock = taken.orElseThrow(() -> CliException.users(
+        throw CliException.users(
                 "JOB_RUNNING",
                 "another command is buying the same rows",
-                "wait for it, or give another --journal to buy them twice"));
+                "wait for it, or give another --journal to buy them twice");
+    }
+
+    private static JournalFolder read(Path parent, Path path, OwnedFile lock) throws IOException {
         try {
             deleteExpired(parent);
             return new JournalFolder(path, lock, new BatchJournal(path.resolve(JOURNAL)));

@@ -98,6 +98,19 @@ class BatchJobTest {
     }
 
     @Test
+    void batch07TheSecondOfTwoEqualCommandsFindsItsJournalAfterTheFirstHasEnded() {
+        Hash job = Hash.digest("job");
+        JournalFolder first = JournalFolder.open(Optional.of(folder), job, false, line -> {});
+        JournalFolder second = JournalFolder.open(Optional.of(folder), job, false, line -> {});
+        second.close(false);
+        first.close(true);
+
+        JournalFolder resumed = JournalFolder.open(Optional.of(folder), job, false, line -> {});
+        resumed.close(true);
+        assertThat(resumed.path()).isEqualTo(second.path());
+    }
+
+    @Test
     void batch07ARunningJobIsRefusedOrGetsASecondJournal() {
         Hash job = Hash.digest("job");
         JournalFolder first = JournalFolder.open(Optional.of(folder), job, false, line -> {});
