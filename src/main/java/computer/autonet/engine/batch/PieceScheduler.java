@@ -141,18 +141,20 @@ final class PieceScheduler {
         return Optional.empty();
     }
 
-    /** A second piece travels while the first is computed. */
+    /**
+     * A second piece travels while the first is computed. It leaves early, because a speed that includes a wait for the link is too
+     * low, and would cause the next wait. A model that batches would compute both at once, and so gets it later.
+     */
     private boolean needsWork(ProviderQuote quote, long now, double leftMillis) {
         int pieces = openAt(quote.provider()).size();
         if (!isWorking(quote.provider(), now) || pieces >= quote.capacity()) {
             return false;
         }
+        double leadMillis = sizes.batchRows() > 1 ? Math.min(pieceMillis / 2.0, leftMillis) : leftMillis;
         return pieces == 0
                 || (pace(quote.provider()).isMeasured()
                         && (pieces < sizes.batchRows() / sizes.maxRows()
-                                || (pieces == 1
-                                        && backlogMillis(quote.provider(), now)
-                                                < Math.min(pieceMillis / 4.0, leftMillis))));
+                                || (pieces == 1 && backlogMillis(quote.provider(), now) < leadMillis)));
     }
 
     /** Takes half of the provider's share of the remaining time, so that all end together. */

@@ -36,7 +36,7 @@ final class ModelFormats {
     /** The multiply-adds of a first piece: a fraction of a second. */
     private static final long FIRST_PIECE_COST = 2_000_000_000L;
 
-    private static final int FIRST_TEXTS = 8;
+    private static final int FIRST_TEXTS = 4;
 
     private ModelFormats() {}
 
