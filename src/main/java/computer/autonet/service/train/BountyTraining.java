@@ -5,6 +5,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.BlobCipher;
 import computer.autonet.client.Freshness;
+import computer.autonet.client.ProvedFacts;
 import computer.autonet.ml.data.dataset.ImportedData;
 import computer.autonet.ml.data.dataset.ScoreCaveat;
 import computer.autonet.port.file.ModelCache;
@@ -101,6 +102,8 @@ record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
     }
 
     private ProcessId launch(ProjectLauncher launcher, OwnerPayments payments, BountyPreview preview) {
+        ProvedFacts.requireTime(
+                launcher.session().client(), preview.terms().phases().revealMillis());
         preview.report(workflow.listener());
         warnOfPublishedRows(launcher, payments.projects(preview.offer()::sharesRowsWith));
         if (!settings.has(TrainOption.PUBLISH_DATA)) {

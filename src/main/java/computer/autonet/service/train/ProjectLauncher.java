@@ -87,7 +87,7 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
         }
         receipts.forEach(receipt -> projects.add(receipt.created().get(0)));
         receipts.forEach(receipt -> session.await(session.client().confirm(receipt)));
-projects.forEach(this::awaitCreation);
+        projects.forEach(this::awaitCreation);
         return projects;
     }
 
@@ -124,7 +124,7 @@ projects.forEach(this::awaitCreation);
         Receipt receipt = create(terms, funds);
         ProcessId project = receipt.created().get(0);
         session.await(session.client().confirm(receipt));
-awaitCreation(project);
+        awaitCreation(project);
         return project;
     }
 

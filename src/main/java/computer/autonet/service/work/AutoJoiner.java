@@ -387,8 +387,9 @@ public final class AutoJoiner implements AutoCloseable {
             return;
         }
         List<MemberKey> useful = candidatesFor(project.terms());
-        List<MemberKey> members =
-                useful.stream().filter(member -> project.roster().containsKey(member)).toList();
+        List<MemberKey> members = useful.stream()
+                .filter(member -> project.roster().containsKey(member))
+                .toList();
         if (useful.isEmpty() || project.stage() instanceof Stage.Complete) {
             members.forEach(member -> Tables.at(returns, member).leaveComplete(id, project));
             feed.ignore(id);

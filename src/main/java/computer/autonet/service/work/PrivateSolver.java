@@ -46,10 +46,10 @@ final class PrivateSolver extends SolverDuty {
     }
 
     static UserError changedTerms() {
-return refusal("the terms are not those that the gateway showed at first");
-}
+        return refusal("the terms are not those that the gateway showed at first");
+    }
 
-@Override
+    @Override
     public Optional<Amount> stake(ProjectView situation, Amount usual) {
         if (!situation.project().terms().equals(promised)) {
             throw changedTerms();

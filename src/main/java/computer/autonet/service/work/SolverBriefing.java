@@ -28,8 +28,9 @@ import java.util.function.Consumer;
  * @param facts sentences by topic
  */
 public record SolverBriefing(Examples examples, Map<String, String> facts) {
-    private static final String RISKS = "the owner can keep your update and pay nothing, by solving under a second identity or by running most coordinators;"
-+ " its false labels, or holders that pool their rows, lower your pay; a revealed update stays public if its round fails or is withdrawn";
+    private static final String RISKS =
+            "the owner can keep your update and pay nothing, by solving under a second identity or by running most coordinators;"
+                    + " its false labels, or holders that pool their rows, lower your pay; a revealed update stays public if its round fails or is withdrawn";
 
     /** {@code worker --dry-run}: only reads from the network. */
     public static Report dryRun(NetworkClient client, ProcessId id, ParticipantConfig job, Consumer<String> notes) {
@@ -100,7 +101,9 @@ public record SolverBriefing(Examples examples, Map<String, String> facts) {
         }
         ProjectState.Founded project = read(client, id);
         Law law = client.timer().await(client.law().toCompletableFuture());
-        Amount remainder = BountyStatus.of(project).orElseThrow(PrivateSolver::changedTerms).remainder();
+        Amount remainder = BountyStatus.of(project)
+                .orElseThrow(PrivateSolver::changedTerms)
+                .remainder();
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put(
                 "pay",

@@ -1,6 +1,5 @@
 package computer.autonet.cli.train;
 
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -32,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -78,7 +78,7 @@ class BountyNodeTest {
                 "--operator-port=-1");
         node.await("joined", SECONDS);
         gateway = node.await("gateway", 1);
-return node;
+        return node;
     }
 
     private Keyring keys(String name) throws IOException {
@@ -159,7 +159,9 @@ return node;
             Keyring nodes = keys("net/a");
             Stream.concat(
                             Stream.of("solver-1", "solver-2", "solver-3").map(holders::identity),
-                            Stream.concat(Stream.of("aggregator"), IntStream.rangeClosed(1, 6).mapToObj(seat -> "coordinator-" + seat))
+                            Stream.concat(
+                                            Stream.of("aggregator"),
+                                            IntStream.rangeClosed(1, 6).mapToObj(seat -> "coordinator-" + seat))
                                     .map(nodes::identity))
                     .forEach(who -> expected.put(who.address(), wealth(client, who.address())));
 
@@ -240,7 +242,7 @@ return node;
     @Test
     void listingsShowAStrangersColumnsAsTextAndTheConsoleExplainsAnMlpsPay() throws Exception {
         Browser.assumeInstalled();
-String http = startNode().await("http", 1);
+        String http = startNode().await("http", 1);
         Forked owner = owner(
                 table(0, 400),
                 "--label=churned",
@@ -252,7 +254,6 @@ String http = startNode().await("http", 1);
                 "--publish-data");
         String project = owner.await("project ", SECONDS).strip();
         String command = "worker --project " + project + " --data mine.csv --keep-data-private";
-        
 
         assertThat(Printed.by("project", "list", "--gateway", gateway)).contains("spend", command);
         assertThat(Browser.views("open-bounty", http, "#/work", "<b>Churn</b>|" + MARKUP + "|" + command))

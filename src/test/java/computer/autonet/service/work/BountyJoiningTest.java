@@ -1,6 +1,5 @@
 package computer.autonet.service.work;
 
-import computer.autonet.ml.training.DispatchingTrainer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,7 +13,6 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.codec.KnownVersions;
-import computer.autonet.engine.work.SoftmaxTrainer;
 import computer.autonet.engine.work.Stake;
 import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.WorkEngine;
@@ -25,6 +23,7 @@ import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.ml.selection.BountyRecipe;
 import computer.autonet.ml.selection.ModelSelection;
+import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.keys.Keys;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelDesigner;
@@ -87,7 +86,7 @@ class BountyJoiningTest {
 
     private final StringWriter printed = new StringWriter();
     private final DispatchingTrainer trainer = DispatchingTrainer.withThreads(1);
-private VirtualNetwork network;
+    private VirtualNetwork network;
     private NetworkClient client;
     private Console console;
     private ProjectWork work;
@@ -114,12 +113,7 @@ private VirtualNetwork network;
         new CommandLine(host).setOut(new PrintWriter(printed));
         console = new Console(host.output);
         var engine = new WorkEngine(
-                client,
-                trainer,
-                new WorkFolder(folder),
-                network.clock,
-                () -> true,
-                new WorkReporter(console, true));
+                client, trainer, new WorkFolder(folder), network.clock, () -> true, new WorkReporter(console, true));
         work = new ProjectWork(client, engine.withoutSpeedTest(), KEYS, List.of(), network.clock, console);
         recipe = recipe(Files.move(table(HEADER, 600, ""), folder.resolve("test.csv")), "trees");
         recipe.initial().blobs().forEach(blob -> network.result(client.putBlob(OWNER, blob)));
@@ -140,7 +134,7 @@ private VirtualNetwork network;
     @AfterEach
     void stop() {
         work.close();
-trainer.shutDown();
+        trainer.shutDown();
     }
 
     private static BountyRecipe recipe(Path table, String family) {
@@ -255,8 +249,9 @@ trainer.shutDown();
         ProcessId other = create(uploading);
 
         assertThatThrownBy(() -> work.join(other, uploading, job)).hasMessageStartingWith("DATA_WOULD_BE_SHARED");
-        assertThatThrownBy(() -> work.join(other, state(bounty).terms(), job)).hasMessageStartingWith("DATA_WOULD_BE_SHARED");
-network.runDue();
+        assertThatThrownBy(() -> work.join(other, state(bounty).terms(), job))
+                .hasMessageStartingWith("DATA_WOULD_BE_SHARED");
+        network.runDue();
         assertThat(state(other).roster()).isEmpty();
     }
 
@@ -274,16 +269,16 @@ network.runDue();
     }
 
     @Test
-void join02APrivateSolverDoesNotStakeOnOtherTermsThanItWasShown() {
-try (var town = new Town(1, 1, 3)) {
-town.solver(town.engine(), 3, PrivateSolver.duties(state(bounty).terms()));
+    void join02APrivateSolverDoesNotStakeOnOtherTermsThanItWasShown() {
+        try (var town = new Town(1, 1, 3)) {
+            town.solver(town.engine(), 3, PrivateSolver.duties(state(bounty).terms()));
 
-town.network.run("a refusal", () -> town.events.toString().contains("DATA_WOULD_BE_SHARED"));
-assertThat(town.events).noneMatch(event -> event.contains("Locking"));
-}
-}
+            town.network.run("a refusal", () -> town.events.toString().contains("DATA_WOULD_BE_SHARED"));
+            assertThat(town.events).noneMatch(event -> event.contains("Locking"));
+        }
+    }
 
-private ProjectTerms uploadingTerms() {
+    private ProjectTerms uploadingTerms() {
         SavedModel model = recipe(folder.resolve("test.csv"), "mlp").initial();
         model.blobs().forEach(blob -> network.result(client.putBlob(OWNER, blob)));
         return new ProjectTerms(

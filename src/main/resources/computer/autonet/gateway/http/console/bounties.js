@@ -35,7 +35,7 @@ function offer({ project, bounty, solverStake, rounds, roundsDone }) {
   const terms = [
     ['pay', `${atn(BigInt(bounty.remainder) / 100n)} ATN for each 1% of the loss removed in round ${roundsDone + 1} of ${rounds}`],
     ['least stake', `${atn(solverStake)} ATN`],
-    ['join', el('code', {}, `autonet worker --project ${processId(project)} --data mine.csv --keep-data-private`)],
+    ['join', el('code', { class: 'command' }, `autonet worker --project ${processId(project)} --data mine.csv --keep-data-private`)],
   ];
   return facts([
     ['bounty', `${atn(bounty.amount)} ATN, of which ${atn(bounty.remainder)} is unpaid`],

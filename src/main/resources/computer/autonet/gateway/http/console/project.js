@@ -126,7 +126,7 @@ function waiting({ wait, nowMillis }) {
  * @param {State} state
  * @param {number} resultRound
  */
-function curves(attempts, { finality, terms }, resultRound) {
+function curves(attempts, { bountyLedger, finality, terms }, resultRound) {
   const reports = attempts.flatMap(({ round, model, report }) =>
     model && report && !finality?.withdrawn.some(each => each.round === round) ? [{ round, ...report }] : []);
   if (!reports.length) return section('Learning curve', el('p', {}, 'The curve begins when the first round is published.'));
@@ -142,7 +142,8 @@ function curves(attempts, { finality, terms }, resultRound) {
   });
   return section('Learning curve',
     el('div', { class: 'charts' }, metric === 'loss' ? undefined : curve(metric === 'rmse' ? 'RMSE' : metric, 'valueMicros'), curve('loss', 'lossMicros')),
-    el('p', { class: 'soft' }, "Measured on held-out examples by each round's committee."));
+    el('p', { class: 'soft' }, "Measured on held-out examples by each round's committee.",
+      bountyLedger ? ' Each round has different examples, so even an unchanged model can score worse.' : undefined));
 }
 
 /**
