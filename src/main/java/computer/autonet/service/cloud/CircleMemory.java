@@ -16,19 +16,26 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What a provider has verified about one pinned circle, and keeps across restarts (CLOUD-16, CLOUD-17).
  *
  * @param pin the operator's pin, from which the signers were followed
+ * @param bases of the current and earlier verified signers, newest first
  * @param carried digests of outstanding proposals that had enough signatures before the signers changed
  * @param newest one row for each deployment with a signed version
  */
-record CircleMemory(Hash pin, CircleSigners signers, Set<Hash> carried, Map<ProcessId, Version> newest) {
+record CircleMemory(
+        Hash pin, CircleSigners signers, List<Hash> bases, Set<Hash> carried, Map<ProcessId, Version> newest) {
     private static final int MAX_BYTES = 64 << 20;
+
+    /** Far more changes than take effect while one proposal is open. */
+    private static final int MAX_BASES = 64;
 
     /** @param digest of the proposal that approved it */
     record Version(long number, Hash digest) {}
@@ -36,14 +43,14 @@ record CircleMemory(Hash pin, CircleSigners signers, Set<Hash> carried, Map<Proc
     /** Reads the file, if there is one. A new pin replaces the signers and keeps the versions. */
     static CircleMemory read(Path file, ProcessId circle, Hash pin) throws IOException {
         if (Files.notExists(file)) {
-            return new CircleMemory(pin, CircleSigners.NONE, Set.of(), Map.of());
+            return new CircleMemory(pin, CircleSigners.NONE, List.of(), Set.of(), Map.of());
         }
         try {
             CircleMemory saved = parse(StrictJson.read(
                     new String(BoundedInput.read(file, MAX_BYTES, "a circle's record"), StandardCharsets.UTF_8)));
             return saved.pin.equals(pin) || saved.signers.pin(circle).equals(pin)
-                    ? new CircleMemory(pin, saved.signers, saved.carried, saved.newest)
-                    : new CircleMemory(pin, CircleSigners.NONE, Set.of(), saved.newest);
+                    ? new CircleMemory(pin, saved.signers, saved.bases, saved.carried, saved.newest)
+                    : new CircleMemory(pin, CircleSigners.NONE, List.of(), Set.of(), saved.newest);
         } catch (IllegalArgumentException e) {
             throw new WorkloadException(
                     "FILE_DAMAGED",
@@ -53,7 +60,7 @@ record CircleMemory(Hash pin, CircleSigners signers, Set<Hash> carried, Map<Proc
     }
 
     private static CircleMemory parse(StrictJson json) {
-        json.object(Set.of("pin", "members", "threshold", "lastChange", "carried", "newest"));
+        json.object(Set.of("pin", "members", "threshold", "lastChange", "bases", "carried", "newest"));
         Map<ProcessId, Version> newest = new HashMap<>();
         for (StrictJson row : json.items("newest")) {
             newest.put(
@@ -68,6 +75,7 @@ record CircleMemory(Hash pin, CircleSigners signers, Set<Hash> carried, Map<Proc
                                 .toList(),
                         json.field("threshold", "", Integer::parseInt),
                         json.field("lastChange", "", Long::parseLong)),
+                json.items("bases").stream().map(item -> item.as(Hash::ofHex)).toList(),
                 json.items("carried").stream().map(item -> item.as(Hash::ofHex)).collect(Collectors.toSet()),
                 newest);
     }
@@ -79,6 +87,7 @@ record CircleMemory(Hash pin, CircleSigners signers, Set<Hash> carried, Map<Proc
                 .put("threshold", signers.threshold())
                 .put("lastChange", signers.lastChange());
         signers.members().stream().map(member -> member.address().toHex()).forEach(json.putArray("members")::add);
+        bases.stream().map(Hash::toHex).forEach(json.putArray("bases")::add);
         carried.stream().map(Hash::toHex).forEach(json.putArray("carried")::add);
         ArrayNode rows = json.putArray("newest");
         newest.forEach((deployment, version) -> rows.addObject()
@@ -94,12 +103,15 @@ record CircleMemory(Hash pin, CircleSigners signers, Set<Hash> carried, Map<Proc
     }
 
     CircleMemory with(CircleSigners next, Set<Hash> stillSigned) {
-        return new CircleMemory(pin, next, stillSigned, newest);
+        List<Hash> known = Stream.concat(Stream.of(next.basis()), bases.stream())
+                .limit(MAX_BASES)
+                .toList();
+        return new CircleMemory(pin, next, known, stillSigned, newest);
     }
 
     CircleMemory with(ProcessId deployment, Version version) {
         var rows = new HashMap<>(newest);
         rows.put(deployment, version);
-        return new CircleMemory(pin, signers, carried, rows);
+        return new CircleMemory(pin, signers, bases, carried, rows);
     }
 }

@@ -13,10 +13,18 @@ import java.util.Optional;
 /**
  * The parts of a circle's proposal that concern a provider. All but the id are covered by the digest.
  *
+ * @param basis of the signers to whom it was proposed; see {@link CircleSigners#basis}
  * @param changes of the members or the charter
  */
 record CircleProposal(
-        ProcessId id, ProcessId circle, long number, Hash digest, List<Measure> changes, Optional<Build> build) {
+        ProcessId id,
+        ProcessId circle,
+        long number,
+        Hash digest,
+        int threshold,
+        Hash basis,
+        List<Measure> changes,
+        Optional<Build> build) {
     /** A version of a deployment that may run until {@code endMillis}. */
     record Build(ProcessId deployment, long version, ApprovedTerms terms, long endMillis) {}
 
@@ -25,6 +33,7 @@ record CircleProposal(
         if (!SignedVersions.isCircle(motion.charter()) || motion.alternatives().size() != 1) {
             return Optional.empty();
         }
+        int threshold = CircleSigners.thresholdOf(motion.charter());
         List<Measure> measures = motion.alternatives().get(0).measures();
         List<Measure> changes =
                 measures.stream().filter(Measure::changesTheOrganisation).toList();
@@ -39,7 +48,14 @@ record CircleProposal(
                 : Optional.empty();
         return changes.isEmpty() && build.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new CircleProposal(id, motion.dao(), motion.number(), VoteDigests.of(motion), changes, build));
+                : Optional.of(new CircleProposal(
+                        id,
+                        motion.dao(),
+                        motion.number(),
+                        VoteDigests.of(motion),
+                        threshold,
+                        CircleSigners.basis(motion.roll(), threshold),
+                        changes,
+                        build));
     }
 }

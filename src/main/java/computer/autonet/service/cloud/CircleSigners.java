@@ -1,15 +1,23 @@
 package computer.autonet.service.cloud;
 
+import computer.autonet.base.Amount;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
 import computer.autonet.protocol.charter.Charter;
+import computer.autonet.protocol.charter.Electorate;
 import computer.autonet.protocol.charter.Measure;
 import computer.autonet.protocol.charter.Procedure;
+import computer.autonet.protocol.charter.Roll;
+import computer.autonet.protocol.charter.RollRows;
+import computer.autonet.protocol.charter.Voter;
 import computer.autonet.protocol.dao.DaoEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +44,20 @@ public record CircleSigners(List<Identity> members, int threshold, long lastChan
                 .withAll(members.stream().map(Identity::address).toList())
                 .with(threshold)
                 .with(lastChange)
+                .hash();
+    }
+
+    /** A hash of the members and the threshold that can also be computed from a proposal. */
+    Hash basis() {
+        var rows = new TreeMap<Identity, Voter>();
+        members.forEach(member -> rows.put(member, new Voter(Electorate.VOICE, Optional.empty(), Tables.empty())));
+        return basis(RollRows.roll(Tables.copyOf(rows), Amount.ZERO), threshold);
+    }
+
+    static Hash basis(Roll roll, int threshold) {
+        return Commitment.tagged("autonet/circle/basis/1")
+                .with(roll.root())
+                .with(threshold)
                 .hash();
     }
 

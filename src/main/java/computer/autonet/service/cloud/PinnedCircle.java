@@ -79,7 +79,7 @@ public final class PinnedCircle {
             } else if (change.number() > memory.signers().lastChange()) {
                 events.accept(
                         "warning: proposal " + change.number()
-                                + " changes the signers without enough hybrid signatures, and is ignored; ask a member for a new pin");
+                                + " is ignored: it changes the signers without enough hybrid signatures, or after an unverified change; ask a member for a new pin");
             }
         }
         // After a restart the log is read again, and a member that left earlier may have returned since.
@@ -110,9 +110,11 @@ public final class PinnedCircle {
     }
 
     private boolean isApproved(CircleProposal proposal) {
-        boolean replayed = !proposal.changes().isEmpty()
-                && proposal.number() <= memory.signers().lastChange();
-        return memory.carried().contains(proposal.digest()) || (!replayed && hasQuorum(proposal));
+        // A lower number is a replay, and an unknown basis shows that an earlier change was hidden.
+        boolean inSequence = proposal.changes().isEmpty()
+                || (proposal.number() > memory.signers().lastChange()
+                        && memory.bases().contains(proposal.basis()));
+        return memory.carried().contains(proposal.digest()) || (inSequence && hasQuorum(proposal));
     }
 
     private boolean hasQuorum(CircleProposal proposal) {
@@ -120,8 +122,10 @@ public final class PinnedCircle {
         if (threshold < 1 || !proposal.circle().equals(circle)) {
             return false;
         }
+        // A proposal that failed under a higher threshold must not pass under a later one.
+        int needed = Math.max(threshold, proposal.threshold());
         Set<Identity> signers = new HashSet<>();
-        for (long slot = 0; signers.size() < threshold; ) {
+        for (long slot = 0; signers.size() < needed; ) {
             List<Draft> page = page(proposal.id(), slot);
             if (page.isEmpty()) {
                 return false;

@@ -285,6 +285,24 @@ class PinnedCircleTest {
     }
 
     @Test
+    void cloud15AFailedProposalDoesNotPassUnderALowerThreshold() throws Exception {
+        ProcessId failed = network.propose(ERIN, build("first"));
+        network.sign(failed, ALICE);
+        network.adopt(new Measure.Amend(CircleLedger.charter(1)), ALICE, BOB);
+        network.sign(failed, DAVE);
+        assertThat(provide()).contains(UNSIGNED);
+    }
+
+    @Test
+    void cloud16AChangeDoesNotApplyAfterARemovalThatTheProviderMissed() throws Exception {
+        network.adopt(new Measure.Expel(CAROL.identity()), DAVE, ERIN);
+        network.adopt(new Measure.Amend(CircleLedger.charter(1)), ALICE, BOB);
+        network.adopt(new Measure.Admit(CAROL.identity()), DAVE);
+        network.adopt(build("first"), CAROL);
+        assertThat(provide()).contains(UNSIGNED);
+    }
+
+    @Test
     void aWrongPinOrADamagedRecordStopsTheProvider() throws IOException {
         pinned().catchUp();
         pin = Hash.digest("other");
