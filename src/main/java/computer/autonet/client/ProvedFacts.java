@@ -21,13 +21,21 @@ public final class ProvedFacts {
 
     /** Refuses, before a stake is locked, a duty whose phase is too short to wait for a checkpoint. */
     public static void requireTime(NetworkClient client, long phaseMillis) {
+        lackOfTime(client, phaseMillis).ifPresent(refusal -> {
+            throw refusal;
+        });
+    }
+
+    /** The same as a value, for duties that only warn. */
+    public static Optional<RefusedException> lackOfTime(NetworkClient client, long phaseMillis) {
         if (client.verifies() && phaseMillis < MIN_PHASE_MILLIS) {
-            throw new RefusedException(
+            return Optional.of(new RefusedException(
                     "PHASE_TOO_SHORT",
-                    "a phase has " + phaseMillis / 1_000 + " s, and checking the gateway's answers in it needs "
+                    "a phase has " + phaseMillis / 1_000 + " s, and checking the gateway's answers in it can take "
                             + MIN_PHASE_MILLIS / 1_000,
-                    "ask for terms with longer phases, or take part unverified with --trust-gateway");
+                    "ask for terms with longer phases, or take part unverified with --trust-gateway"));
         }
+        return Optional.empty();
     }
 
     /** A certified answer that has the current {@code fact}. Its other parts may be as old as the newest checkpoint. */

@@ -29,9 +29,9 @@ public final class TrialProofs {
         return shown;
     }
 
-    /** Refuses a court at which a verifying juror would miss deadlines. */
-    public static void requireTime(NetworkClient client, CourtTerms terms) {
-        ProvedFacts.requireTime(client, Math.min(terms.sealMillis(), terms.openMillis()));
+    /** Present if a verifying juror could miss deadlines at this court. */
+    public static Optional<RefusedException> lackOfTime(NetworkClient client, CourtTerms terms) {
+        return ProvedFacts.lackOfTime(client, Math.min(terms.sealMillis(), terms.openMillis()));
     }
 
     /** Whether the juror may seal or reveal its vote, as the trial's stage asks. */

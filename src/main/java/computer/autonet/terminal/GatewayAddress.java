@@ -125,7 +125,7 @@ public final class GatewayAddress {
     }
 
     public boolean requiresProofs() {
-        return !trustsGateway && pins.proofs() == ProfilePins.ProofMode.REQUIRED;
+        return isOwn() && !trustsGateway && pins.proofs() == ProfilePins.ProofMode.REQUIRED;
     }
 
     /** A session over a connection to this address, with the profile's pins and mode. */
@@ -136,8 +136,7 @@ public final class GatewayAddress {
     /** INVITE-17: every client outside a node is made here. {@code onClose} also runs if this fails. */
     Session session(Link link, Optional<Hash> stated, Runnable onClose) {
         try {
-            boolean pinned =
-                    isOwn() || (!trustsGateway && pins.get(ProfilePins.NETWORK).isPresent());
+            boolean pinned = isOwn();
             NetworkClient client = pinned ? pinnedClient(link, stated) : trustingClient(link);
             if (!client.verifies() && !trustsGateway) {
                 stated.or(this::checkpoint).ifPresent(client::trustCheckpoint);
@@ -150,13 +149,13 @@ public final class GatewayAddress {
     }
 
     private NetworkClient pinnedClient(Link link, Optional<Hash> stated) {
-        var connection = new ProfileConnection(link, pins, checkpoint.orElseThrow(), notes, isOwn());
+        var connection = new ProfileConnection(link, pins, checkpoint.orElseThrow(), notes);
         return trustsGateway ? connection.unverified("of " + TRUST) : connection.client(stated);
     }
 
     private NetworkClient trustingClient(Link link) {
         notes.note(ProfileConnection.unverifiedNote(
-                address(), trustsGateway ? "of " + TRUST : "no profile is used for it"));
+                address(), trustsGateway ? "of " + TRUST : "no profile in use lists it"));
         return boundsClock
                 ? new NetworkClient(
                         link.raw(),

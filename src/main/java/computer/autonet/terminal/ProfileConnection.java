@@ -35,18 +35,15 @@ final class ProfileConnection implements Verification.Listener {
     private final ProfilePins pins;
     private final SavedCheckpoint saved;
     private final GatewayNotes notes;
-    private final boolean ownGateway;
     private volatile @Nullable Hash network;
     private volatile boolean stale;
     private long nextSaveMillis = Long.MIN_VALUE;
 
-    /** @param ownGateway whether the profile lists this gateway; only such a one is trusted at first use */
-    ProfileConnection(Link link, ProfilePins pins, SavedCheckpoint saved, GatewayNotes notes, boolean ownGateway) {
+    ProfileConnection(Link link, ProfilePins pins, SavedCheckpoint saved, GatewayNotes notes) {
         this.link = link;
         this.pins = pins;
         this.saved = saved;
         this.notes = notes;
-        this.ownGateway = ownGateway;
     }
 
     /** @param stated replaces the profile's checkpoint */
@@ -60,8 +57,7 @@ final class ProfileConnection implements Verification.Listener {
                         "PROFILE_DAMAGED",
                         "the profile requires proofs and has no checkpoint",
                         "give it a trusted one with network profile save NAME --checkpoint ID")));
-            case AUTO ->
-                ownGateway || known.isPresent() ? upgraded(known) : unverified("the profile has no checkpoint");
+            case AUTO -> upgraded(known);
             case OFF -> unverified("the profile has --proofs off");
         };
     }
@@ -156,10 +152,7 @@ final class ProfileConnection implements Verification.Listener {
                     Code.WRONG_NETWORK.name(),
                     "gateway " + link.address() + " serves network " + id.brief() + ", and the profile is for "
                             + pinned,
-                    ownGateway
-                            ? "use another gateway, or if the network was replaced, "
-                                    + pins.unpinning(ProfilePins.NETWORK)
-                            : "to use the profile's keys there, add " + GatewayAddress.TRUST);
+                    "use another gateway, or if the network was replaced, " + pins.unpinning(ProfilePins.NETWORK));
         }
         network = id;
     }

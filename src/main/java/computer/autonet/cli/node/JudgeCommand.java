@@ -270,7 +270,8 @@ public final class JudgeCommand implements Callable<Integer> {
     }
 
     private void lockStake(NetworkClient client, SigningKey key, ProcessId id, CourtState.Founded founded) {
-        TrialProofs.requireTime(client, founded.terms());
+        TrialProofs.lackOfTime(client, founded.terms())
+                .ifPresent(risk -> output.progress("warning: " + risk.getMessage()));
         var network = client.network().toCompletableFuture().join();
         ProcessId account = network.owned(Kind.ACCOUNT, key.identity().address());
         Readers.missing(client, key)

@@ -7,6 +7,7 @@ import computer.autonet.client.NetworkClient;
 import computer.autonet.client.ProvedFacts;
 import computer.autonet.engine.work.training.Duty;
 import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
@@ -51,10 +52,16 @@ final class RoundProofs {
             ProvedFacts.requireTime(context.network(), terms.phases().revealMillis());
         }
         if (context.role() == Role.SOLVER && source(terms) != Source.OWNER) {
-            ProvedFacts.requireTime(context.network(), terms.phases().commitMillis());
-            if (source(terms) == Source.SHARED) {
-                ProvedFacts.requireTime(context.network(), terms.phases().revealMillis());
-            }
+            long commit = terms.phases().commitMillis();
+            long shortest = source(terms) == Source.SHARED
+                    ? Math.min(commit, terms.phases().revealMillis())
+                    : commit;
+            ProvedFacts.lackOfTime(context.network(), shortest).ifPresent(risk -> {
+                if (terms.bounty().isPresent()) {
+                    throw risk;
+                }
+                context.tell(new WorkEvent.Troubled(String.valueOf(risk.getMessage())));
+            });
         }
     }
 

@@ -139,7 +139,9 @@ final class AutoJury implements AutoCloseable {
                 .toList();
         if (!missing.isEmpty() && now >= nextEnlistMillis) {
             nextEnlistMillis = now + ENLIST_PAUSE_MILLIS;
-            TrialProofs.requireTime(client, state.terms());
+            TrialProofs.lackOfTime(client, state.terms()).ifPresent(refusal -> {
+                throw refusal;
+            });
             Amount locked = missing.stream()
                     .map(key -> enlist(key, state.terms().bond()))
                     .reduce(Amount.ZERO, Amount::plus);

@@ -246,7 +246,7 @@ class JoinProcessesTest {
             assertThat(finished(0, List.of("AUTONET_PROFILE=other"), show)).contains("10000 ATN");
             List<String> elsewhere = List.of("AUTONET_GATEWAY=" + other.gateway);
             assertThat(finished(0, elsewhere, show)).contains("10000 ATN", "profile 'bob' is not used");
-            assertThat(finished(0, elsewhere, show, "--profile=bob", "--trust-gateway"))
+            assertThat(finished(0, elsewhere, show, "--profile=bob"))
                     .contains("10000 ATN", "replaces the gateways of profile 'bob'");
             assertThat(finished(0, elsewhere, show, "--gateway", network.gateway))
                     .contains("9400 ATN", network.gateway + " are unverified")

@@ -92,8 +92,7 @@ class ProfileTest {
         assertThat(refused(home, save, "--checkpoint=12")).startsWith("CERTIFICATE_INVALID");
         try (var other = new ServedNetwork(folder.resolve("other"), "bob")) {
             List<String> elsewhere = List.of("status", "--profile=a", "--gateway", other.gateway);
-            assertThat(refused(home, elsewhere)).startsWith("WRONG_NETWORK").contains("--trust-gateway");
-            ok(home, elsewhere, "--trust-gateway");
+            assertThat(ok(home, elsewhere).get("verified").asBoolean()).isFalse();
 
             ok(home, save, "--gateway", other.gateway);
             assertThat(refused(home, "status", "--trust-gateway")).startsWith("WRONG_NETWORK");

@@ -119,7 +119,7 @@ class RoundProofsTest {
     }
 
     @Test
-    void work34ASolverRefusesPhasesThatLeaveNoTimeForAProof() {
+    void work34ASolverWarnsOfPhasesThatLeaveLittleTimeForAProof() {
         try (var town = new Town(1, 2, 3)) {
             town.phases = PhaseTimes.each(59_000);
             ProcessId project = town.found(Parameters.of(town.trainer.initial(Town.MODEL, 0)), 1, 2, 3, false, 1, 0);
@@ -130,7 +130,7 @@ class RoundProofsTest {
 
             assertThat(town.events).anyMatch(event -> event.contains("PHASE_TOO_SHORT"));
             assertThat(((ProjectState.Founded) town.network.state(project)).roster())
-                    .isEmpty();
+                    .isNotEmpty();
         }
     }
 
