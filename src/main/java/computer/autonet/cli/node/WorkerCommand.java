@@ -79,6 +79,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "Example: autonet worker --gateway 127.0.0.1:9090 --role solver --project project:HEX \\",
             "           --keystore me.p12 --password-file me.password --as me --data digits --share 6/7",
+            "           (without --keep-data-private, this may upload the examples)",
             "         autonet worker --gateway 127.0.0.1:9090 --as bob --auto --min-pay 1 --max-stake 500",
             "After network join: autonet worker --auto",
             "For a bounty: autonet worker --project project:HEX --data mine.csv --keep-data-private"

@@ -22,6 +22,7 @@ import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
 import computer.autonet.protocol.task.BountyTerms;
+import computer.autonet.service.work.ListedColumns;
 import computer.autonet.service.work.SlicedHoldout;
 import computer.autonet.support.Interruptibly;
 import computer.autonet.support.UserError;
@@ -93,24 +94,15 @@ record BountyOffer(TrainSettings settings, BountyRecipe recipe, EncodedExamples 
     }
 
     BountyTerms bounty() {
-        Preprocessing preprocessing = Preprocessing.from(recipe.initial().preprocessing());
+        var listed = ListedColumns.of(Preprocessing.from(recipe.initial().preprocessing()));
         return new BountyTerms(
                 Parse.amount(settings.get(TrainOption.BOUNTY)),
                 settings.get(TrainOption.SOLVERS),
                 settings.find(TrainOption.JOINING_TIME)
                         .orElse(DEFAULT_JOINING_TIME)
                         .toMillis(),
-                listed(preprocessing.target().column()),
-                preprocessing.input().columns().stream()
-                        .limit(BountyTerms.MAX_COLUMNS)
-                        .map(BountyOffer::listed)
-                        .toList());
-    }
-
-    private static String listed(String column) {
-        return column.length() <= BountyTerms.MAX_NAME
-                ? column
-                : column.substring(0, column.offsetByCodePoints(BountyTerms.MAX_NAME, -1)) + "…";
+                listed.label(),
+                listed.columns());
     }
 
     /** The {@link ProjectName#key}, by which the same command finds its project. Half of its tag depends on the rows alone. */

@@ -4,6 +4,8 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.ProvedFacts;
+import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.selection.BountyRecipe;
 import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.Examples;
@@ -19,8 +21,10 @@ import computer.autonet.support.UserError;
 import computer.autonet.terminal.BountyText;
 import computer.autonet.terminal.Report;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * A solver's checked data, and what it must know before it stakes (JOIN-01, JOIN-02). A dry run shows the same.
@@ -30,7 +34,8 @@ import java.util.function.Consumer;
 public record SolverBriefing(Examples examples, Map<String, String> facts) {
     private static final String RISKS =
             "the owner can keep your update and pay nothing, by solving under a second identity or by running most coordinators;"
-                    + " its false labels, or holders that pool their rows, lower your pay; a revealed update stays public if its round fails or is withdrawn";
+                    + " its false labels, or holders that pool their rows, lower your pay; a revealed update stays public if its round fails or is withdrawn,"
+                    + " and others can then resubmit it and share its pay; many identities can crowd you out of the draw";
 
     /** {@code worker --dry-run}: only reads from the network. */
     public static Report dryRun(NetworkClient client, ProcessId id, ParticipantConfig job, Consumer<String> notes) {
@@ -90,8 +95,11 @@ public record SolverBriefing(Examples examples, Map<String, String> facts) {
         }
         var model = (ModelManifest) ModelDefinition.of(terms.recipe());
         BountyRecipe.requireSupported(model);
-        Examples examples =
-                LocalData.of(data, terms.recipe(), client).withNotes(notes).training();
+        LocalData local = LocalData.of(data, terms.recipe(), client).withNotes(notes);
+        var reading = Preprocessing.from(client.timer()
+                .await(local.blobs().readAll(model.preprocessing()).toCompletableFuture()));
+        ListedColumns.of(reading).requireListedIn(terms.bounty().orElseThrow());
+        Examples examples = local.training();
         if (examples.count() < BoostedFamily.MIN_PRIVATE_LEAF_ROWS) {
             throw new UserError(
                     "DATASET_TOO_SMALL",
@@ -105,6 +113,13 @@ public record SolverBriefing(Examples examples, Map<String, String> facts) {
                 .orElseThrow(PrivateSolver::changedTerms)
                 .remainder();
         Map<String, String> facts = new LinkedHashMap<>();
+        List<String> columns = reading.input().columns();
+        facts.put(
+                "reads",
+                "the model learns " + Cells.quote(reading.target().column()) + " from "
+                        + (columns.isEmpty()
+                                ? "your images"
+                                : columns.stream().map(Cells::quote).collect(Collectors.joining(", "))));
         facts.put(
                 "pay",
                 "round " + project.round() + " of " + terms.rounds() + " pays " + BountyText.price(remainder)
@@ -137,7 +152,8 @@ public record SolverBriefing(Examples examples, Map<String, String> facts) {
         return BoostedFamily.shapeOf(model).isPresent()
                 ? "an update's trees show thresholds between your values, groups of categories, and in each leaf the mean error of at least "
                         + BoostedFamily.MIN_PRIVATE_LEAF_ROWS
-                        + " rows; no noise is added, so they can confirm a guess about a row"
+                        + " rows; no noise is added, so they can confirm a guess about a row,"
+                        + " and an owner who crafts the model can make one chosen row dominate a leaf"
                 : "an update shows how your rows changed each weight; no noise is added, so it can confirm a guess about a row,"
                         + " and an owner who crafts the model or the recipe can reconstruct rows";
     }

@@ -139,7 +139,7 @@ class BountyNodeTest {
 
     private static String finish(Forked command) throws Exception {
         assertThat(command.status(SECONDS)).as(command.text()).isZero();
-        System.out.print(command.text());
+
         return command.text();
     }
 

@@ -41,6 +41,7 @@ import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.BountyTerms;
+import computer.autonet.protocol.task.Safeguards;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.testkit.VirtualNetwork;
 import java.io.IOException;
@@ -212,7 +213,12 @@ class BountyJoiningTest {
     @Test
     void join02ADryRunWritesNothingAndTheWorkerSaysTheSameBeforeItStakes() throws IOException {
         ParticipantConfig job = holder(table(HEADER, 50, ""));
-        List<String> told = List.of("10 ATN for each 1%", "readable by anyone", "at least 20 rows", "second identity");
+        List<String> told = List.of(
+                "'churned' from 'age', 'shop'",
+                "10 ATN for each 1%",
+                "readable by anyone",
+                "at least 20 rows",
+                "second identity");
         long entries = network.entries();
 
         assertThat(SolverBriefing.dryRun(client, bounty, job, note -> {}).text())
@@ -276,6 +282,18 @@ class BountyJoiningTest {
             town.network.run("a refusal", () -> town.events.toString().contains("DATA_WOULD_BE_SHARED"));
             assertThat(town.events).noneMatch(event -> event.contains("Locking"));
         }
+    }
+
+    @Test
+    void aModelThatReadsAnUnlistedColumnIsRefused() throws IOException {
+        var listing = new BountyTerms(Amount.ofTokens(1_000), 3, 0, "churned", List.of("shop"));
+        ProcessId misleading = create(state(bounty)
+                .terms()
+                .with(new Safeguards(false, Aggregation.APPEND, Optional.empty(), List.of(), Optional.of(listing))));
+        ParticipantConfig job = holder(table(HEADER, 50, ""));
+
+        assertThatThrownBy(() -> SolverBriefing.dryRun(client, misleading, job, note -> {}))
+                .hasMessageContaining("'age', contrary to its listing");
     }
 
     private ProjectTerms uploadingTerms() {
