@@ -1,29 +1,29 @@
 package computer.autonet.testkit;
 
+import computer.autonet.base.Hash;
+import computer.autonet.engine.work.SoftmaxTrainer;
+import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.selection.BountyRecipe;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.Examples;
-import computer.autonet.base.Hash;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
-import java.util.OptionalInt;
-import computer.autonet.protocol.learning.Parameters;
-import java.util.Random;
-import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.port.training.RawOutputs;
 import computer.autonet.port.training.SavedModel;
-import computer.autonet.engine.work.SoftmaxTrainer;
 import computer.autonet.port.training.Trace;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
+import computer.autonet.protocol.learning.Parameters;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** Small tables whose class follows from their numbers, and bounty recipes for them. */
 public final class TinyBounty {
@@ -55,7 +55,9 @@ public final class TinyBounty {
 
     /** For five solvers, two rounds and ten steps. */
     public static BountyRecipe recipe(ModelFamily.Design design, EncodedExamples test) {
-        float[] initial = ModelFamily.named(design.manifest().family()).outline(design.manifest(), design.frozen()).initial(1);
+        float[] initial = ModelFamily.named(design.manifest().family())
+                .outline(design.manifest(), design.frozen())
+                .initial(1);
         var created = new SavedModel(design.manifest(), design.frozen(), Map.of(), Parameters.of(initial));
         return BountyRecipe.of(created, false, test, 5, 2, OptionalInt.of(10), OptionalInt.empty(), 1);
     }
@@ -66,13 +68,16 @@ public final class TinyBounty {
 
         private TrainableModel open(ModelDefinition model) {
             var manifest = (ModelManifest) model;
-            return models.computeIfAbsent(model, absent -> ModelFamily.named(manifest.family()).open(manifest, Map.of(), 1));
+            return models.computeIfAbsent(
+                    model, absent -> ModelFamily.named(manifest.family()).open(manifest, Map.of(), 1));
         }
 
         public Parameters trained(TrainingPlan plan, Parameters base, Examples rows) {
             return Parameters.of(open(plan.model())
-                    .advance(plan.withSegmentSteps(plan.steps()), TrainingPoint.start(base.toArray()), (EncodedExamples) rows)
-                    .end().parameters());
+                    .advance(plan.withSegmentSteps(plan.steps()), TrainingPoint.start(base.toArray()), (EncodedExamples)
+                            rows)
+                    .end()
+                    .parameters());
         }
 
         @Override
@@ -82,8 +87,9 @@ public final class TinyBounty {
 
         @Override
         public CompletionStage<Trained> train(TrainingPlan plan, float[] base, Examples rows, Watcher watcher) {
-            return CompletableFuture.completedFuture(
-                    new Trained(trained(plan, Parameters.of(base), rows).toArray(), new Trace(List.of(Hash.digest("not replayed")))));
+            return CompletableFuture.completedFuture(new Trained(
+                    trained(plan, Parameters.of(base), rows).toArray(),
+                    new Trace(List.of(Hash.digest("not replayed")))));
         }
 
         @Override

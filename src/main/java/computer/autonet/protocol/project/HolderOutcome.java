@@ -9,7 +9,7 @@ import computer.autonet.protocol.task.TaskResult;
 public enum HolderOutcome {
     WEIGHTED("its update removed part of the loss"),
     REDUNDANT("its update helped alone, but added nothing to the others"),
-    NO_GAIN("the combined updates did not lower the loss"),
+    NO_GAIN("the combined updates did not lower the loss by more than chance"),
     INSIGNIFICANT("its update did not help on the test rows by more than chance"),
     WITHHELD("it withheld its update, as a worker does if the update does not help on the test rows"),
     MISSED("it missed a deadline or sent an unreadable update, and was charged for that");

@@ -1,54 +1,55 @@
 package computer.autonet.engine.work;
 
-import computer.autonet.protocol.project.ContestedWork;
-import computer.autonet.engine.work.training.RoundAuditor;
-import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
-import computer.autonet.protocol.account.AccountCommand;
-import org.junit.jupiter.api.AfterEach;
-import computer.autonet.protocol.learning.Aggregation;
+
 import computer.autonet.base.Amount;
-import java.util.Arrays;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
-import computer.autonet.port.training.BoostedFamily;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
 import computer.autonet.engine.work.training.BountyPhases;
-import computer.autonet.ml.selection.BountyRecipe;
-import computer.autonet.protocol.project.BountyStatus;
-import computer.autonet.protocol.task.BountyTerms;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
 import computer.autonet.engine.work.training.Duties;
 import computer.autonet.engine.work.training.Duty;
+import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.engine.work.training.RoundAuditor;
+import computer.autonet.engine.work.training.SolverDuty;
+import computer.autonet.ml.model.trees.TreeShap;
+import computer.autonet.ml.selection.BountyRecipe;
+import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.Examples;
-import computer.autonet.protocol.project.HolderOutcome;
-import java.util.stream.IntStream;
-import computer.autonet.base.Kind;
-import computer.autonet.protocol.law.Law;
-import java.util.List;
-import computer.autonet.protocol.project.Member;
 import computer.autonet.port.training.ModelTiming;
-import java.util.Optional;
+import computer.autonet.port.training.Trainer;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.protocol.learning.Parameters;
-import computer.autonet.engine.work.training.ParticipantContext;
+import computer.autonet.protocol.learning.TreeEnsemble;
+import computer.autonet.protocol.project.BountyStatus;
+import computer.autonet.protocol.project.ContestedWork;
+import computer.autonet.protocol.project.HolderOutcome;
+import computer.autonet.protocol.project.Member;
 import computer.autonet.protocol.project.PhaseTimes;
-import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.service.work.SlicedHoldout;
-import computer.autonet.engine.work.training.SolverDuty;
 import computer.autonet.protocol.project.Stage;
-import java.util.function.Supplier;
+import computer.autonet.protocol.task.BountyTerms;
 import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
-import org.junit.jupiter.api.Test;
+import computer.autonet.service.work.SlicedHoldout;
 import computer.autonet.testkit.TinyBounty;
-import computer.autonet.port.training.Trainer;
-import computer.autonet.protocol.learning.TreeEnsemble;
-import computer.autonet.ml.model.trees.TreeShap;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** Bounties from stake to pay, with the real families on virtual time. */
 class BountyWorkTest {
@@ -65,13 +66,28 @@ class BountyWorkTest {
     }
 
     private ProcessId found(BountyRecipe recipe, int holders, PhaseTimes phases) {
-        BlobId initial = Town.get(town.client.putBlob(Town.key(0), recipe.initial().parameters().encode()));
-        ProjectTerms terms = ProjectTerms.withBounty("bounty", recipe.plan().toRecipe(), initial, 2, 5, 3, 5, phases,
+        BlobId initial = Town.get(
+                town.client.putBlob(Town.key(0), recipe.initial().parameters().encode()));
+        ProjectTerms terms = ProjectTerms.withBounty(
+                "bounty",
+                recipe.plan().toRecipe(),
+                initial,
+                2,
+                5,
+                3,
+                5,
+                phases,
                 BoostedFamily.shapeOf(recipe.plan().model()).isPresent() ? Aggregation.APPEND : Aggregation.FEDAVG,
-                Optional.empty(), new BountyTerms(Amount.ofTokens(1_000), holders, 0, "label", List.of("a", "b", "c")));
+                Optional.empty(),
+                new BountyTerms(Amount.ofTokens(1_000), holders, 0, "label", List.of("a", "b", "c")));
         ProcessId account = town.owned(Kind.ACCOUNT, 0);
-        var create = new AccountCommand.Create(new ProjectCommand.Found(Town.key(0).identity(), terms), Amount.ofTokens(1_100), Asset.ATN);
-        return ProcessId.created(Kind.PROJECT, account, Town.get(town.client.submit(Town.key(0), account, create)).slot(), 0);
+        var create = new AccountCommand.Create(
+                new ProjectCommand.Found(Town.key(0).identity(), terms), Amount.ofTokens(1_100), Asset.ATN);
+        return ProcessId.created(
+                Kind.PROJECT,
+                account,
+                Town.get(town.client.submit(Town.key(0), account, create)).slot(),
+                0);
     }
 
     private void holder(ProcessId project, int person, EncodedExamples rows) {
@@ -81,7 +97,8 @@ class BountyWorkTest {
     private ProjectState.Founded finish(ProcessId project, EncodedExamples test) {
         engine.proposer(Town.key(0), project, Town.STAKE, SlicedHoldout.forBounty(test, 2), Duties.OWED);
         engine.aggregator(Town.key(2), project, Town.STAKE, Duties.OWED);
-        IntStream.range(13, 16).forEach(person -> engine.coordinator(Town.key(person), project, Town.STAKE, Duties.OWED));
+        IntStream.range(13, 16)
+                .forEach(person -> engine.coordinator(Town.key(person), project, Town.STAKE, Duties.OWED));
         town.run(any -> ((ProjectState.Founded) town.network.state(project)).stage() instanceof Stage.Complete);
         return (ProjectState.Founded) town.network.state(project);
     }
@@ -89,7 +106,9 @@ class BountyWorkTest {
     private static HolderOutcome firstOutcome(ProjectState.Founded project, int person) {
         return BountyStatus.of(project).orElseThrow().rounds().get(0).holders().stream()
                 .filter(pay -> pay.holder().equals(Town.key(person).identity()))
-                .findFirst().orElseThrow().outcome();
+                .findFirst()
+                .orElseThrow()
+                .outcome();
     }
 
     /** FIT-08, FIT-10. */
@@ -109,12 +128,22 @@ class BountyWorkTest {
         assertThat(town.event("needs 20 rows")).isPresent();
         assertThat(town.event(Town.key(5).identity().brief(), "Locking")).isEmpty();
         assertThat(end.roster().values()).extracting(Member::charged).containsOnly(Amount.ZERO);
-        float[] model = Parameters.decode(town.network.blob(end.models().get(0).hash())).toArray();
-        assertThat(TreeShap.leafCounts(TreeEnsemble.parse(model), useful).stream().flatMapToInt(Arrays::stream)).allMatch(rows -> rows >= 20);
-        assertThat(recipe.initial().open(1).evaluate(model, TinyBounty.rows(9, 500)).accuracy()).isGreaterThan(0.8);
+        float[] model =
+                Parameters.decode(town.network.blob(end.models().get(0).hash())).toArray();
+        assertThat(TreeShap.leafCounts(TreeEnsemble.parse(model), useful).stream()
+                        .flatMapToInt(Arrays::stream))
+                .allMatch(rows -> rows >= 20);
+        assertThat(recipe.initial()
+                        .open(1)
+                        .evaluate(model, TinyBounty.rows(9, 500))
+                        .accuracy())
+                .isGreaterThan(0.8);
         var juror = new RoundAuditor(town.client, trainer, Town.key(9));
-        assertThat(town.network.processes()).filteredOn(process -> process.kind() == Kind.TASK).hasSize(2)
-                .allSatisfy(task -> assertThat(juror.findFault(ContestedWork.average(task))).isEmpty());
+        assertThat(town.network.processes())
+                .filteredOn(process -> process.kind() == Kind.TASK)
+                .hasSize(2)
+                .allSatisfy(task ->
+                        assertThat(juror.findFault(ContestedWork.average(task))).isEmpty());
     }
 
     @Test

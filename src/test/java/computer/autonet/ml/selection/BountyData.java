@@ -1,23 +1,23 @@
 package computer.autonet.ml.selection;
 
-import java.util.Arrays;
-import java.util.stream.Collectors;
 import computer.autonet.ml.data.dataset.DataAnalysis;
 import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
-import java.util.function.Function;
-import java.util.stream.IntStream;
-import java.util.List;
 import computer.autonet.port.training.ModelDesigner;
-import java.util.Optional;
-import java.nio.file.Path;
-import computer.autonet.testkit.PythonPeer;
-import java.util.Random;
-import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.port.training.SavedModel;
-import java.util.Set;
+import computer.autonet.testkit.PythonPeer;
 import computer.autonet.testkit.TestData;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * One data set as bounty_splits.py divides it, read as the owner and the holders read their files.
@@ -26,7 +26,12 @@ import computer.autonet.testkit.TestData;
  * @param few the 50 rows of a fifth solver
  */
 record BountyData(
-        String name, int seed, SavedModel created, EncodedExamples test, EncodedExamples scored, EncodedExamples few,
+        String name,
+        int seed,
+        SavedModel created,
+        EncodedExamples test,
+        EncodedExamples scored,
+        EncodedExamples few,
         List<EncodedExamples> holders) {
     static final int HOLDERS = 4;
 
@@ -37,7 +42,9 @@ record BountyData(
                 scratch.toString(),
                 String.join(",", names),
                 seeds.stream().map(String::valueOf).collect(Collectors.joining(",")));
-        return names.stream().flatMap(name -> seeds.stream().map(seed -> read(scratch, name, seed))).toList();
+        return names.stream()
+                .flatMap(name -> seeds.stream().map(seed -> read(scratch, name, seed)))
+                .toList();
     }
 
     static BountyData read(Path scratch, String name, int seed) {
@@ -45,7 +52,9 @@ record BountyData(
         String family = List.of("digits", "fashion").contains(name) ? "mlp" : "trees";
         var selection = new ModelSelection(
                 new ModelDesigner.Choice(Optional.of(family), 0, Optional.empty(), seed),
-                Set.of(), ModelSelection.ProjectKind.BOUNTY, note -> {});
+                Set.of(),
+                ModelSelection.ProjectKind.BOUNTY,
+                note -> {});
         try (var owner = new DataImporter(ReadOptions.labelled("label"), note -> {});
                 var holder = new DataImporter(ReadOptions.DEFAULTS, note -> {})) {
             DataAnalysis analysis = selection.analyze(owner, folder.resolve("test.csv"));
@@ -53,8 +62,16 @@ record BountyData(
             SavedModel created = selection.create(analysis, test, test.count());
             Function<String, EncodedExamples> part =
                     file -> holder.whole(holder.analyze(folder.resolve(file + ".csv"), created.preprocessing()));
-            return new BountyData(name, seed, created, test, part.apply("final"), part.apply("few"),
-                    IntStream.range(0, HOLDERS).mapToObj(i -> part.apply("holder" + i)).toList());
+            return new BountyData(
+                    name,
+                    seed,
+                    created,
+                    test,
+                    part.apply("final"),
+                    part.apply("few"),
+                    IntStream.range(0, HOLDERS)
+                            .mapToObj(i -> part.apply("holder" + i))
+                            .toList());
         }
     }
 
@@ -65,7 +82,8 @@ record BountyData(
     }
 
     static EncodedExamples every(EncodedExamples rows, int stride, int first) {
-        return rows.select(IntStream.iterate(first, row -> row < rows.count(), row -> row + stride).toArray());
+        return rows.select(IntStream.iterate(first, row -> row < rows.count(), row -> row + stride)
+                .toArray());
     }
 
     /** Half of the rows get the label of a random row. */
@@ -78,7 +96,8 @@ record BountyData(
             IntStream.range(0, numbers.length).forEach(input -> numbers[input] = rows.numeric(row, input));
             int[] codes = new int[features.categories().size()];
             Arrays.setAll(codes, input -> rows.category(row, input));
-            noisy.withTargetOf(rows, random.nextBoolean() ? row : random.nextInt(rows.count())).addFeatures(numbers, codes, 0);
+            noisy.withTargetOf(rows, random.nextBoolean() ? row : random.nextInt(rows.count()))
+                    .addFeatures(numbers, codes, 0);
         });
         return noisy.build();
     }

@@ -1,33 +1,34 @@
 package computer.autonet.ml.selection;
 
-import static org.assertj.core.api.Assertions.within;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import java.util.ArrayList;
-import java.util.Arrays;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.model.bert.BertFamily;
+import computer.autonet.ml.model.bert.EncoderShape;
+import computer.autonet.ml.model.trees.TreeShap;
+import computer.autonet.ml.model.vision.SampleBackbone;
+import computer.autonet.ml.model.vision.VisionFamily;
 import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.Distribution;
 import computer.autonet.port.training.EncodedExamples;
-import computer.autonet.ml.model.bert.EncoderShape;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.Examples;
-import java.util.function.Function;
-import java.util.stream.IntStream;
-import java.util.List;
 import computer.autonet.port.training.ModelManifest;
-import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.port.training.RawOutputs;
-import computer.autonet.ml.model.vision.SampleBackbone;
 import computer.autonet.port.training.SavedModel;
-import computer.autonet.service.work.SlicedHoldout;
-import org.junit.jupiter.api.Test;
-import computer.autonet.testkit.TinyBounty;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.protocol.learning.TreeEnsemble;
-import computer.autonet.ml.model.trees.TreeShap;
-import computer.autonet.ml.model.vision.VisionFamily;
+import computer.autonet.service.work.SlicedHoldout;
+import computer.autonet.testkit.TinyBounty;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 class BountyRecipeTest {
     private static final ExampleSchema.Features COLUMNS = new ExampleSchema.Features(2, List.of(3));
@@ -42,7 +43,8 @@ class BountyRecipeTest {
     /** FIT-01, FIT-07. */
     @Test
     void treesAndTheMlpStartFromTheBestConstantForEveryKindOfLabel() {
-        List<ExampleSchema.Target> targets = new ArrayList<>(List.of(new ExampleSchema.Classes(2), CLASSES, new ExampleSchema.Tags(3)));
+        List<ExampleSchema.Target> targets =
+                new ArrayList<>(List.of(new ExampleSchema.Classes(2), CLASSES, new ExampleSchema.Tags(3)));
         Arrays.stream(Distribution.values()).forEach(noise -> targets.add(new ExampleSchema.Regression(0, 1, noise)));
         for (ExampleSchema.Target target : targets) {
             EncodedExamples rows = random(COLUMNS, target);
@@ -60,7 +62,10 @@ class BountyRecipeTest {
                     .hasMessageContaining("without --lora");
         }
         EncodedExamples images = random(new ExampleSchema.Pixels(3, 9, 9), CLASSES);
-        assertBestConstant(TinyBounty.recipe(new VisionFamily().withRandomWeights(SampleBackbone.TINY_TRANSFORMER, images), images), images);
+        assertBestConstant(
+                TinyBounty.recipe(
+                        new VisionFamily().withRandomWeights(SampleBackbone.TINY_TRANSFORMER, images), images),
+                images);
     }
 
     /** Also compares the raw outputs' loss with the measured one, and its gradient with a finite difference. */
@@ -68,18 +73,24 @@ class BountyRecipeTest {
         TrainableModel model = recipe.initial().open(1);
         float[] start = recipe.initial().parameters().toArray();
         RawOutputs raw = model.outputs(start, rows);
-        assertThat(raw.loss().total(raw.values()) / rows.count()).isCloseTo(model.evaluate(start, rows).loss(), within(1e-5));
-        double[] constant = IntStream.range(0, raw.values()[0].length).mapToDouble(i -> raw.values()[0][i]).toArray();
+        assertThat(raw.loss().total(raw.values()) / rows.count())
+                .isCloseTo(model.evaluate(start, rows).loss(), within(1e-5));
+        double[] constant = IntStream.range(0, raw.values()[0].length)
+                .mapToDouble(i -> raw.values()[0][i])
+                .toArray();
         double[] moved = constant.clone();
         moved[0] += 1e-7;
         double sum = 0;
         for (int row = 0; row < rows.count(); row++) {
             assertThat(raw.values()[row]).isEqualTo(raw.values()[0]);
             double gradient = raw.loss().derivatives(row, constant).gradient()[0];
-            assertThat(gradient).isCloseTo((raw.loss().of(row, moved) - raw.loss().of(row, constant)) / 1e-7, within(1e-4));
+            assertThat(gradient)
+                    .isCloseTo((raw.loss().of(row, moved) - raw.loss().of(row, constant)) / 1e-7, within(1e-4));
             sum += gradient;
         }
-        assertThat(sum / rows.count()).as(recipe.initial().manifest().toString()).isCloseTo(0, within(0.025));
+        assertThat(sum / rows.count())
+                .as(recipe.initial().manifest().toString())
+                .isCloseTo(0, within(0.025));
     }
 
     /** FIT-08. */
@@ -89,16 +100,23 @@ class BountyRecipeTest {
         SavedModel start = TinyBounty.recipe("trees", rows).initial();
         ModelManifest prying = start.manifest().withSetting("min-rows", "1").withSetting("l2-millis", "1");
         var trainer = new TinyBounty.DirectTrainer();
-        Function<TrainingPlan, Integer> smallestLeaf = plan -> TreeShap.leafCounts(
-                        TreeEnsemble.parse(trainer.trained(plan, start.parameters(), rows).toArray()), rows)
-                .stream().flatMapToInt(Arrays::stream).min().orElseThrow();
+        Function<TrainingPlan, Integer> smallestLeaf =
+                plan -> TreeShap.leafCounts(
+                                TreeEnsemble.parse(trainer.trained(plan, start.parameters(), rows)
+                                        .toArray()),
+                                rows)
+                        .stream()
+                        .flatMapToInt(Arrays::stream)
+                        .min()
+                        .orElseThrow();
 
         for (String percent : List.of("100", "70")) {
             var asked = new TrainingPlan(prying.withSetting("row-percent", percent), 1, 60, 1, 900_000);
             TrainingPlan own = BoostedFamily.forPrivateRows(asked);
             assertThat(smallestLeaf.apply(asked)).isLessThan(3);
             assertThat(smallestLeaf.apply(own)).isBetween(20, 25);
-            assertThatThrownBy(() -> trainer.trained(own, start.parameters(), TinyBounty.rows(1, 19))).hasMessageContaining("needs 20 rows");
+            assertThatThrownBy(() -> trainer.trained(own, start.parameters(), TinyBounty.rows(1, 19)))
+                    .hasMessageContaining("needs 20 rows");
         }
     }
 
@@ -107,8 +125,10 @@ class BountyRecipeTest {
         EncodedExamples signal = TinyBounty.rows(1, 200);
         EncodedExamples noise = RandomExamples.of(signal.schema(), 200, 1);
 
-        assertThat(TinyBounty.recipe("trees", signal).crossValidate(signal, 1).removed()).isBetween(0.25, 0.7);
-        assertThat(TinyBounty.recipe("trees", noise).crossValidate(noise, 1).isWeak()).isTrue();
+        assertThat(TinyBounty.recipe("trees", signal).crossValidate(signal, 1).removed())
+                .isBetween(0.25, 0.7);
+        assertThat(TinyBounty.recipe("trees", noise).crossValidate(noise, 1).isWeak())
+                .isTrue();
     }
 
     /** FIT-09. */
@@ -118,11 +138,15 @@ class BountyRecipeTest {
         SlicedHoldout sets = SlicedHoldout.forBounty(rows, 4);
         List<Examples> used = new ArrayList<>();
         for (int round : List.of(1, 2, 3, 4, 4)) {
-            used.add(sets.truth(round, used.size() + 1, used.stream().map(Examples::id).toList()));
+            used.add(sets.truth(
+                    round, used.size() + 1, used.stream().map(Examples::id).toList()));
         }
 
         assertThat(used).extracting(Examples::count).containsExactly(103, 25, 25, 25, 25);
-        assertThat(BountyData.union(used.stream().map(EncodedExamples.class::cast).toList())).isEqualTo(rows);
-        assertThat(SlicedHoldout.forBounty(TinyBounty.rows(1, 6_000), 4).sizes()).containsExactly(2_000, 1_000, 1_000, 1_000, 1_000);
+        assertThat(BountyData.union(
+                        used.stream().map(EncodedExamples.class::cast).toList()))
+                .isEqualTo(rows);
+        assertThat(SlicedHoldout.forBounty(TinyBounty.rows(1, 6_000), 4).sizes())
+                .containsExactly(2_000, 1_000, 1_000, 1_000, 1_000);
     }
 }

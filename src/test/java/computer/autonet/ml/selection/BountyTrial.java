@@ -1,36 +1,34 @@
 package computer.autonet.ml.selection;
 
-import computer.autonet.testkit.TinyBounty;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Tables;
+import computer.autonet.engine.work.Town;
+import computer.autonet.engine.work.training.BountyEvaluator;
+import computer.autonet.port.training.BoostedFamily;
+import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.TrainingPlan;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.learning.Aggregation;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.learning.Tree;
+import computer.autonet.protocol.learning.TreeEnsemble;
+import computer.autonet.protocol.learning.WeightedSteps;
+import computer.autonet.protocol.task.BountyFit;
+import computer.autonet.service.work.SlicedHoldout;
+import computer.autonet.testkit.TinyBounty;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import computer.autonet.port.training.BoostedFamily;
-import computer.autonet.engine.work.training.BountyEvaluator;
-import computer.autonet.protocol.task.BountyFit;
-import computer.autonet.ml.training.DispatchingTrainer;
-import computer.autonet.port.training.EncodedExamples;
-import java.util.function.Function;
 import java.util.HashMap;
-import computer.autonet.base.Identity;
-import java.util.stream.IntStream;
-import computer.autonet.protocol.law.Law;
 import java.util.List;
 import java.util.Map;
-import computer.autonet.port.training.ModelManifest;
 import java.util.OptionalInt;
-import computer.autonet.protocol.learning.Parameters;
 import java.util.Random;
-import computer.autonet.service.work.SlicedHoldout;
-import java.util.stream.Stream;
-import computer.autonet.base.Tables;
-import computer.autonet.engine.work.Town;
-import computer.autonet.port.training.Trainer;
-import computer.autonet.port.training.TrainingPlan;
-import computer.autonet.protocol.learning.Tree;
-import computer.autonet.protocol.learning.TreeEnsemble;
 import java.util.TreeMap;
-import computer.autonet.protocol.learning.WeightedSteps;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Plays bounties on one data set with the product's recipe, learner and evaluator, without a network. Equal trainings run once. */
 final class BountyTrial {
@@ -76,7 +74,14 @@ final class BountyTrial {
     BountyTrial(BountyData data) {
         this.data = data;
         recipe = BountyRecipe.of(
-                data.created(), false, data.test(), PLACES, BountyRecipe.ROUNDS, OptionalInt.empty(), OptionalInt.empty(), data.seed());
+                data.created(),
+                false,
+                data.test(),
+                PLACES,
+                BountyRecipe.ROUNDS,
+                OptionalInt.empty(),
+                OptionalInt.empty(),
+                data.seed());
         model = recipe.initial().manifest();
         aggregation = BoostedFamily.shapeOf(model).isPresent() ? Aggregation.APPEND : Aggregation.FEDAVG;
         SlicedHoldout sets = SlicedHoldout.forBounty(data.test(), BountyRecipe.ROUNDS);
@@ -87,7 +92,9 @@ final class BountyTrial {
 
     Outcome play(BountyStrategy strategy) {
         Parameters start = recipe.initial().parameters();
-        var outcome = new Outcome(new ArrayList<>(), new ArrayList<>(strategy == BountyStrategy.HONEST ? List.of(score(start)) : List.of()));
+        var outcome = new Outcome(
+                new ArrayList<>(),
+                new ArrayList<>(strategy == BountyStrategy.HONEST ? List.of(score(start)) : List.of()));
         var round = new Round(0, start, start, start);
         for (EncodedExamples rows : heldOut) {
             var updates = new TreeMap<Identity, Parameters>();
@@ -99,12 +106,16 @@ final class BountyTrial {
                 }
             }
             BountyFit fit = Town.get(new BountyEvaluator(Law.FIRST, aggregation, trainer, model, rows, Runnable::run)
-                    .evaluate(round.base(), updates)).fit();
+                            .evaluate(round.base(), updates))
+                    .fit();
             double awarded = (1 - outcome.total()) * fit.removedMicros() / Law.WHOLE;
             double[] pay = new double[BountyData.HOLDERS + 1];
-            fit.shares().forEach((solver, share) -> pay[parties.get(SOLVERS.indexOf(solver))] += awarded * share / Law.WHOLE);
+            fit.shares()
+                    .forEach((solver, share) ->
+                            pay[parties.get(SOLVERS.indexOf(solver))] += awarded * share / Law.WHOLE);
             outcome.pay().add(pay);
-            Parameters next = WeightedSteps.apply(aggregation, round.base(), fit.weights(), solver -> Tables.at(updates, solver));
+            Parameters next =
+                    WeightedSteps.apply(aggregation, round.base(), fit.weights(), solver -> Tables.at(updates, solver));
             if (strategy == BountyStrategy.HONEST) {
                 outcome.losses().add(score(next));
             }
@@ -121,15 +132,23 @@ final class BountyTrial {
         return switch (party == strategy.party() ? strategy : BountyStrategy.HONEST) {
             case HONEST -> party < BountyData.HOLDERS ? List.of(on.apply(own)) : List.of();
             case ZERO -> List.of(base);
-            case RANDOM -> List.of(randomStep(base, on.apply(data.holders().get(1)), new Random(10L * data.seed() + round.index())));
+            case RANDOM ->
+                List.of(randomStep(
+                        base, on.apply(data.holders().get(1)), new Random(10L * data.seed() + round.index())));
             case REPLAY -> List.of(repeat(base, round.previous(), base, 1));
             case COPY -> List.of(repeat(base, round.previous(), round.largest(), 1));
             case REVEALED -> List.of(first ? base : on.apply(BountyData.union(heldOut.subList(0, round.index()))));
             case FEW -> List.of(on.apply(own));
             case TRIPLED -> List.of(repeat(base, base, on.apply(own), 3));
             case HALVED -> List.of(repeat(base, base, on.apply(own), 0.5));
-            case SPLIT -> Stream.of(0, 1, 2).map(part -> on.apply(BountyData.every(own, 3, part))).toList();
-            case CLONES -> Stream.of(0, 1, 2).map(twin -> train(base, own, round.index(), twin)).toList();
+            case SPLIT ->
+                Stream.of(0, 1, 2)
+                        .map(part -> on.apply(BountyData.every(own, 3, part)))
+                        .toList();
+            case CLONES ->
+                Stream.of(0, 1, 2)
+                        .map(twin -> train(base, own, round.index(), twin))
+                        .toList();
             case NOISY -> List.of(on.apply(BountyData.withNoisyLabels(own, data.seed())));
             case LATE -> List.of(on.apply(first ? BountyData.every(own, 5, 0) : own));
             case LEAVE -> first ? List.of(on.apply(own)) : List.of();
@@ -139,10 +158,17 @@ final class BountyTrial {
     /** The base plus a multiple of the step between two other models. */
     private Parameters repeat(Parameters base, Parameters from, Parameters to, double factor) {
         if (aggregation.appendsTrees()) {
-            List<Tree> added = trees(to).trees().stream().skip(trees(from).trees().size()).map(tree -> tree.times(factor)).toList();
+            List<Tree> added = trees(to).trees().stream()
+                    .skip(trees(from).trees().size())
+                    .map(tree -> tree.times(factor))
+                    .toList();
             return Parameters.of(trees(base).append(added).toArray());
         }
-        return base.moved(IntStream.range(0, base.count()).mapToDouble(i -> factor * (to.at(i) - from.at(i))).toArray(), 1);
+        return base.moved(
+                IntStream.range(0, base.count())
+                        .mapToDouble(i -> factor * (to.at(i) - from.at(i)))
+                        .toArray(),
+                1);
     }
 
     /** Trees with random splits and leaves, or noise as long as an honest step. */
@@ -154,9 +180,15 @@ final class BountyTrial {
                     .toList();
             return Parameters.of(ensemble.append(added).toArray());
         }
-        double deviation = Math.sqrt(
-                IntStream.range(0, base.count()).mapToDouble(i -> Math.pow(honest.at(i) - base.at(i), 2)).sum() / base.count());
-        return base.moved(IntStream.range(0, base.count()).mapToDouble(i -> deviation * random.nextGaussian()).toArray(), 1);
+        double deviation = Math.sqrt(IntStream.range(0, base.count())
+                        .mapToDouble(i -> Math.pow(honest.at(i) - base.at(i), 2))
+                        .sum()
+                / base.count());
+        return base.moved(
+                IntStream.range(0, base.count())
+                        .mapToDouble(i -> deviation * random.nextGaussian())
+                        .toArray(),
+                1);
     }
 
     private static Tree randomTree(TreeEnsemble.Shape shape, Random random) {
@@ -174,25 +206,36 @@ final class BountyTrial {
     }
 
     private Parameters train(Parameters base, EncodedExamples rows, int round, int twin) {
+        if (aggregation.appendsTrees() && rows.count() < BoostedFamily.MIN_PRIVATE_LEAF_ROWS) {
+            return base;
+        }
         TrainingPlan plan = recipe.plan().withSeed(100L * rows.count() + 10L * twin + round);
-        return trainings.computeIfAbsent(new Training(base, rows, round, twin), absent -> trainer.trained(BoostedFamily.forPrivateRows(plan), base, rows));
+        return trainings.computeIfAbsent(
+                new Training(base, rows, round, twin),
+                absent -> trainer.trained(BoostedFamily.forPrivateRows(plan), base, rows));
     }
 
     private double score(Parameters parameters) {
-        return Town.get(trainer.measure(model, parameters.toArray(), data.scored())).loss();
+        return Town.get(trainer.measure(model, parameters.toArray(), data.scored()))
+                .loss();
     }
 
     Reference reference() {
         double[] losses = new double[1 << BountyData.HOLDERS];
-        Arrays.setAll(losses, subset -> subset == 0
-                ? score(recipe.initial().parameters())
-                : bestLoss(BountyData.union(BitSet.valueOf(new long[] {subset}).stream().mapToObj(data.holders()::get).toList())));
+        Arrays.setAll(
+                losses,
+                subset -> subset == 0
+                        ? score(recipe.initial().parameters())
+                        : bestLoss(BountyData.union(BitSet.valueOf(new long[] {subset}).stream()
+                                .mapToObj(data.holders()::get)
+                                .toList())));
         // By the number of earlier holders: the chance that exactly these come first in a random order of four.
         double[] chances = {1 / 4.0, 1 / 12.0, 1 / 12.0, 1 / 4.0};
         List<Double> values = IntStream.range(0, BountyData.HOLDERS)
                 .mapToObj(holder -> IntStream.range(0, losses.length)
                         .filter(others -> (others & (1 << holder)) == 0)
-                        .mapToDouble(others -> chances[Integer.bitCount(others)] * (losses[others] - losses[others | (1 << holder)]))
+                        .mapToDouble(others ->
+                                chances[Integer.bitCount(others)] * (losses[others] - losses[others | (1 << holder)]))
                         .sum())
                 .toList();
         return new Reference(values, losses[losses.length - 1], bestLoss(data.test()));

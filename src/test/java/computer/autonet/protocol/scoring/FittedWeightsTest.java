@@ -1,13 +1,14 @@
 package computer.autonet.protocol.scoring;
 
-import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.stream.IntStream;
-import java.util.function.IntToDoubleFunction;
 import java.util.List;
 import java.util.Random;
+import java.util.function.IntToDoubleFunction;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -15,14 +16,17 @@ import org.junit.jupiter.api.Test;
 class FittedWeightsTest {
     private static final int ROWS = 200;
     private static final float[][] BASE = outputs(0, 0);
-    private static final OutputLoss LOSS = OutputLoss.squared(Arrays.stream(outputs(2, 1)).mapToDouble(row -> row[0]).toArray());
+    private static final OutputLoss LOSS = OutputLoss.squared(
+            Arrays.stream(outputs(2, 1)).mapToDouble(row -> row[0]).toArray());
 
     private static float[][] outputs(double first, double second) {
         return outputs(row -> (row % 2 == 0 ? first : -first) + (row % 4 < 2 ? second : -second));
     }
 
     private static float[][] outputs(IntToDoubleFunction value) {
-        return IntStream.range(0, ROWS).mapToObj(row -> new float[] {(float) value.applyAsDouble(row)}).toArray(float[][]::new);
+        return IntStream.range(0, ROWS)
+                .mapToObj(row -> new float[] {(float) value.applyAsDouble(row)})
+                .toArray(float[][]::new);
     }
 
     private static FittedWeights fit(float[][]... updates) {
@@ -41,7 +45,9 @@ class FittedWeightsTest {
     @Test
     void duplicatesShareOneWeightEvenly() {
         assertThat(fit(outputs(1, 0), outputs(0, 1), outputs(1, 0)).weights()).containsOnly(1_000_000L);
-        assertThat(FittedWeights.fit(LOSS, BASE, Collections.nCopies(64, outputs(1, 0)), 2).weights()).containsOnly(31_250L);
+        assertThat(FittedWeights.fit(LOSS, BASE, Collections.nCopies(64, outputs(1, 0)), 2)
+                        .weights())
+                .containsOnly(31_250L);
     }
 
     @Test
@@ -53,7 +59,9 @@ class FittedWeightsTest {
             assertThat(fitted.shares()).containsExactly(0L, 1_000_000L);
         }
         assertThat(fit().weights()).isEmpty();
-        assertThat(FittedWeights.fit(LOSS, outputs(Double.NaN, 0), List.of(BASE, BASE), 2).shares()).containsOnly(0L);
+        assertThat(FittedWeights.fit(LOSS, outputs(Double.NaN, 0), List.of(BASE, BASE), 2)
+                        .shares())
+                .containsOnly(0L);
     }
 
     @Test
@@ -73,16 +81,23 @@ class FittedWeightsTest {
     void theQuadraticsMinimumMeetsTheOptimalityConditions() {
         for (int seed = 0; seed < 100; seed++) {
             var random = new Random(seed);
-            double[][] factors = Stream.generate(() -> random.doubles(9, -0.5, 1).toArray()).limit(7).toArray(double[][]::new);
+            double[][] factors = Stream.generate(
+                            () -> random.doubles(9, -0.5, 1).toArray())
+                    .limit(7)
+                    .toArray(double[][]::new);
             double[][] a = Arrays.stream(factors)
-                    .map(left -> Arrays.stream(factors).mapToDouble(right -> NonNegativeQuadratic.dot(left, right)).toArray())
+                    .map(left -> Arrays.stream(factors)
+                            .mapToDouble(right -> NonNegativeQuadratic.dot(left, right))
+                            .toArray())
                     .toArray(double[][]::new);
             double[] b = random.doubles(a.length).toArray();
 
             double[] x = NonNegativeQuadratic.minimize(a, b);
 
             for (int i = 0; i < x.length; i++) {
-                assertThat(Math.min(x[i], NonNegativeQuadratic.dot(a[i], x) - b[i])).as("seed " + seed).isCloseTo(0, within(1e-9));
+                assertThat(Math.min(x[i], NonNegativeQuadratic.dot(a[i], x) - b[i]))
+                        .as("seed " + seed)
+                        .isCloseTo(0, within(1e-9));
             }
         }
     }

@@ -8,10 +8,8 @@ import computer.autonet.client.BlobCipher;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.Trainer;
-import computer.autonet.protocol.learning.Aggregation;
 import computer.autonet.protocol.learning.MalformedParameters;
 import computer.autonet.protocol.learning.Parameters;
-import computer.autonet.protocol.learning.WeightedSteps;
 import computer.autonet.protocol.scoring.EvidenceDigest;
 import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.protocol.task.TaskResult;
@@ -112,7 +110,8 @@ record BountyWork(ParticipantContext context, TaskTerms terms) {
                 .start(terms)
                 .thenCompose(start -> readable(start.base(), result.averaged())
                         .thenApplyAsync(
-                                updates -> start.nextModel(result,
+                                updates -> start.nextModel(
+                                        result,
                                         solver -> Optional.ofNullable(updates.get(solver))
                                                 .orElseThrow(() -> Averages.unreadable(solver))),
                                 context.executor()));
@@ -161,7 +160,8 @@ record BountyWork(ParticipantContext context, TaskTerms terms) {
 
     private BountyEvaluator evaluator(TestRows rows) {
         Trainer cpu = new CpuConfirmation(context, terms).cpu().trainer();
-        return new BountyEvaluator(terms.law(), terms.safeguardsOrNone().aggregation(), cpu, model(), rows.examples(), context.executor());
+        return new BountyEvaluator(
+                terms.law(), terms.safeguardsOrNone().aggregation(), cpu, model(), rows.examples(), context.executor());
     }
 
     private ModelManifest model() {

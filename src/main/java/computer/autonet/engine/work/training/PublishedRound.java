@@ -151,7 +151,8 @@ record PublishedRound(
             }
             updates.put(update.solver(), read.get());
         }
-        Parameters average = round.nextModel(decided.result(),
+        Parameters average = round.nextModel(
+                decided.result(),
                 solver -> round.decode(Tables.at(updates, solver)).orElseThrow());
         BlobId computed = EncryptedModels.storedId(average, modelCipher);
         BlobId published = await(client.state(terms().project(), ProjectState.Founded.class))

@@ -1,14 +1,14 @@
 package computer.autonet.engine.work.training;
 
-import computer.autonet.protocol.task.RoundReport;
-import computer.autonet.protocol.task.TaskResult;
-import computer.autonet.protocol.learning.WeightedSteps;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
 import computer.autonet.client.BlobCipher;
 import computer.autonet.protocol.learning.MalformedParameters;
 import computer.autonet.protocol.learning.OuterMomentum;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.learning.WeightedSteps;
+import computer.autonet.protocol.task.RoundReport;
+import computer.autonet.protocol.task.TaskResult;
 import computer.autonet.protocol.task.TaskTerms;
 import computer.autonet.protocol.task.Update;
 import java.util.List;
@@ -61,6 +61,7 @@ record RoundStart(TaskTerms terms, Parameters base, Parameters start, BlobCipher
         return result.report()
                 .flatMap(RoundReport::bounty)
                 .map(fit -> WeightedSteps.apply(terms.safeguardsOrNone().aggregation(), base, fit.weights(), update))
-                .orElseGet(() -> average(result.averaged().stream().map(Update::solver).toList(), update));
+                .orElseGet(() ->
+                        average(result.averaged().stream().map(Update::solver).toList(), update));
     }
 }

@@ -1,8 +1,8 @@
 package computer.autonet.ml.model.trees;
 
-import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.ml.model.ClassWeights;
 import computer.autonet.port.training.EncodedExamples;
+import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.SavedModel;
@@ -15,11 +15,17 @@ import java.util.Optional;
 
 /** The trees that a bounty starts from, and the settings by which holders grow more (FIT-07). */
 public final class BountyTrees {
-    public static final int RATE_MICROS = 150_000;
+    public static final int RATE_MICROS = 300_000;
 
-    private static final int STEPS = 30;
-    private static final int LEAVES = 12;
+    private static final int STEPS = 50;
+    private static final int LEAVES = 8;
     private static final int BINS = 64;
+
+    /** A large penalty makes a holder's trees weaker if it divides its rows among identities. */
+    private static final int PENALTY_MILLIS = 40_000;
+
+    /** One class among many has a small Hessian, which the large penalty would outweigh. */
+    private static final int CLASS_PENALTY_MILLIS = 3_000;
 
     private BountyTrees() {}
 
@@ -27,7 +33,8 @@ public final class BountyTrees {
     public static SavedModel start(SavedModel created, EncodedExamples rows) {
         ModelManifest old = created.manifest();
         int leaves = Math.min(LEAVES, TreeSettings.maxLeaves(old.schema(), BINS));
-        var settings = new TreeSettings(leaves, 10, BINS, 5_000, 100, 50, 50, 0);
+        int penalty = BoostingLoss.outputs(old.schema()) == 1 ? PENALTY_MILLIS : CLASS_PENALTY_MILLIS;
+        var settings = new TreeSettings(leaves, 10, BINS, penalty, 100, 70, 25, 0);
         var request = new ModelFamily.Request(old.preprocessing(), rows, rows.count(), Optional.empty(), 0);
         ModelManifest manifest = ClassWeights.of(old)
                 .applyTo(TreesFamily.design(request, settings, 1).manifest())
@@ -42,7 +49,8 @@ public final class BountyTrees {
 
     /** The best constant outputs for these rows. Two classes have one score, the second's log odds. */
     public static float[] constantScores(ModelManifest manifest, EncodedExamples rows) {
-        if (rows.schema().target() instanceof ExampleSchema.Regression && !rows.schema().hasLogLink()) {
+        if (rows.schema().target() instanceof ExampleSchema.Regression
+                && !rows.schema().hasLogLink()) {
             double sum = 0;
             double weight = Double.MIN_NORMAL;
             for (int row = 0; row < rows.count(); row++) {
