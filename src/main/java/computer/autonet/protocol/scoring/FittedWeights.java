@@ -22,6 +22,9 @@ public record FittedWeights(
     /** Rounding a weight to millionths then moves no output by more than 0.005. */
     private static final double MAX_CHANGE = 1e4;
 
+    /** Among many useless updates, one is admitted by luck. A single weight must reach about 2.8 standard errors to earn. */
+    private static final int LUCK_PER_OPTIMISM = 3;
+
     public FittedWeights {
         admitted = List.copyOf(admitted);
         weights = List.copyOf(weights);
@@ -62,6 +65,16 @@ public record FittedWeights(
                         blend.optimism(found) / base.length);
             }
         }
+    }
+
+    /** The millionths of the base's mean loss that the weighted model removes beyond what chance explains (FIT-06). */
+    public long removedMicros(double baseLoss, double measuredLoss) {
+        long weighted = weights.stream().filter(weight -> weight > 0).count();
+        if (weighted == 0) {
+            return 0;
+        }
+        double gain = baseLoss - measuredLoss - optimism - LUCK_PER_OPTIMISM * optimism / weighted;
+        return gain > 0 ? (long) (gain / baseLoss * Law.WHOLE) : 0;
     }
 
     /** The mean slope if the update is admitted, and otherwise 0. */

@@ -188,6 +188,8 @@ class BountyWorkTest {
         engine.coordinator(Town.key(7), hasty, Town.STAKE, Duties.OWED);
         town.awaitEvent("to test its update");
         town.awaitEvent("to weigh a round's updates");
+        holder(found(recipe, 1, new PhaseTimes(60_000, 60_000, 600_000, 5_000, 60_000, 60_000)), 8, TEST);
+        town.awaitEvent("has a deadline of less than");
         assertThat(town.event("Staked")).isEmpty();
 
         var timing = new ModelTiming(trainer.stepTime, trainer.exampleTime);

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** The outcomes of all seeds of one data set. A ratio divides sums over the seeds. */
 record BountyFigures(
         String name, List<Map<BountyStrategy, BountyTrial.Outcome>> plays, List<BountyTrial.Reference> references) {
-    /** No default was chosen on these sets. */
+    /** The learners' defaults were chosen on other sets. */
     static final List<String> REPORTED = List.of("diamonds", "digits", "hpc", "flights", "lending");
 
     /** Plays honestly, and with each of the strategies. */

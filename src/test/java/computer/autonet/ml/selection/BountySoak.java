@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The figures of bench bounty. A trial measures two groups of three seeds: trial 1 has the seeds 1 to 3 and 4 to 6. */
+/** The figures of bench bounty. A trial measures the seeds 1 to 3, and three further ones: 7 to 9 in trial 1. */
 @Tag("soak")
 class BountySoak {
     @Test
@@ -21,14 +21,13 @@ class BountySoak {
         Campaign.run("bounty", trial -> {
             Map<String, Double> figures = new TreeMap<>();
             List<BountyFigures> all = new ArrayList<>();
-            for (int first : List.of(6 * (int) trial - 5, 6 * (int) trial - 2)) {
+            for (int first : List.of(1, 3 * (int) trial + 4)) {
                 List<BountyData> splits =
                         BountyData.load(scratch, BountyFigures.REPORTED, List.of(first, first + 1, first + 2));
                 for (BountyFigures set : BountyFigures.measure(splits, List.of(BountyStrategy.values()), true)) {
                     String prefix = "seeds" + first + "to" + (first + 2) + "." + set.name() + ".";
                     set.toMap().forEach((name, value) -> figures.put(prefix + name, value));
                     all.add(set);
-                    System.out.println(prefix + " " + set.toMap());
                 }
             }
             JsonMappers.JSON.writeValue(Path.of("target", "soak", "bounty.json").toFile(), figures);

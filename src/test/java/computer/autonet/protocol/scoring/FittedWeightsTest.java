@@ -75,6 +75,8 @@ class FittedWeightsTest {
     @Test
     void oneWeightGainsTwiceTheNoisesVarianceByChance() {
         assertThat(fit(outputs(1, 0)).optimism()).isCloseTo(2.0 / ROWS, within(1e-6));
+        assertThat(fit(outputs(1, 0)).removedMicros(5, 1)).isCloseTo(792_000, within(1L));
+        assertThat(fit(outputs(1, 0)).removedMicros(1.03, 1)).isZero();
     }
 
     @Test

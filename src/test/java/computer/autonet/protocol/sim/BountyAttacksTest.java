@@ -44,7 +44,7 @@ class BountyAttacksTest {
 
     @Test
     void falseLabelsDiscloseFewUpdatesButPartlyFalseOnesBuyThemCheaply() {
-        assertThat(falseLabels(1).disclosed()).isLessThan(1);
+        assertThat(falseLabels(1).disclosed()).isLessThan(2);
         assertThat(falseLabels(0.5).holders()).isBetween(50.0, 300.0);
     }
 

@@ -279,8 +279,7 @@ final class SimulatedBounty {
                 round,
                 base(),
                 revealed.stream().map(who -> Tables.at(steps, who)).toList());
-        long removed = Math.max(
-                0, (long) (Law.WHOLE * (1 - (fitted.loss() + fitted.optimism()) / table.meanLoss(round, base()))));
+        long removed = fitted.removedMicros(table.meanLoss(round, base()), fitted.loss());
         var weights = new TreeMap<Identity, Long>();
         var shares = new TreeMap<Identity, Long>();
         List<Identity> redundant = new ArrayList<>();

@@ -37,25 +37,12 @@ public record BountyEvaluator(
     /** A network's steps do not add up as their outputs do. Below this share of the fitted gain, other combinations are tried. */
     private static final double EXPECTED_SHARE = 0.9;
 
-    /** Among many useless updates, one is admitted by chance. For a single weight, this asks for about 2.8 standard errors. */
-    private static final int MIN_GAIN_PER_OPTIMISM = 3;
-
     /** @param after the measurement of the next model, which is the base if the fit has no weights */
     public record Result(BountyFit fit, Trainer.Measured before, Trainer.Measured after) {}
 
     private record Candidate(List<Identity> solvers, FittedWeights fitted, Trainer.Measured measured) {
         double expectedLoss() {
             return measured.loss() + fitted.optimism();
-        }
-
-        /** The millionths of the base's loss that it removes; 0 if chance could explain them. */
-        long removedMicros(double baseLoss) {
-            double gain = baseLoss - expectedLoss();
-            long weighted =
-                    fitted.weights().stream().filter(weight -> weight > 0).count();
-            return gain * weighted > MIN_GAIN_PER_OPTIMISM * fitted.optimism()
-                    ? (long) (gain / baseLoss * Law.WHOLE)
-                    : 0;
         }
     }
 
@@ -209,7 +196,8 @@ public record BountyEvaluator(
                     .filter(all.fitted().admitted()::get)
                     .mapToObj(solvers::get)
                     .toList();
-            long removed = best.removedMicros(before.loss());
+            long removed =
+                    best.fitted().removedMicros(before.loss(), best.measured().loss());
             if (removed == 0) {
                 return new Result(new BountyFit(0, Tables.empty(), Tables.empty(), admitted), before, before);
             }

@@ -9,6 +9,9 @@ import computer.autonet.protocol.project.PhaseTimes;
 
 /** The time that a bounty's evaluation takes, and deadlines that allow for it (FIT-11). */
 public final class BountyPhases {
+    /** Longer than a participant waits for a missing blob. With less, an owner could make honest members miss their deadlines. */
+    static final long MIN_MILLIS = 30_000;
+
     /** The owner knows no holder's size. A holder with more rows checks its own time before it stakes. */
     private static final int ASSUMED_HOLDER_ROWS = 100_000;
 
@@ -46,12 +49,12 @@ public final class BountyPhases {
                 phase(floor.commitMillis(), holder.trainingMillis(), longest),
                 phase(floor.revealMillis(), ownCheckMillis(holder), longest),
                 seal,
-                floor.openMillis(),
-                floor.aggregateMillis());
+                phase(floor.openMillis(), 0, longest),
+                phase(floor.aggregateMillis(), 0, longest));
     }
 
     private static long phase(long floor, long workMillis, long longest) {
-        return Math.min(longest, Math.max(floor, MARGIN * workMillis));
+        return Math.min(longest, Math.max(Math.max(floor, MIN_MILLIS), MARGIN * workMillis));
     }
 
     /** A holder evaluates the base and its own update. */

@@ -1,5 +1,6 @@
 package computer.autonet.engine.work.training;
 
+import computer.autonet.base.Durations;
 import computer.autonet.client.RefusedException;
 import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.Examples;
@@ -11,6 +12,7 @@ import computer.autonet.protocol.aggregator.AggregationTerms;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.project.PhaseTimes;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
@@ -21,6 +23,7 @@ import computer.autonet.protocol.task.TaskTerms;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
 /** Private data under a bounty: updates get fitted weights, and a holder discloses only an update that can earn. */
 final class BountySource extends PrivateDataSource {
@@ -30,11 +33,10 @@ final class BountySource extends PrivateDataSource {
         ProjectTerms terms = project.terms();
         if (!(Recipes.model(terms.recipe()) instanceof ModelManifest model)
                 || !ModelFamily.named(model.family()).supportsBounty(model)) {
-            throw new RefusedException(
-                    Code.INVALID_ARGUMENT.name(),
-                    "a bounty cannot weigh updates of this " + terms.recipe().model() + " model",
-                    "join another project");
+            throw refusal(
+                    "a bounty cannot weigh updates of this " + terms.recipe().model() + " model");
         }
+        requireSafe(terms.phases(), model);
         if (context.role() == Role.SOLVER && BoostedFamily.shapeOf(model).isPresent()) {
             localData.ifPresent(rows -> BoostedFamily.requirePrivateRows(rows.count()));
         }
@@ -45,6 +47,26 @@ final class BountySource extends PrivateDataSource {
         }
         return super.prefetch(context, project, localData)
                 .thenApply(own -> own.withValidation(testRows, context.role() == Role.SOLVER));
+    }
+
+    /** FIT-08, FIT-11. A holder also depends on the committee's deadlines: a void round leaves its update public and unpaid. */
+    private static void requireSafe(PhaseTimes phases, ModelManifest model) {
+        if (LongStream.of(
+                        phases.commitMillis(),
+                        phases.revealMillis(),
+                        phases.sealMillis(),
+                        phases.openMillis(),
+                        phases.aggregateMillis())
+                .anyMatch(millis -> millis < BountyPhases.MIN_MILLIS)) {
+            throw refusal("this bounty has a deadline of less than " + Durations.format(BountyPhases.MIN_MILLIS));
+        }
+        if (model.hasRowWeights()) {
+            throw refusal("this bounty weighs rows, so a single row could dominate an update");
+        }
+    }
+
+    private static RefusedException refusal(String cause) {
+        return new RefusedException(Code.INVALID_ARGUMENT.name(), cause, "join another project");
     }
 
     /** Keeps a copy, so that the owner cannot withdraw the model after this participant has staked. */

@@ -117,10 +117,12 @@ record BountyWork(ParticipantContext context, TaskTerms terms) {
                                 context.executor()));
     }
 
+    /** Fetches all at once, so that the waits for missing updates do not add up. */
     private CompletionStage<SortedMap<Identity, Parameters>> readable(Parameters base, List<Update> updates) {
         long maxBytes = Recipes.updateFormat(terms).updateSize(base.count());
-        return Sequentially.each(
+        return Concurrently.each(
                         updates,
+                        updates.size(),
                         update -> context.fetch(
                                 update.ciphertext(),
                                 maxBytes,

@@ -37,8 +37,7 @@ public final class BountyTrees {
         var settings = new TreeSettings(leaves, 10, BINS, penalty, 100, 70, 25, 0);
         var request = new ModelFamily.Request(old.preprocessing(), rows, rows.count(), Optional.empty(), 0);
         ModelManifest manifest = ClassWeights.of(old)
-                .applyTo(TreesFamily.design(request, settings, 1).manifest())
-                .withRowWeights(old.hasRowWeights());
+                .applyTo(TreesFamily.design(request, settings, 1).manifest());
         List<Tree> trees = new ArrayList<>();
         for (float score : constantScores(manifest, rows)) {
             trees.add(new Tree.Builder(1).build(score));

@@ -65,7 +65,7 @@ class BountyEvaluatorTest {
 
         assertThat(fit.weights()).containsOnlyKeys(solver(0), solver(2), solver(3));
         assertThat(List.of(fit.weights().values(), fit.shares().values(), fit.removedMicros()))
-                .hasToString("[[796119, 796119, 1131541], [289016, 289016, 421967], 501985]");
+                .hasToString("[[796119, 796119, 1131541], [289016, 289016, 421967], 488737]");
     }
 
     @Test
