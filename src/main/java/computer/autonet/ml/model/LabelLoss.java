@@ -9,6 +9,9 @@ import java.util.stream.IntStream;
 
 /** The uncapped loss of an {@link Objective} in double precision, with the weights of rows and classes (FIT-01). */
 public final class LabelLoss implements OutputLoss {
+    /** The rule of three: n rows without an error do not show an error rate below 3 / n. */
+    private static final double MIN_TOTAL_NATS = 3;
+
     private final EncodedExamples examples;
     private final ClassWeights classWeights;
     private final OutputLoss unweighted;
@@ -41,6 +44,12 @@ public final class LabelLoss implements OutputLoss {
             found.curvature()[output] *= weight;
         }
         return found;
+    }
+
+    /** If the updates separate the classes of a small set, the weights would otherwise grow without bound. */
+    @Override
+    public double floor() {
+        return examples.schema().target() instanceof ExampleSchema.Regression ? 0 : MIN_TOTAL_NATS;
     }
 
     private double weight(int row) {

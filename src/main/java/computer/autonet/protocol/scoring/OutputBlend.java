@@ -56,7 +56,8 @@ final class OutputBlend {
             double share = 1.0 / (1 << halvings);
             double[] tried = new double[from.length];
             Arrays.setAll(tried, i -> from[i] + share * (to[i] - from[i]));
-            if (total(tried) < before && Arrays.stream(tried).allMatch(Double::isFinite)) {
+            double after = total(tried);
+            if (after < before && after >= loss.floor() && Arrays.stream(tried).allMatch(Double::isFinite)) {
                 return Optional.of(tried);
             }
         }

@@ -17,6 +17,11 @@ public interface OutputLoss {
 
     Derivatives derivatives(int row, double[] outputs);
 
+    /** The lowest total loss that a fit may aim for (FIT-03). */
+    default double floor() {
+        return 0;
+    }
+
     /** The sum over all rows, given outputs by row. */
     default double total(float[][] outputs) {
         double sum = 0;

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
 import computer.autonet.engine.work.Town;
+import computer.autonet.ml.model.ClassWeights;
+import computer.autonet.ml.model.LabelLoss;
 import computer.autonet.ml.selection.BountyRecipe;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.TrainableModel;
@@ -14,6 +16,7 @@ import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.learning.Tree;
 import computer.autonet.protocol.learning.TreeEnsemble;
 import computer.autonet.protocol.learning.WeightedSteps;
+import computer.autonet.protocol.scoring.FittedWeights;
 import computer.autonet.protocol.task.BountyFit;
 import computer.autonet.testkit.TinyBounty;
 import java.util.Arrays;
@@ -102,6 +105,17 @@ class BountyEvaluatorTest {
         long admittedInVain =
                 fits.stream().filter(fit -> !fit.redundant().isEmpty()).count();
         assertThat(fits.stream().filter(fit -> fit.removedMicros() > 0).count()).isLessThan(admittedInVain);
+    }
+
+    @Test
+    void separableClassesDoNotMakeTheModelCertain() {
+        float[][] perfect = new float[TEST.count()][2];
+        IntStream.range(0, TEST.count()).forEach(row -> perfect[row][TEST.label(row)] = 1);
+
+        FittedWeights fitted = FittedWeights.fit(
+                new LabelLoss(TEST, ClassWeights.UNIFORM), new float[TEST.count()][2], List.<float[][]>of(perfect), 2);
+
+        assertThat(fitted.loss() * TEST.count()).isBetween(2.99, 3.1);
     }
 
     /** The test rows' labels, with random inputs. */
