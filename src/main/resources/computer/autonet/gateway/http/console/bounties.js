@@ -20,7 +20,7 @@ const MAX_BOUNTIES = 100;
 const OUTCOMES = {
   HOLDER_OUTCOME_WEIGHTED: 'its update removed part of the loss',
   HOLDER_OUTCOME_REDUNDANT: 'its update added nothing to the others',
-  HOLDER_OUTCOME_NO_GAIN: 'the combined updates did not lower the loss',
+  HOLDER_OUTCOME_NO_GAIN: 'the combined updates did not lower the loss by more than chance',
   HOLDER_OUTCOME_INSIGNIFICANT: 'its update did not help by more than chance',
   HOLDER_OUTCOME_WITHHELD: 'it withheld its update, as a worker does if the update does not help',
   HOLDER_OUTCOME_MISSED: 'it missed a deadline or sent an unreadable update',
