@@ -131,7 +131,7 @@ def main(scratch: Path, seconds: int, baselines: list[str]) -> None:
     with ExitStack() as cleanup:
         own = Network(CHECKOUT / "autonet", scratch / "own", cleanup)
         with ExitStack() as earlier:
-            others = {"Baseline": Network(Path(path), scratch / "baseline", earlier) for path in baselines}
+            others = {"Baseline": Network(Path(baselines[0]), scratch / "baseline", earlier)} if baselines else {}
             figures = commands({"": own, **others}, 6 * seconds)
         # A checkpoint first covers the last transfer, so that the training does not wait for it.
         own.run(*TRANSFER, "--confirm")

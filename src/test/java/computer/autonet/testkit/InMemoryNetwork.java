@@ -2,7 +2,6 @@ package computer.autonet.testkit;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -13,12 +12,7 @@ import computer.autonet.codec.SealedEntry;
 import computer.autonet.codec.StateProof;
 import computer.autonet.port.Evaluators;
 import computer.autonet.protocol.genesis.Genesis;
-import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.ProcessState;
-import computer.autonet.protocol.program.Answer;
-import computer.autonet.protocol.program.ProgramEvent;
-import computer.autonet.protocol.program.ProgramRequest;
-import computer.autonet.protocol.program.Results;
 import computer.autonet.v1.AggregatorState;
 import computer.autonet.v1.FindIdentityRequest;
 import computer.autonet.v1.FindIdentityResponse;
@@ -73,10 +67,8 @@ import computer.autonet.v1.ListProcessesResponse;
 import computer.autonet.v1.ListProjectsRequest;
 import computer.autonet.v1.ListProjectsResponse;
 import computer.autonet.v1.Model;
-import computer.autonet.v1.NumberedAnswer;
 import computer.autonet.v1.OutlineBlobRequest;
 import computer.autonet.v1.OutlineBlobResponse;
-import computer.autonet.v1.ProgramAnswer;
 import computer.autonet.v1.ProlongBlobRequest;
 import computer.autonet.v1.ProlongBlobResponse;
 import computer.autonet.v1.PutBlobRequest;
@@ -101,10 +93,8 @@ import computer.autonet.v1.TryMessageResponse;
 import computer.autonet.v1.WatchRequest;
 import computer.autonet.v1.WatchResponse;
 import io.grpc.Status;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -247,62 +237,19 @@ public final class InMemoryNetwork implements GatewayService {
         return CompletableFuture.completedFuture(FindIdentityResponse.getDefaultInstance());
     }
 
-    /** All that a program has answered. */
-    private List<NumberedAnswer> answers(ProcessId program) {
-        List<NumberedAnswer> answers = new ArrayList<>();
-        var results = new Results();
-        for (SealedEntry entry : log(program)) {
-            Optional<ProgramRequest.Computed> result = results.with(entry.draft());
-            if (result.isPresent()) {
-                for (Answer answer : result.get().answers()) {
-                    answers.add(NumberedAnswer.newBuilder()
-                            .setNumber(answers.size())
-                            .setSlot(entry.draft().slot())
-                            .setTimestampMillis(entry.draft().timestampMillis())
-                            .setAnswer(ProgramAnswer.newBuilder()
-                                    .setGas(answer.gas())
-                                    .setFault(answer.fault())
-                                    .setUndone(answer.undone())
-                                    .setReply(Ids.bytes(answer.reply())))
-                            .build());
-                }
-            }
-        }
-        return answers;
-    }
-
     @Override
     public CompletionStage<GetAnswerResponse> getAnswer(GetAnswerRequest in) {
-        ProcessId program = Ids.fromProto(in.getProgram());
-        long number = in.getMessage().isEmpty()
-                ? in.getNumber()
-                : log(program).stream()
-                        .filter(entry -> entry.draft().input() instanceof Input.Signed signed
-                                && signed.id().equals(Ids.hash(in.getMessage())))
-                        .flatMap(entry -> entry.draft().events().stream())
-                        .mapToLong(event -> event instanceof ProgramEvent.Assigned assigned ? assigned.number() : 0)
-                        .max()
-                        .orElseThrow();
-        return CompletableFuture.completedFuture(GetAnswerResponse.newBuilder()
-                .setAnswer(answers(program).get((int) number))
-                .build());
+        return locked(() -> new MemoryPrograms(ledger).getAnswer(in));
     }
 
     @Override
     public CompletionStage<ListAnswersResponse> listAnswers(ListAnswersRequest in) {
-        List<NumberedAnswer> all = answers(Ids.fromProto(in.getProgram()));
-        int from = (int) (in.getNewest() ? Math.max(in.getFrom(), all.size() - in.getLimit()) : in.getFrom());
-        return CompletableFuture.completedFuture(ListAnswersResponse.newBuilder()
-                .addAllAnswers(all.subList(from, Math.min(all.size(), from + in.getLimit())))
-                .setAnswered(all.size())
-                .build());
+        return locked(() -> new MemoryPrograms(ledger).listAnswers(in));
     }
 
     @Override
     public CompletionStage<TryMessageResponse> tryMessage(TryMessageRequest in) {
-        Bytes reply = locked(() -> ledger.consult(Ids.fromProto(in.getProgram()), Ids.bytes(in.getMessageBytes())));
-        return CompletableFuture.completedFuture(
-                TryMessageResponse.newBuilder().setReplyBytes(Ids.bytes(reply)).build());
+        return locked(() -> new MemoryPrograms(ledger).tryMessage(in));
     }
 
     @Override

@@ -32,9 +32,11 @@ import computer.autonet.protocol.process.Result;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -52,6 +54,9 @@ public class ManualLedger extends SimulatedLedger<ManualLedger.ComputingProcess<
     public final Deque<Undelivered> underWay = new ArrayDeque<>();
 
     public long nowMillis = 1_700_000_000_000L;
+
+    /** In a fork, the processes that are still its parent's. Each is copied before its first input. */
+    private final Set<ProcessId> shared = new HashSet<>();
 
     private final Evaluator.Shelf shelf = new Shelf();
     private Consumer<SealedEntry> listener = entry -> {};
@@ -84,6 +89,29 @@ public class ManualLedger extends SimulatedLedger<ManualLedger.ComputingProcess<
 
     public ManualLedger(Genesis genesis) {
         super(0, genesis);
+    }
+
+    /** A ledger that continues from this one, which must be settled and must not change again. Queued actions are left out. */
+    public ManualLedger fork() {
+        var fork = new ManualLedger(genesis);
+        fork.nowMillis = nowMillis;
+        fork.blobs.putAll(blobs);
+        fork.hosts.putAll(hosts);
+        fork.shared.addAll(hosts.keySet());
+        changes.since(Bytes.EMPTY).revisions().forEach(fork.changes::grew);
+        fork.timekeeper.recorded(fork.process(committee()));
+        return fork;
+    }
+
+    @Override
+    public Optional<Outcome> offer(ProcessId id, Input input) {
+        if (shared.remove(id)) {
+            ComputingProcess<?, ?, ?> copy = open(id);
+            copy.journal.addAll(host(id).journal);
+            copy.journal.forEach(copy::apply);
+            hosts.put(id, copy);
+        }
+        return super.offer(id, input);
     }
 
     @Override

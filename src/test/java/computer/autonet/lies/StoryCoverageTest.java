@@ -1,0 +1,100 @@
+package computer.autonet.lies;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.app.CommandTree;
+import computer.autonet.cli.mcp.DirectTools;
+import computer.autonet.terminal.CliContext;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Every command with a gateway and a key, every engine that submits, and every agent tool on the network has a step or an exemption. */
+class StoryCoverageTest {
+    private static final Pattern SUBMITS = Pattern.compile("\\.submit\\(\\s*[\\w.()]+,");
+
+    /** Subjects, and why they have no step. */
+    private static final Map<String, String> EXEMPT = Map.ofEntries(
+            Map.entry(
+                    "account show, blob list, bridge show, dao watch, key registered, mandate list, proposal list, provider show, task repeat, estimate_training, list_markets, list_proposals, show_allowance",
+                    "signs nothing, and only reports"),
+            Map.entry(
+                    "CheckerDuty, PastProjects",
+                    "signs only verdicts and departures, which ROUND_PHASE leaves to the gateway"),
+            Map.entry("network profile save", "sets the pins, and signs nothing"),
+            Map.entry("mcp", "each tool counts separately"),
+            Map.entry("serve, ApiRoutes", "buys through the MarketBuyer of infer --request, behind an HTTP server"),
+            Map.entry("judge model", "needs a trained language model; it opens its trial as judge review does"),
+            Map.entry(
+                    "cloud logs, cloud watch, DeploymentWatcher",
+                    "connects to the address of a running replica, which needs a sandbox"),
+            Map.entry(
+                    "bridge create, bridge relay, BridgeRelayer, BridgeVoter",
+                    "needs deployed contracts; bridge watch reads the log in the same way"),
+            Map.entry("Certifier", "makes the checkpoints; SigningGuardTest lies to it"),
+            Map.entry(
+                    "GatewayLink, KeyExchange, SumRound",
+                    "a federation checks its members' signatures instead; SplitLogsTest lies to it"),
+            Map.entry("SearchTrial", "a search acts on live scores within its budget, which is the risk ROUND_PHASE"),
+            Map.entry("PaidKeeping", "needs stored fragments, and runs on the system clock"),
+            Map.entry(
+                    "BountyProposer",
+                    "signs a Resume and a Leave without content; its engine runs in the step worker --data"),
+            Map.entry("Node", "trusts itself"));
+
+    @Test
+    void everythingThatSignsHasAStepOrAnExemption(@TempDir Path folder) throws Exception {
+        CliContext context = new Run(new SimulatedWorld(), folder, Lie.NONE, 0).context;
+        Set<String> subjects = new TreeSet<>(DirectTools.networkTools(context, folder));
+        commands(CommandTree.of(context, "", "")).forEach(subjects::add);
+        subjects.addAll(engines());
+        List<String> steps = split(
+                OneLieTest.stories().flatMap(story -> story.steps.stream()).map(step -> step.subject));
+
+        subjects.removeIf(subject -> steps.stream().anyMatch(step -> (step + " ").startsWith(subject + " ")));
+
+        assertThat(subjects)
+                .as("subjects without a step; add one to a story of OneLieTest")
+                .containsExactlyInAnyOrderElementsOf(split(EXEMPT.keySet().stream()));
+    }
+
+    private static List<String> split(Stream<String> lists) {
+        return lists.flatMap(Pattern.compile(", ")::splitAsStream).toList();
+    }
+
+    private static Stream<String> commands(CommandLine command) {
+        CommandSpec spec = command.getCommandSpec();
+        Set<String> flags = spec.optionsMap().keySet();
+        boolean signs = flags.contains("--gateway")
+                && Stream.of("--password-file", "--wallet").anyMatch(flags::contains);
+        return Stream.concat(
+                signs ? Stream.of(spec.qualifiedName().replaceFirst("autonet ", "")) : Stream.empty(),
+                command.getSubcommands().values().stream().flatMap(StoryCoverageTest::commands));
+    }
+
+    private static List<String> engines() throws IOException {
+        List<String> found = new ArrayList<>();
+        for (String layer : List.of("engine", "service")) {
+            try (Stream<Path> files = Files.walk(Path.of("src/main/java/computer/autonet", layer))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    if (!file.startsWith("src/main/java/computer/autonet/engine/adversary")
+                            && SUBMITS.matcher(Files.readString(file)).find()) {
+                        found.add(file.getFileName().toString().replace(".java", ""));
+                    }
+                }
+            }
+        }
+        return found;
+    }
+}
