@@ -960,6 +960,7 @@ class ArchitectureTest {
             "it is this program's choice and no rule's: its newest version, or what its clients put into terms",
             Set.of(
                     "ConstitutionGuard.LATEST",
+                    "FittedWeights.LUCK_PER_OPTIMISM",
                     "OwnerData.RULES_VERSION",
                     "ProjectTerms.USUAL_SHARE",
                     "Sampling.EXPENSIVE_STEP",
