@@ -129,12 +129,12 @@ class ProfileConnectionTest {
         assertThat(notes).singleElement().asString().contains("a.test:1 are unverified");
 
         lie = answer -> answer.setNetworkId(Ids.bytes(OTHER));
-        for (String gateway : List.of("a.test:1", "b.test:1")) {
-            GatewayAddress place = place();
-            place.gateway = gateway;
-            assertThatThrownBy(() -> pay(place)).hasMessageStartingWith("WRONG_NETWORK: gateway " + gateway);
-            assertThat(calls).doesNotContain("submit");
-        }
+        assertThatThrownBy(() -> pay(place())).hasMessageStartingWith("WRONG_NETWORK: gateway a.test:1");
+        assertThat(calls).doesNotContain("submit");
+        GatewayAddress unlisted = place();
+        unlisted.gateway = "b.test:1";
+        assertThat(open(unlisted).client().verifies()).isFalse();
+        assertThat(notes).singleElement().asString().contains("b.test:1 are unverified");
         lie = answer -> answer.setNowMillis(
                 answer.getNowMillis() + Duration.ofMinutes(11).toMillis());
         assertThatThrownBy(() -> pay(place())).hasMessageStartingWith("CLOCK_SKEW: gateway a.test:1");
