@@ -149,7 +149,8 @@ final class ActQueue {
         private CompletionStage<Receipt> signAnew() {
             intent.attempts.clear();
             nonceSinceMillis = network.timer().millis();
-            return nonce().thenCombine(network.forSigning(), this::sign).thenCompose(this::send);
+            return nonce().thenCombine(network.description.forSigning(), this::sign)
+                    .thenCompose(this::send);
         }
 
         private Message sign(long nonce, NetworkInfo info) {
@@ -159,7 +160,7 @@ final class ActQueue {
         /** Continues an intent whose earlier messages may have been applied. */
         private CompletionStage<Receipt> reconcile() {
             nextNonce = 0;
-            return orUnknown(network.forSigning())
+            return orUnknown(network.description.forSigning())
                     .thenCompose(info -> orUnknown(nonce())
                             .thenCompose(next -> next <= intent.nonce()
                                     ? renew(info)
@@ -185,7 +186,8 @@ final class ActQueue {
             }
             CompletionStage<Boolean> confirmation = intent.includes(id)
                     ? CompletableFuture.completedFuture(false)
-                    : orUnknown(CompletableFuture.completedFuture(entry).thenCompose(network::confirmCollision));
+                    : orUnknown(
+                            CompletableFuture.completedFuture(entry).thenCompose(network.proofs()::confirmCollision));
             return confirmation.thenCompose(confirmed -> {
                 if (!confirmed && (intent.includes(id) || failed.contains(id))) {
                     throw unknown("the gateway's log shows an earlier message that got no receipt", null);
@@ -226,7 +228,7 @@ final class ActQueue {
         private Receipt accepted(Message message, SubmitResponse response) {
             nextNonce = message.nonce() + 1;
             Receipt receipt = receipt(response, target);
-            network.received(receipt, message.id());
+            network.proofContext.received(receipt, message.id());
             acknowledged.add(message.nonce());
             intent.attempts.clear();
             return receipt;

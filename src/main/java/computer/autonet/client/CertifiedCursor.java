@@ -70,7 +70,7 @@ final class CertifiedCursor {
         if (slot >= end || bytes >= maxBytes) {
             return CompletableFuture.completedFuture(List.of());
         }
-        return live.certifiedEntries.page(slot, end, head).thenApply(page -> {
+        return live.proofContext.entries.page(slot, end, head).thenApply(page -> {
             List<Bytes> taken = new ArrayList<>();
             for (int i = 0; i < page.size() && bytes < maxBytes; i++) {
                 taken.add(page.get(i).stored());

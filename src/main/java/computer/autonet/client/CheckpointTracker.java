@@ -122,7 +122,8 @@ final class CheckpointTracker {
 
     private CompletionStage<Optional<VerifiedCheckpoint>> followValidators(Hash from, CheckpointProof proof) {
         Certificate shown = proof.signed().certificate();
-        return live.waits
+        return live.proofContext
+                .waits
                 .during(lightClient().follow(live, from, proof.signed()))
                 .exceptionally(failure -> {
                     Throwable cause = Causes.of(failure);

@@ -22,7 +22,7 @@ public final class EntryChain {
             return CompletableFuture.completedFuture(null);
         }
         return linked
-                ? client.confirm(last)
+                ? client.proofs().confirm(last)
                 : CompletableFuture.failedFuture(
                         client.lie("shows unlinked entries of " + last.process().brief()));
     }

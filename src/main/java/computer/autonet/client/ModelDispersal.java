@@ -65,7 +65,8 @@ public final class ModelDispersal {
         if (content.length < MIN_CLAIMED_BYTES) {
             return client.putBlob(signer, wish, content);
         }
-        return client.forSigning()
+        return client.description
+                .forSigning()
                 .thenCompose(info -> {
                     var claim = ProlongBlobRequest.newBuilder()
                             .setKeep(Ids.bytes(StorageCodec.sign(signer, info.id(), wish, info.nowMillis())))
@@ -177,7 +178,8 @@ public final class ModelDispersal {
             return CompletableFuture.completedFuture(null);
         }
         BlobId id = BlobId.of(content);
-        return client.forSigning()
+        return client.description
+                .forSigning()
                 .thenCompose(info -> policy(content.length)
                         .thenCompose(policy -> policy.isCopies()
                                 ? CompletableFuture.completedFuture(id)

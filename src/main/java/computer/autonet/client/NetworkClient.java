@@ -8,11 +8,8 @@ import computer.autonet.base.Changes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
-import computer.autonet.base.LruMap;
 import computer.autonet.base.ProcessId;
-import computer.autonet.client.CertifiedEntries.Mark;
 import computer.autonet.codec.EntryCodec;
-import computer.autonet.codec.GenesisCodec;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.KindCodec;
 import computer.autonet.codec.MessageCodec;
@@ -32,7 +29,6 @@ import computer.autonet.protocol.market.MarketRules;
 import computer.autonet.protocol.message.DataItem;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
-import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.project.ProjectState;
@@ -45,7 +41,6 @@ import computer.autonet.v1.GetCertifiedStateRequest;
 import computer.autonet.v1.GetCertifiedStateResponse;
 import computer.autonet.v1.GetCoordinatorRequest;
 import computer.autonet.v1.GetNetworkRequest;
-import computer.autonet.v1.GetNetworkResponse;
 import computer.autonet.v1.GetProcessRequest;
 import computer.autonet.v1.GetProjectRequest;
 import computer.autonet.v1.GetProofRequest;
@@ -58,7 +53,6 @@ import computer.autonet.v1.SubmitRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +61,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -89,11 +82,6 @@ public final class NetworkClient {
     /** Longer than a question is repeated, and than clocks differ. */
     private static final long QUESTION_LIFE_MILLIS = 5 * 60 * 1000;
 
-    /** Receipts whose message is remembered for {@link #confirm(Receipt)}. */
-    private static final int MAX_RECEIPTS = 4_096;
-
-    private static final Verification TRUSTING = new Verification("", Optional.empty(), new Verification.Listener() {});
-
     private record QueueKey(ProcessId target, Identity sender) {}
 
     private final GatewayApi gateway;
@@ -102,24 +90,16 @@ public final class NetworkClient {
     private final BlobCalls blobs;
     final CourtDockets dockets = new CourtDockets();
     private final Map<QueueKey, ActQueue> queues = new LinkedHashMap<>(16, 0.75f, true);
-    private final AtomicReference<@Nullable Hash> firstNetwork = new AtomicReference<>();
-    private volatile @Nullable NetworkInfo known;
-    private volatile long blobRetentionMillis;
     private volatile @Nullable LawInForce law;
-    private volatile @Nullable Genesis genesis;
     volatile @Nullable Consumer<computer.autonet.protocol.message.Message> beforeSending;
-    private volatile @Nullable Hash collisionCheckpoint;
 
-    /** The view without proofs. It holds what all views share: nonces, the clock and genesis. */
+    /** The view without proofs. It holds the nonces of all views. */
     private final NetworkClient live;
 
-    private final Verification verification;
     private final Retries reads;
-    private final @Nullable ProofReader proofs;
     private final Map<Freshness, NetworkClient> views = new ConcurrentHashMap<>();
-    private final Map<Receipt, Hash> messages = Collections.synchronizedMap(new LruMap<>(MAX_RECEIPTS));
-    final CertifiedEntries certifiedEntries;
-    final CheckpointWaits waits;
+    final NetworkDescription description;
+    final ProofContext proofContext;
 
     public NetworkClient(GatewayApi gateway) {
         this(gateway, Witness.NONE);
@@ -132,7 +112,7 @@ public final class NetworkClient {
 
     /** @param timer by which it waits, and whoever works with it */
     public NetworkClient(GatewayApi gateway, Witness witness, Timer timer) {
-        this(TRUSTING, gateway, witness, timer);
+        this(Verification.NONE, gateway, witness, timer);
     }
 
     /** A client of a gateway that is not trusted. With a checkpoint, it reads at {@link Freshness#NEXT}. */
@@ -146,11 +126,9 @@ public final class NetworkClient {
         this.timer = timer;
         this.blobs = new BlobCalls(gateway, timer, ByteBudget.JVM);
         this.live = this;
-        this.verification = verification;
         this.reads = Retries.CALL;
-        this.certifiedEntries = new CertifiedEntries(gateway, timer, verification);
-        this.waits = new CheckpointWaits(timer);
-        this.proofs = verification.checkpoint().isPresent() ? new ProofReader(this, verification) : null;
+        this.description = new NetworkDescription(gateway, timer, verification);
+        this.proofContext = new ProofContext(this, verification);
     }
 
     private NetworkClient(NetworkClient live, Freshness freshness) {
@@ -158,17 +136,15 @@ public final class NetworkClient {
         this.timer = live.timer;
         this.blobs = live.blobs;
         this.live = live;
-        this.verification = live.verification;
-        this.certifiedEntries = live.certifiedEntries;
-        this.waits = live.waits;
-        this.proofs = live.proofs;
-        this.gateway = proofs == null ? live.gateway : new VerifyingGateway(live, verification, proofs, freshness);
-        this.reads = proofs == null ? Retries.CALL : Retries.NONE;
+        this.description = live.description;
+        this.proofContext = live.proofContext;
+        this.gateway = proofContext.gateway(freshness);
+        this.reads = verifies() ? Retries.NONE : Retries.CALL;
     }
 
     /** Whether it has a checkpoint to prove answers against. Without one, all views are the same and believe the gateway. */
     public boolean verifies() {
-        return proofs != null;
+        return proofContext.verifies();
     }
 
     /** The view whose reads are proved with this freshness. */
@@ -186,118 +162,19 @@ public final class NetworkClient {
         return gateway;
     }
 
-    private VerifyingGateway verifying() {
-        return gateway instanceof VerifyingGateway own ? own : (VerifyingGateway) at(Freshness.NEXT).gateway;
-    }
-
-    /** The newest checkpoint, of any age. A client that does not verify takes the gateway's word, and gets none without proofs. */
-    public CompletionStage<Optional<VerifiedCheckpoint>> checkpoint() {
-        return proofs == null
-                ? ProofReader.onFirstUse(live, verification)
-                : proofs.checkpoint(Freshness.FIXED).thenApply(Optional::of);
-    }
-
-    /**
-     * Proves one fact about a {@link #state}, in any view. It waits for a checkpoint only if the fact has changed since the last one,
-     * however busy the process is.
-     *
-     * @param fact is also applied to earlier states, and its results are compared with {@code equals}
-     * @return the certified fact; empty if the state is of another type
-     */
-    public <S, F> CompletionStage<Optional<F>> prove(ProcessId process, Class<S> type, Function<S, F> fact) {
-        return verifies()
-                ? verifying()
-                        .fact(process, state -> decode(process, type, state).map(fact))
-                : state(process, type).thenApply(state -> state.map(fact));
-    }
-
-    /** If this client verifies, waits until a checkpoint shows that the log's first {@code nextSlot} entries end in this hash. */
-    public CompletionStage<Void> confirm(ProcessId process, long nextSlot, Hash head) {
-        return verifies() && nextSlot != 0
-                ? verifying()
-                        .covering(process, nextSlot)
-                        .thenCompose(certified -> certifiedEntries.link(new Mark(process, nextSlot, head), certified))
-                : CompletableFuture.completedFuture(null);
-    }
-
-    /** The same for an entry. */
-    public CompletionStage<Void> confirm(SealedEntry entry) {
-        return verifies() && entry.draft().slot() < 0
-                ? CompletableFuture.failedFuture(lie("sent an entry with a negative slot"))
-                : confirm(entry.process(), entry.draft().slot() + 1, entry.hash());
-    }
-
-    /** The same for a receipt. If it is among the last 4,096 that this client got, its entry must also hold the message sent. */
-    public CompletionStage<Void> confirm(Receipt receipt) {
-        if (!verifies()) {
-            return CompletableFuture.completedFuture(null);
-        }
-        Hash sent = live.messages.get(receipt);
-        return verifying()
-                .covering(receipt.process(), receipt.slot() + 1)
-                .thenCompose(certified -> certifiedEntries.page(receipt.slot(), receipt.slot() + 1, certified))
-                .thenAccept(page -> {
-                    SealedEntry entry = page.get(0);
-                    boolean own = entry.draft().input() instanceof Input.Signed signed
-                            && (sent == null || signed.id().equals(sent));
-                    if (!own
-                            || !Receipt.of(entry.process(), entry.draft(), entry.hash())
-                                    .equals(receipt)) {
-                        throw lie("gave a false receipt for a command to "
-                                + receipt.process().brief());
-                    }
-                });
-    }
-
-    Receipt received(Receipt receipt, Hash message) {
-        if (verifies()) {
-            live.messages.put(receipt, message);
-        }
-        return receipt;
-    }
-
-    /** WORK-01: true when a checkpoint covers the entry, and false if there is none to trust. Fails if none comes in time. */
-    CompletionStage<Boolean> confirmCollision(SealedEntry entry) {
-        Hash trusted = collisionCheckpoint;
-        if (verifies() || trusted == null) {
-            return confirm(entry).thenApply(done -> verifies());
-        }
-        return waits.during(CheckpointTracker.lightClient().awaitHead(this, trusted, entry))
-                .thenCompose(head -> head.isEmpty()
-                        ? CompletableFuture.completedFuture(false)
-                        : certifiedEntries
-                                .link(
-                                        Mark.after(entry),
-                                        new Mark(
-                                                entry.process(),
-                                                head.get().entries(),
-                                                head.get().head()))
-                                .thenApply(linked -> true));
+    /** Proves single facts, entries and receipts, also for a live view. */
+    public Proofs proofs() {
+        return new Proofs(this);
     }
 
     /** The error GATEWAY_LIED, for a check of the caller's own; {@code what} continues "gateway NAME". */
     public RefusedException lie(String what) {
-        return verification.lie(what);
+        return proofContext.verification.lie(what);
     }
 
     /** With a {@link Verification}, throws CLOCK_SKEW if the gateway's time is more than ten minutes from this machine's. */
     public void requireClock(long networkMillis) {
-        if (!verification.equals(TRUSTING)) {
-            verification.requireClock(networkMillis - timer.millis());
-        }
-    }
-
-    /** {@link #network}, if its clock is fit to set an expiry. */
-    CompletionStage<NetworkInfo> forSigning() {
-        return network().thenApply(info -> {
-            try {
-                requireClock(info.nowMillis());
-                return info;
-            } catch (RefusedException e) {
-                forgetClock();
-                throw e;
-            }
-        });
+        description.requireClock(networkMillis);
     }
 
     public Timer timer() {
@@ -306,59 +183,7 @@ public final class NetworkClient {
 
     /** Asked once, and again when the clocks turn out to differ. */
     public CompletionStage<NetworkInfo> network() {
-        NetworkInfo info = live.known;
-        if (info != null) {
-            return CompletableFuture.completedFuture(info);
-        }
-        return live.describe().thenApply(live::remember);
-    }
-
-    /** Asks the live view's gateway for the network, and checks all that needs no checkpoint. */
-    CompletionStage<GetNetworkResponse> describe() {
-        return ask("network", () -> gateway.getNetwork(GetNetworkRequest.getDefaultInstance()))
-                .thenApply(response -> {
-                    verification.listener().network(Ids.hash(response.getNetworkId()));
-                    networkId(response);
-                    if (verifies()) {
-                        requireGenesis(response);
-                    }
-                    return response;
-                });
-    }
-
-    private void requireGenesis(GetNetworkResponse response) {
-        Genesis first = verification.check("genesis", () -> rememberGenesis(response));
-        if (!first.name().equals(response.getName())
-                || first.timeDivisor() != response.getTimeDivisor()
-                || !Ids.bytes(first.treasury().address()).equals(response.getTreasury())) {
-            throw lie("shows a name, treasury or time divisor that differs from the network's genesis");
-        }
-    }
-
-    /** A later answer must not move this client's signatures to another network. */
-    private Hash networkId(GetNetworkResponse response) {
-        Hash id = Ids.hash(response.getNetworkId());
-        Hash first = firstNetwork.compareAndExchange(null, id);
-        if (first != null && !first.equals(id)) {
-            throw new RefusedException(
-                    Code.WRONG_NETWORK.name(),
-                    "the gateway served network " + first.brief() + " and now names " + id.brief(),
-                    "use a gateway of the first network, or restart to join the other");
-        }
-        return id;
-    }
-
-    private NetworkInfo remember(GetNetworkResponse response) {
-        var info = new NetworkInfo(
-                networkId(response),
-                response.getName(),
-                response.getTimeDivisor(),
-                new Identity(Ids.hash(response.getTreasury())),
-                timer,
-                response.getNowMillis() - timer.millis());
-        blobRetentionMillis = response.getBlobRetentionMillis();
-        known = info;
-        return info;
+        return description.network();
     }
 
     /**
@@ -381,24 +206,12 @@ public final class NetworkClient {
 
     /** What the network began with, from which every state follows; asked once. */
     public CompletionStage<Genesis> genesis() {
-        Genesis read = live.genesis;
-        return read != null
-                ? CompletableFuture.completedFuture(read)
-                : live.describe().thenApply(live::rememberGenesis);
-    }
-
-    private Genesis rememberGenesis(GetNetworkResponse response) {
-        Genesis read = GenesisCodec.fromJson(response.getGenesis().toStringUtf8());
-        if (!read.networkId().equals(networkId(response))) {
-            throw new IllegalStateException("the node returned the genesis of a different network: ask another node");
-        }
-        genesis = read;
-        return read;
+        return description.genesis();
     }
 
     /** The network's clock is asked for again before it is needed next. */
     public void forgetClock() {
-        live.known = null;
+        description.forgetClock();
     }
 
     /**
@@ -427,12 +240,12 @@ public final class NetworkClient {
 
     /** From now on a payment takes another nonce only if a checkpoint, verified from this one, shows that its first was used. */
     public void trustCheckpoint(Hash id) {
-        live.collisionCheckpoint = id;
+        proofContext.collisionCheckpoint = id;
     }
 
     /** Whether a command waits for a checkpoint, or did within this period. That wait has its own limit. */
     public boolean awaitedCheckpointWithin(Duration period) {
-        return waits.anyWithin(period);
+        return proofContext.waits.anyWithin(period);
     }
 
     /** Passes each signed command to a write-ahead log. If that throws, the command is not sent. */
@@ -454,7 +267,7 @@ public final class NetworkClient {
             ProcessId target = message.target(info.id());
             return Retries.CALL
                     .run(timer, "sending a message", () -> gateway.submit(request))
-                    .thenApply(response -> received(
+                    .thenApply(response -> proofContext.received(
                             ActQueue.receipt(response, target), message.input().id()));
         });
     }
@@ -472,7 +285,7 @@ public final class NetworkClient {
         return process(process, 0, 0).thenApply(seen -> decode(process, type, seen.state()));
     }
 
-    private static <S> Optional<S> decode(ProcessId process, Class<S> type, Message state) {
+    static <S> Optional<S> decode(ProcessId process, Class<S> type, Message state) {
         return Optional.of(KindCodec.of(process.kind()).stateFromProto(state))
                 .filter(type::isInstance)
                 .map(type::cast);
@@ -584,7 +397,8 @@ public final class NetworkClient {
 
     /** HOST:PORT of the node that runs with this key, if one does (GATE-22). */
     public CompletionStage<Optional<String>> node(SigningKey key) {
-        return forSigning()
+        return description
+                .forSigning()
                 .thenCompose(info -> {
                     var request = FindIdentityRequest.newBuilder()
                             .setMessage(Ids.bytes(MessageCodec.signFindIdentity(
@@ -769,7 +583,8 @@ public final class NetworkClient {
 
     /** The same under a mandate, or spread over nodes. */
     public CompletionStage<BlobId> putBlob(SigningKey signer, Wish wish, byte[] content) {
-        return forSigning()
+        return description
+                .forSigning()
                 .thenCompose(info ->
                         blobs.put(wish.blob(), StorageCodec.sign(signer, info.id(), wish, info.nowMillis()), content));
     }
@@ -777,7 +592,7 @@ public final class NetworkClient {
     /** How long a new project's data, updates and intermediate models are kept after its settlement; empty if for ever (RETAIN-08). */
     public CompletionStage<Optional<Duration>> blobRetention() {
         return network()
-                .thenApply(info -> Optional.of(live.blobRetentionMillis)
+                .thenApply(info -> Optional.of(description.blobRetentionMillis())
                         .filter(millis -> millis > 0)
                         .map(Duration::ofMillis));
     }

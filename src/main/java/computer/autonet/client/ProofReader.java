@@ -243,7 +243,7 @@ final class ProofReader {
             }
             if (!waiting) {
                 waiting = true;
-                var unused = live.waits.during(result);
+                var unused = live.proofContext.waits.during(result);
                 verification.listener().waiting(subject);
             }
             timer.after(POLL_MILLIS).execute(this::ask);

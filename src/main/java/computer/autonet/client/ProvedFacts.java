@@ -68,6 +68,7 @@ public final class ProvedFacts {
             return CompletableFuture.completedFuture(null);
         }
         return client.at(Freshness.FIXED)
+                .proofs()
                 .prove(id, ProjectState.Founded.class, ProvedFacts::founding)
                 .thenAccept(certified -> {
                     if (!certified.equals(Optional.of(founding(shown)))) {
@@ -82,6 +83,7 @@ public final class ProvedFacts {
             return CompletableFuture.completedFuture(null);
         }
         return client.at(Freshness.FIXED)
+                .proofs()
                 .prove(
                         id,
                         ProjectState.Founded.class,

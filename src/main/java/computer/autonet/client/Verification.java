@@ -23,6 +23,9 @@ public record Verification(String gateway, Optional<TrustedCheckpoint> checkpoin
     private static final String UNTRUSTED = "CHECKPOINT_UNTRUSTED";
     private static final String SKEW = "CLOCK_SKEW";
 
+    /** For a trusted gateway. Its own listener makes it unequal to any other. */
+    static final Verification NONE = new Verification("", Optional.empty(), new Listener() {});
+
     /** Called on any thread; keep each call short. */
     public interface Listener {
         Listener NONE = new Listener() {};

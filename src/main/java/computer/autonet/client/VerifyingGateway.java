@@ -94,7 +94,7 @@ final class VerifyingGateway extends UnprovedCalls {
     /** PROOF-06: the batch has the law of its own time, and the constitution those that have come into force since. */
     @Override
     public CompletionStage<GetNetworkResponse> getNetwork(GetNetworkRequest request) {
-        return live.describe().thenCompose(shown -> {
+        return live.description.describe().thenCompose(shown -> {
             long aheadMillis = shown.getNowMillis() - live.timer().millis();
             Law claimed = verification.check("law", () -> LawCodec.fromProto(shown.getLaw()));
             return proofs.checkpoint(freshness).thenCompose(checkpoint -> {
@@ -394,7 +394,8 @@ final class VerifyingGateway extends UnprovedCalls {
     }
 
     private CompletionStage<Mark> knownOr(ProcessId process, long entries, Supplier<CompletionStage<State>> proof) {
-        return live.certifiedEntries
+        return live.proofContext
+                .entries
                 .covering(process, entries)
                 .<CompletionStage<Mark>>map(CompletableFuture::completedFuture)
                 .orElseGet(() -> proof.get().thenApply(state -> Mark.of(state.head())));

@@ -87,7 +87,7 @@ final class ProfileConnection implements Verification.Listener {
             try {
                 Session session = reached(client);
                 // The client reports a newer checkpoint itself. The same one is saved for its time.
-                session.await(client.checkpoint())
+                session.await(client.proofs().checkpoint())
                         .filter(newest -> newest.id().equals(known.id()))
                         .ifPresent(newest -> advanced(newest.number(), newest.trusted()));
             } catch (CliException | RefusedException | UnreachableException e) {
@@ -103,7 +103,7 @@ final class ProfileConnection implements Verification.Listener {
             Session session = reached(from(Optional.empty()));
             Optional<VerifiedCheckpoint> newest = session.recentCheckpoint();
             if (newest.isPresent() && known.isPresent()) {
-                newest = session.await(from(known).checkpoint());
+                newest = session.await(from(known).proofs().checkpoint());
             }
             if (newest.isEmpty() || stale) {
                 return unverified(

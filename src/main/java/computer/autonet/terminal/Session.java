@@ -134,7 +134,7 @@ public final class Session implements AutoCloseable {
 
     /** The newest checkpoint, if the gateway proves it and validators are at work. Without proofs it is trusted as it comes. */
     public Optional<VerifiedCheckpoint> recentCheckpoint() {
-        return await(client.checkpoint())
+        return await(client.proofs().checkpoint())
                 // Under earlier rules another gateway of the network may be too old to give proofs.
                 .filter(newest -> RulesFeature.IDLE_CHECKPOINTS.isEnacted(newest.law()))
                 .filter(newest -> client.timer().millis() - newest.atMillis() < RECENT.toMillis())
@@ -398,7 +398,7 @@ public final class Session implements AutoCloseable {
     /** Callers fund what a receipt names. The command may have been applied even if no checkpoint shows it. */
     private void confirm(Receipt receipt) {
         try {
-            await(client.confirm(receipt));
+            await(client.proofs().confirm(receipt));
         } catch (RefusedException e) {
             throw new RefusedException(
                     e.code(),

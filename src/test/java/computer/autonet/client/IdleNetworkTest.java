@@ -25,7 +25,7 @@ class IdleNetworkTest {
                 .isEqualTo(Amount.ofTokens(1));
 
         Receipt paid = idle.pay();
-        idle.get(client.confirm(paid));
+        idle.get(client.proofs().confirm(paid));
         assertThat(idle.network.clock.millis() - paid.timestampMillis())
                 .as("virtual time")
                 .isLessThan(5_000);

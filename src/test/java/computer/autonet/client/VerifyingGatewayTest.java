@@ -173,12 +173,15 @@ class VerifyingGatewayTest implements Verification.Listener {
             assertThat(balance(client.at(Freshness.RECENT))).isEqualTo(Amount.ofTokens(1));
         }
         assertThat(calls).containsOnlyOnce("getCertifiedState");
-        assertThat(net.get(client.prove(
-                        net.account, AccountState.class, state -> state.locks().size())))
+        assertThat(net.get(client.proofs()
+                        .prove(
+                                net.account,
+                                AccountState.class,
+                                state -> state.locks().size())))
                 .contains(0);
         assertThat(waits).isEmpty();
 
-        var changed = client.prove(net.account, AccountState.class, AccountState::balance);
+        var changed = client.proofs().prove(net.account, AccountState.class, AccountState::balance);
         assertThat(balance(client)).isGreaterThan(Amount.ofTokens(1));
         assertThat(net.get(changed).orElseThrow()).isLessThan(Amount.ofTokens(99_999));
         assertThat(net.checkpoints()).isEqualTo(before + 1);
@@ -190,7 +193,7 @@ class VerifyingGatewayTest implements Verification.Listener {
     void proof04WithoutCheckpointsOnlyFixedFactsRemain() {
         balance(client);
         net.validators.pause(true);
-        assertFails("PROOF_UNAVAILABLE", client.confirm(net.pay()));
+        assertFails("PROOF_UNAVAILABLE", client.proofs().confirm(net.pay()));
         net.network.elapse(3 * ProvedNetwork.HEARTBEAT);
         assertFails("PROOF_UNAVAILABLE", client.at(Freshness.RECENT).account(PAYEE));
         assertThat(balance(client.at(Freshness.FIXED))).isEqualTo(Amount.ofTokens(1));
@@ -312,7 +315,7 @@ class VerifyingGatewayTest implements Verification.Listener {
         net.validators.certify();
         SealedEntry forged =
                 EntryCodec.seal(net.account, net.network.log(net.account).get(0).draft(), PAYEE);
-        assertFails("GATEWAY_LIED", client.confirm(forged));
+        assertFails("GATEWAY_LIED", client.proofs().confirm(forged));
         Flow.Publisher<ReadEntriesResponse> page = subscriber -> subscriber.onSubscribe(new IndexedFeed<>(
                 subscriber,
                 index -> Optional.of(ReadEntriesResponse.newBuilder()
@@ -339,8 +342,8 @@ class VerifyingGatewayTest implements Verification.Listener {
             sent.add((SubmitRequest) request);
             return honest.submit(sent.get(0));
         });
-        net.get(net.pay(client).thenCompose(client::confirm));
-        assertFails("GATEWAY_LIED", net.pay(client).thenCompose(client::confirm));
+        net.get(net.pay(client).thenCompose(client.proofs()::confirm));
+        assertFails("GATEWAY_LIED", net.pay(client).thenCompose(client.proofs()::confirm));
     }
 
     @Test

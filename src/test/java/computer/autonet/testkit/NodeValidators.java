@@ -34,6 +34,7 @@ public final class NodeValidators implements AutoCloseable {
             Patience.pauseBefore(deadline, "a checkpoint");
         }
         TrustedCheckpoint trusted = node.client()
+                .proofs()
                 .checkpoint()
                 .toCompletableFuture()
                 .join()

@@ -69,7 +69,8 @@ public final class VirtualValidators {
         for (ProcessId process : network.processes()) {
             List<SealedEntry> log = network.log(process);
             if (process.kind() != Kind.COMMITTEE && !log.isEmpty()) {
-                network.clock.await(verifying.confirm(log.get(log.size() - 1)).toCompletableFuture());
+                network.clock.await(
+                        verifying.proofs().confirm(log.get(log.size() - 1)).toCompletableFuture());
             }
         }
         return newest();
@@ -77,7 +78,7 @@ public final class VirtualValidators {
 
     private TrustedCheckpoint newest() {
         return network.clock
-                .await(client.checkpoint().toCompletableFuture())
+                .await(client.proofs().checkpoint().toCompletableFuture())
                 .orElseThrow()
                 .trusted();
     }

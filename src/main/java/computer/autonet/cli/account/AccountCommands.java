@@ -231,7 +231,7 @@ public final class AccountCommands implements Runnable {
 
     private static void confirm(Session session, Receipt receipt) {
         try {
-            session.await(session.client().confirm(receipt));
+            session.await(session.client().proofs().confirm(receipt));
         } catch (RefusedException e) {
             throw new RefusedException(
                     e.code(),

@@ -94,7 +94,9 @@ public final class StatusCommand implements Callable<Integer> {
     /** This command diagnoses, so a missing proof is a warning. */
     private Optional<VerifiedCheckpoint> provedCheckpoint(Session session) {
         try {
-            return session.client().verifies() ? session.await(session.client().checkpoint()) : Optional.empty();
+            return session.client().verifies()
+                    ? session.await(session.client().proofs().checkpoint())
+                    : Optional.empty();
         } catch (RefusedException e) {
             output.progress("warning: " + e.getMessage());
             return Optional.empty();

@@ -153,6 +153,7 @@ public final class ProposalCommands implements Runnable {
     static Motion motion(Session session, ProcessId proposal) {
         return session.await(session.client()
                         .at(Freshness.FIXED)
+                        .proofs()
                         .prove(proposal, ProposalState.Put.class, ProposalState.Put::motion))
                 .orElseGet(() -> read(session, proposal).motion());
     }

@@ -161,7 +161,7 @@ public final class InviteCommand implements Callable<Integer> {
             long now = session.nowMillis();
             Session live = session.live().accept(Risk.RECEIPT);
             Optional<Hash> proved = (session.client().verifies()
-                            ? session.await(session.client().checkpoint())
+                            ? session.await(session.client().proofs().checkpoint())
                             : session.recentCheckpoint())
                     .map(VerifiedCheckpoint::id);
             Observed<AccountState> account =

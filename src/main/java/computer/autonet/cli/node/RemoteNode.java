@@ -53,7 +53,7 @@ final class RemoteNode implements AutoCloseable {
         this.client = session.client();
         if (client.verifies()) {
             var unusedRefresh = looks.scheduleWithFixedDelay(
-                    () -> client.checkpoint().exceptionally(failure -> Optional.empty()),
+                    () -> client.proofs().checkpoint().exceptionally(failure -> Optional.empty()),
                     CHECKPOINT_MINUTES,
                     CHECKPOINT_MINUTES,
                     TimeUnit.MINUTES);

@@ -132,7 +132,7 @@ public final class MarketBuyer implements AutoCloseable {
     public MarketCommand.ChallengeAnswer challenge(long request) {
         Position shown = outcomes.get(request);
         if (shown != null) {
-            market.await(market.client().confirm(market.id(), shown.slot() + 1, shown.entry()));
+            market.await(market.client().proofs().confirm(market.id(), shown.slot() + 1, shown.entry()));
         }
         return LoggedRequest.read(market, request).challenge(market, key);
     }

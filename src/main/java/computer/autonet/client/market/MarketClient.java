@@ -60,7 +60,7 @@ public record MarketClient(NetworkClient client, ProcessId id) {
         ProcessId account = await(client, client.network())
                 .owned(Kind.ACCOUNT, founder.identity().address());
         Receipt receipt = await(client, client.submit(founder, account, create));
-        await(client, client.confirm(receipt));
+        await(client, client.proofs().confirm(receipt));
         var market = new MarketClient(client, receipt.created().get(0));
         long end = client.timer().millis() + PATIENCE_MILLIS;
         while (!market.exists()) {

@@ -35,7 +35,9 @@ record ShownOutcome(SealedEntry asked, SealedEntry ended, EndedRequest request) 
                                 && SignedKeys.isSigned(
                                         network.id(), own.provider(), ended.process(), ended.stored(), this::isReply)
                         ? CompletableFuture.completedFuture(null)
-                        : client.confirm(asked).thenCompose(confirmed -> client.confirm(ended)));
+                        : client.proofs()
+                                .confirm(asked)
+                                .thenCompose(confirmed -> client.proofs().confirm(ended)));
     }
 
     private boolean isReply(Command signed) {

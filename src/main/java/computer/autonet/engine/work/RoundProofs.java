@@ -91,7 +91,7 @@ final class RoundProofs {
         if (holdsTestRows(context, project.terms())
                 && state instanceof TaskState.AwaitingTruth awaiting
                 && awaiting.awaits(context.me())) {
-            return network.confirm(task.id(), task.nextSlot(), task.head());
+            return network.proofs().confirm(task.id(), task.nextSlot(), task.head());
         }
         if (context.role() != Role.SOLVER
                 || !(state instanceof TaskState.Sharing sharing && sharing.awaits(context.me()))
@@ -114,7 +114,7 @@ final class RoundProofs {
                     return staked.size() <= terms.coordinators()
                                     && staked.entrySet().containsAll(seats.entrySet())
                             ? Duty.NOTHING
-                            : network.confirm(task.id(), task.nextSlot(), task.head());
+                            : network.proofs().confirm(task.id(), task.nextSlot(), task.head());
                 });
     }
 

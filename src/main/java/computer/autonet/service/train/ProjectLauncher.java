@@ -86,7 +86,7 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
             }
         }
         receipts.forEach(receipt -> projects.add(receipt.created().get(0)));
-        receipts.forEach(receipt -> session.await(session.client().confirm(receipt)));
+        receipts.forEach(receipt -> session.await(session.client().proofs().confirm(receipt)));
         projects.forEach(this::awaitCreation);
         return projects;
     }
@@ -123,7 +123,7 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
     ProcessId launch(ProjectTerms terms, Amount funds) {
         Receipt receipt = create(terms, funds);
         ProcessId project = receipt.created().get(0);
-        session.await(session.client().confirm(receipt));
+        session.await(session.client().proofs().confirm(receipt));
         awaitCreation(project);
         return project;
     }
@@ -157,7 +157,7 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
     /** Proves a fact about a launched project's current state. */
     boolean holds(ProcessId project, Predicate<ProjectState.Founded> fact) {
         awaitCreation(project);
-        return session.await(session.client().prove(project, ProjectState.Founded.class, fact::test))
+        return session.await(session.client().proofs().prove(project, ProjectState.Founded.class, fact::test))
                 .orElseThrow();
     }
 
