@@ -1,5 +1,7 @@
 package computer.autonet.lies;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
@@ -61,11 +63,21 @@ final class BridgeStories {
                         "market contract $market --price 1 --contract " + ADDRESS,
                         "market income $market --contract " + ADDRESS)
                 .forEach(line -> story.step(line, run -> onChain(run, line)).aside());
+        story.given(BridgeStories::bondWithoutCheckpoints).aside();
         // The file exists, so the command ends after it has signed, and spends no seconds on scrypt.
         return story.step(
                         "bridge wallet",
                         run -> run.exitStatus("bridge wallet ~/wallet --as bob --wallet-password-file ~/password"))
                 .commands("market royalty $market", "bridge withdraw 40 --to " + ADDRESS);
+    }
+
+    /** Without a recent checkpoint a bond can be released, but not staked. */
+    private static void bondWithoutCheckpoints(Run run) throws IOException {
+        for (String flag : List.of("", " --release")) {
+            var stale = new Run(run.world, run.folder, new Lie.Replayed(run.world), Lie.Replayed.AGE_MILLIS);
+            onChain(stale, "bridge bond" + flag);
+            assertThat(stale.effects().isEmpty()).as("%s", stale.printed).isEqualTo(flag.isEmpty());
+        }
     }
 
     private static Bytes address(int number) {

@@ -46,6 +46,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -191,7 +192,12 @@ final class BridgeKeyCommands {
 
         @Override
         public Integer call() {
-            return common.run(context, export, log -> chain.transact(log, link -> change(log.last(), link)));
+            Function<BridgeLog, Report> action = log -> chain.transact(log, link -> change(log.last(), link));
+            // A bond must come back even if checkpoints have stopped. Staking one needs a recent checkpoint, like a
+            // deposit.
+            return release || export != null
+                    ? common.run(context, export, action)
+                    : common.run(context, (session, log) -> action.apply(log));
         }
 
         private Report change(BridgeState state, BridgeConnection link) {
