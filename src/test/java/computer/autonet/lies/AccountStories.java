@@ -61,7 +61,6 @@ final class AccountStories {
                 .commands("blob pay " + blob + " --price 0.01")
                 .risking(Risk.OMISSION, "\\w+ for prolongBlob", "agreement End: new")
                 .risking(Risk.OMISSION, "StatBlobResponse.blobs.claims hidden", "account KeepBlob: .until_millis")
-                .risking(Risk.OMISSION, "StatBlobResponse.blobs.(root|stored)", "account Create: .founding.terms.blobs")
                 .commands("blob delete " + blob);
     }
 

@@ -19,6 +19,11 @@ import computer.autonet.protocol.message.DataItem;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Outcome;
 import computer.autonet.protocol.process.ProcessState;
+import computer.autonet.protocol.storage.Layout;
+import computer.autonet.protocol.storage.Manifest;
+import computer.autonet.protocol.storage.Policy;
+import computer.autonet.protocol.storage.ShardTree;
+import computer.autonet.protocol.storage.StripeCode;
 import computer.autonet.service.local.IndexedFeed;
 import computer.autonet.testkit.MemoryPrograms;
 import computer.autonet.v1.GetAnswerRequest;
@@ -258,9 +263,16 @@ final class MockGateway extends SimulatedGateway {
         if (wish.getData() == 0) {
             return SpreadBlob.getDefaultInstance();
         }
+        // The root is right for one uncompressed stripe, and no story pays for more.
+        var layout = new Layout(wish.getSize(), new Policy(wish.getData(), wish.getParity()));
+        Hash id = Ids.hash(wish.getBlob());
+        List<Hash> shards = Stream.of(new StripeCode(layout.policy()).segments(Tables.at(world.blobs, id)))
+                .map(segment ->
+                        ShardTree.of(List.of(ShardTree.segment(segment))).root())
+                .toList();
         SpreadBlob blob = SpreadBlob.newBuilder()
                 .setId(wish.getBlob())
-                .setRoot(wish.getBlob())
+                .setRoot(Ids.bytes(new Manifest(new BlobId(id), layout, shards).root()))
                 .setSize(wish.getSize())
                 .setStored(wish.getSize())
                 .setData(wish.getData())

@@ -31,6 +31,7 @@ class RemovedChecksTest {
         "codec.CertifiedAnswers, require, jury open, up to the STATE",
         "base.TableExcerpt, require, jury open, up to the PATH",
         "protocol.committee.ValidatorStakes, vouchFor, jury open, up to the CHECKPOINT",
+        "cli.storage.FragmentCheck, require, blob pay, blobs.root",
         "client.VerifiedCheckpoint, isRecent, blob put, replay",
         "engine.work.RoundProofs, confirmSeats, worker, log of task.* with mallory for carol",
         "client.CertifiedEntries, require, network invitations, log of account"

@@ -4,6 +4,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.protocol.agreement.AgreementTerms;
 import computer.autonet.protocol.agreement.KeptBlob;
 import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.Session;
 import computer.autonet.v1.SpreadBlob;
@@ -48,6 +49,27 @@ final class AgreementOptions {
             defaultValue = "1d",
             description = "Such as 12h or 1w (default: ${DEFAULT-VALUE}).")
     String period = "";
+
+    @Option(
+            names = "--budget",
+            paramLabel = "ATN",
+            description = "Most to lock for all blobs and periods (default: no limit).")
+    @Nullable
+    String budget;
+
+    /** Nodes choose a blob's providers and any provider can ask any price, so no proof could bound the cost. */
+    void requireBudget(Session session, OutputOptions output, Amount cost) {
+        if (budget != null && !Parse.amount(budget).covers(cost)) {
+            throw CliException.users(
+                    "BUDGET_TOO_SMALL",
+                    "the fragments at gateway " + session.address() + " cost " + cost.briefUp()
+                            + " ATN, and nothing was paid",
+                    "raise --budget, or lower --price or --periods");
+        }
+        if (budget == null && price == null && session.client().verifies()) {
+            output.progress("note: the asking prices are unverified; --budget limits the cost");
+        }
+    }
 
     long periodMillis() {
         return Parse.time("--period", period).toMillis();

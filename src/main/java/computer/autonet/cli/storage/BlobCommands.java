@@ -37,7 +37,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -104,24 +106,32 @@ public final class BlobCommands implements Runnable {
                     session,
                     who.key(),
                     Optional.ofNullable(project).map(named -> session.process(Kind.PROJECT, named)));
+            List<SpreadBlob> forms =
+                    ids.stream().map(id -> who.preferred(known(session, id))).toList();
+            if (session.client().verifies()) {
+                output.progress("reading " + Report.count(forms.size(), "blob")
+                        + " to verify the fragments; --trust-gateway skips that");
+                var transfer = new FileTransfer(session, output, gateway.timeout());
+                forms.forEach(form -> FragmentCheck.require(who, transfer, form, equipment.compression()));
+            }
+            Map<AgreementGroup, AgreementTerms> offers = new LinkedHashMap<>();
+            AgreementGroup.of(forms).forEach(group -> offers.put(group, offer.terms(session, group, periodMillis)));
+            Amount locked = offers.values().stream().map(AgreementTerms::whole).reduce(Amount.ZERO, Amount::plus);
+            offer.requireBudget(session, output, locked);
             List<Report> rows = new ArrayList<>();
-            Amount locked = Amount.ZERO;
-            for (AgreementGroup group : AgreementGroup.of(
-                    ids.stream().map(id -> who.preferred(known(session, id))).toList())) {
+            offers.forEach((group, terms) -> {
                 int shards = group.kept().size();
-                AgreementTerms terms = offer.terms(session, group, periodMillis);
                 long until = terms.endMillis(who.network().nowMillis());
                 ProcessId agreement = who.agree(payer, group, terms, until);
                 // Those after it may fail.
                 output.progress("agreement " + agreement + " pays for " + Report.count(shards, "blob"));
-                locked = locked.plus(terms.whole());
                 group.blobs()
                         .forEach(blob -> rows.add(new Report()
                                 .with("blob", new BlobId(Ids.hash(blob.getId())))
                                 .with("agreement", agreement)
                                 .with("pays", terms.price())
                                 .with("until", Instant.ofEpochMilli(until))));
-            }
+            });
             output.print(new Report().with("locked", locked).with("blobs", rows));
         }
         return 0;

@@ -77,6 +77,11 @@ public final class FileTransfer {
         this.moved = moved;
     }
 
+    /** For a command that must not be repeated at another gateway. */
+    FileTransfer(Session session, OutputOptions output, Duration patience) {
+        this(session, output, patience, new AtomicLong());
+    }
+
     /** What a command moves. It may be done again, at another gateway. */
     public interface Work<T> {
         T with(Session session, FileTransfer transfer) throws IOException;
@@ -207,7 +212,7 @@ public final class FileTransfer {
     }
 
     /** @param most 0: all that follow the first byte */
-    private void fetch(BlobId id, long firstByte, long most, OutputStream out) {
+    void fetch(BlobId id, long firstByte, long most, OutputStream out) {
         var request = GetBlobRequest.newBuilder()
                 .setId(Ids.bytes(id.hash()))
                 .setFirstByte(firstByte)

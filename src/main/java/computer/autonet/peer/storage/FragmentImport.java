@@ -4,6 +4,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.port.storage.Compression;
 import computer.autonet.port.storage.Records;
 import computer.autonet.port.storage.ShardFiles;
+import computer.autonet.port.storage.StripeEncoder;
 import computer.autonet.protocol.storage.Claim;
 import computer.autonet.protocol.storage.Layout;
 import computer.autonet.protocol.storage.Manifest;

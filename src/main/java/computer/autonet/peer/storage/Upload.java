@@ -1,8 +1,9 @@
 package computer.autonet.peer.storage;
 
-import computer.autonet.peer.storage.StripeEncoder.Coded;
 import computer.autonet.port.BlobException;
 import computer.autonet.port.BlobException.Reason;
+import computer.autonet.port.storage.StripeEncoder;
+import computer.autonet.port.storage.StripeEncoder.Coded;
 import computer.autonet.protocol.storage.Claim;
 import computer.autonet.protocol.storage.Manifest;
 import computer.autonet.protocol.storage.Packing;

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
+import computer.autonet.adapter.blob.Zstandard;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Cid;
 import computer.autonet.base.Hash;
 import computer.autonet.cli.AtAShell;
 import computer.autonet.cli.Shell;
+import computer.autonet.client.NodeGateway;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.StorageCodec;
 import computer.autonet.gateway.LiveNode;
@@ -18,22 +20,30 @@ import computer.autonet.gateway.Settlers;
 import computer.autonet.protocol.agreement.AgreementCommand;
 import computer.autonet.protocol.crypto.Ed25519Key;
 import computer.autonet.protocol.storage.Policy;
+import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Parse;
+import computer.autonet.terminal.Session;
 import computer.autonet.testkit.Patience;
+import computer.autonet.testkit.People;
 import computer.autonet.v1.PutBlobRequest;
+import computer.autonet.v1.SpreadBlob;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.Test;
+import picocli.CommandLine;
 
 /** Blobs from the command line, kept by a whole node. */
 class BlobCommandsTest extends AtAShell {
@@ -275,6 +285,48 @@ class BlobCommandsTest extends AtAShell {
     }
 
     @Test
+    void aPayerRecomputesTheFragmentsThatANodeHasStored() throws IOException {
+        try (var node = new LiveNode(temp.resolve("node"))) {
+            fund(node, 1, "alice");
+            Duration patience = Duration.ofMinutes(1);
+            var session = new Session(
+                    new NodeGateway(node.endpoint, Materializer.createMaterializer(node.system)),
+                    Shell.NOWHERE,
+                    patience,
+                    () -> {});
+            var output = new OutputOptions();
+            output.command = new CommandLine(CommandLine.Model.CommandSpec.create()).getCommandSpec();
+            Consumer<SpreadBlob.Builder> check = form -> FragmentCheck.require(
+                    BlobOwner.of(session, People.key("payer")),
+                    new FileTransfer(session, output, patience),
+                    form.build(),
+                    new Zstandard());
+            var noise = new byte[600_000];
+            new Random(1).nextBytes(noise);
+            for (byte[] content : List.of(noise, new byte[600_000])) {
+                ok(
+                        node,
+                        "blob",
+                        "put",
+                        Files.write(temp.resolve("file"), content).toString(),
+                        "--as",
+                        "alice",
+                        "--policy=2+1");
+                SpreadBlob real = SignedForms.read(session, BlobId.of(content)).get(0);
+                check.accept(real.toBuilder());
+                assertThat(List.of(
+                                real.toBuilder().setRoot(real.getId()),
+                                real.toBuilder().setStored(2 * real.getStored()),
+                                real.toBuilder().setParity(2),
+                                real.toBuilder().setSize(1),
+                                real.toBuilder().setSize(-1)))
+                        .allSatisfy(form ->
+                                assertThatThrownBy(() -> check.accept(form)).hasMessageContaining("GATEWAY_LIED"));
+            }
+        }
+    }
+
+    @Test
     void agree02AProviderSeesWhatItIsPaidForKeeping() throws IOException {
         try (var node = new LiveNode(temp.resolve("node"))) {
             fund(node, 1, "alice");
@@ -286,7 +338,12 @@ class BlobCommandsTest extends AtAShell {
             assertThat(ok(node, "provider", "list", "--json").json().get("providers"))
                     .singleElement()
                     .satisfies(offer -> assertThat(offer.get("price").asText()).startsWith("2"));
-            var paid = ok(node, "blob", "pay", id, "--as", "alice", "--periods", "90", "--json")
+            assertThat(shell.runAgainst(
+                                    node.endpoint, "blob", "pay", id, "--as", "alice", "--periods=90", "--budget=0.001")
+                            .err())
+                    .contains("BUDGET_TOO_SMALL");
+            assertThat(node.storage.shards().agreements()).isEmpty();
+            var paid = ok(node, "blob", "pay", id, "--as", "alice", "--periods", "90", "--budget=0.002", "--json")
                     .json();
             assertThat(paid.get("locked").asDouble())
                     .as("two copies of 4 KiB, to which zeros are packed, for 90 days at 2 ATN for a GiB and a day")

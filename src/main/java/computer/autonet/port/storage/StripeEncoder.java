@@ -1,10 +1,9 @@
-package computer.autonet.peer.storage;
+package computer.autonet.port.storage;
 
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.port.BlobException;
 import computer.autonet.port.BlobException.Reason;
-import computer.autonet.port.storage.Compression;
 import computer.autonet.protocol.storage.Claim;
 import computer.autonet.protocol.storage.Layout;
 import computer.autonet.protocol.storage.Manifest;
@@ -22,13 +21,13 @@ import java.util.stream.IntStream;
  * Pads a streamed blob at its cuts or compresses it if that helps, splits it into stripes, erasure-codes them and hashes the result (STOR-02,
  * STOR-03, STOR-14, STOR-19).
  */
-final class StripeEncoder {
+public final class StripeEncoder {
     /**
      * The segments of a stripe, by shard.
      *
      * @param nodes of the Merkle trees over them; none where they were not computed here
      */
-    record Coded(int stripe, byte[][] segments, List<Hash> nodes) {}
+    public record Coded(int stripe, byte[][] segments, List<Hash> nodes) {}
 
     private enum Form {
         UNDECIDED,
@@ -61,7 +60,7 @@ final class StripeEncoder {
     private byte[] stripe;
     private int inStripe;
 
-    StripeEncoder(Claim claim, Compression compression) {
+    public StripeEncoder(Claim claim, Compression compression) {
         this.claim = claim;
         this.policy = claim.policy().orElseThrow();
         this.compression = compression;
@@ -82,7 +81,7 @@ final class StripeEncoder {
     }
 
     /** The stripes that these bytes complete. */
-    List<byte[]> add(byte[] chunk) throws BlobException {
+    public List<byte[]> add(byte[] chunk) throws BlobException {
         sha.update(chunk);
         if (chunk.length > claim.size() - taken - inPart) {
             throw notAsClaimed("it has more than " + claim.size() + " bytes");
@@ -159,7 +158,7 @@ final class StripeEncoder {
     }
 
     /** The stripes that are left when all bytes have come. */
-    List<byte[]> rest() throws BlobException {
+    public List<byte[]> rest() throws BlobException {
         if (taken < claim.size()) {
             throw notAsClaimed("it was cut short");
         }
@@ -177,7 +176,7 @@ final class StripeEncoder {
         return whole;
     }
 
-    Coded code(int number, byte[] bytes) {
+    public Coded code(int number, byte[] bytes) {
         byte[][] segments = code.segments(bytes);
         List<Hash> hashed = new ArrayList<>();
         for (int shard = 0; shard < segments.length; shard++) {
@@ -188,7 +187,7 @@ final class StripeEncoder {
         return new Coded(number, segments, hashed);
     }
 
-    Manifest manifest() throws BlobException {
+    public Manifest manifest() throws BlobException {
         if (!new BlobId(Hash.of(sha.digest())).equals(claim.blob())) {
             throw notAsClaimed("its hash differs");
         }
