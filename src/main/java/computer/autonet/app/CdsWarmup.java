@@ -4,12 +4,14 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import computer.autonet.base.Hash;
+import computer.autonet.base.HostPort;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.KindCodec;
 import computer.autonet.codec.MessageCodec;
 import computer.autonet.codec.UnfitKindException;
 import computer.autonet.port.file.PrivateFolder;
-import computer.autonet.v1.GetNetworkResponse;
+import computer.autonet.terminal.ProfileStore;
+import computer.autonet.v1.GetCertifiedStateRequest;
 import computer.autonet.v1.GetNonceResponse;
 import computer.autonet.v1.Receipt;
 import computer.autonet.v1.SubmitRequest;
@@ -43,6 +45,7 @@ final class CdsWarmup {
     private static final int UNFIT = 2;
 
     private static final String SERVICE = "autonet.v1.GatewayService";
+    private static final String PROFILES = "autonet.profiles";
 
     private CdsWarmup() {}
 
@@ -67,24 +70,36 @@ final class CdsWarmup {
     }
 
     /**
-     * Runs commands that ask and that sign, with a keystore in the folder.
+     * Runs commands that ask, sign and verify, with a keystore and a profile in the folder.
      *
      * @return their exit statuses
      */
     static List<Integer> runCommands(Path folder) throws IOException {
         String keystore = "--keystore=" + folder.resolve("keys.p12");
         String password = "--password-file=" + Files.writeString(folder.resolve("password"), "of the rehearsal");
-        Server server = gateway();
+        var network = new WarmupNetwork();
+        Server server = gateway(network);
         String gateway = "--gateway=127.0.0.1:" + server.getPort();
         String profile = "--profile=none";
+        String verified = "--profile=rehearsal";
+        String usersProfiles =
+                System.setProperty(PROFILES, folder.resolve("profiles").toString());
         try {
+            network.saveProfile(ProfileStore.ofUser(), "rehearsal", new HostPort("127.0.0.1", server.getPort()));
             return List.of(
                     Main.run("--help"),
                     Main.run("key", "create", "a", keystore, password, profile),
                     Main.run("project", "list", "--json", gateway, profile),
-                    Main.run("account", "transfer", "--as=a", "--to=a", "1", keystore, password, gateway, profile));
+                    Main.run("account", "transfer", "--as=a", "--to=a", "1", keystore, password, gateway, verified),
+                    Main.run(
+                            "account", "show", network.owner.address().toHex(), keystore, password, gateway, verified));
         } finally {
             server.shutdownNow();
+            if (usersProfiles == null) {
+                System.clearProperty(PROFILES);
+            } else {
+                System.setProperty(PROFILES, usersProfiles);
+            }
         }
     }
 
@@ -107,19 +122,20 @@ final class CdsWarmup {
                 "--data-dir=" + folder.resolve(model + "-run"));
     }
 
-    /** A server on the loopback interface that has no processes, and a receipt for any message. */
-    private static Server gateway() throws IOException {
-        Hash hash = Hash.digest("rehearsal");
+    /** A server on the loopback interface that lists no processes, and has a receipt for any message. */
+    private static Server gateway(WarmupNetwork network) throws IOException {
+        Hash hash = network.genesis.networkId();
         ByteString bytes = Ids.bytes(hash);
         ServerServiceDefinition.Builder service = ServerServiceDefinition.builder(SERVICE);
         answer(service, "ListProcesses");
+        answer(service, "GetNetwork", network.description());
+        answer(service, "GetBlob", network.batchBlob());
+        answer(service, "GetAccount", Empty.getDefaultInstance());
         answer(
                 service,
-                "GetNetwork",
-                GetNetworkResponse.newBuilder()
-                        .setNetworkId(bytes)
-                        .setTreasury(bytes)
-                        .build());
+                "GetCertifiedState",
+                GetCertifiedStateRequest.getDefaultInstance(),
+                request -> List.of(network.prove(request.getProof())));
         answer(
                 service,
                 "GetNonce",

@@ -1,5 +1,6 @@
 package computer.autonet.client;
 
+import com.google.protobuf.ByteString;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.codec.GenesisCodec;
@@ -22,6 +23,7 @@ final class NetworkDescription {
     private volatile @Nullable NetworkInfo known;
     private volatile long blobRetentionMillis;
     private volatile @Nullable Genesis genesis;
+    private volatile ByteString genesisText = ByteString.EMPTY;
 
     NetworkDescription(GatewayApi gateway, Timer timer, Verification verification) {
         this.gateway = gateway;
@@ -52,7 +54,10 @@ final class NetworkDescription {
     }
 
     private void requireGenesis(GetNetworkResponse response) {
-        Genesis first = verification.check("genesis", () -> rememberGenesis(response));
+        Genesis parsed = genesis;
+        Genesis first = parsed != null && response.getGenesis().equals(genesisText)
+                ? parsed
+                : verification.check("genesis", () -> rememberGenesis(response));
         if (!first.name().equals(response.getName())
                 || first.timeDivisor() != response.getTimeDivisor()
                 || !Ids.bytes(first.treasury().address()).equals(response.getTreasury())) {
@@ -99,6 +104,7 @@ final class NetworkDescription {
             throw new IllegalStateException("the node returned the genesis of a different network: ask another node");
         }
         genesis = read;
+        genesisText = response.getGenesis();
         return read;
     }
 

@@ -13,6 +13,9 @@ class CdsWarmupTest {
     @Test
     void everyRehearsedCommandRunsToItsEnd(@TempDir Path folder) throws IOException {
         assertThat(CdsWarmup.runCommands(folder)).containsOnly(0);
+        assertThat(folder.resolve("profiles/rehearsal/checkpoint.json"))
+                .as("a verified checkpoint")
+                .exists();
     }
 
     @Test
