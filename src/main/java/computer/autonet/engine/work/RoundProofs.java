@@ -18,13 +18,12 @@ import computer.autonet.protocol.task.TaskState;
 import computer.autonet.protocol.task.TaskTerms;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Checks what decides who can read a participant's work (WORK-34). The participant follows its logs live, and waits for a checkpoint
- * for a new project, for seats that have not had its data before, and before it reveals a bounty's test rows.
+ * for a new project, for seats that have not had its data before, and before it reveals a bounty's test rows or update.
  */
 final class RoundProofs {
     private enum Source {
@@ -48,7 +47,7 @@ final class RoundProofs {
 
     /** A solver with its own data proves the base model before it commits, and the seats before it shares. */
     static void requireTime(ParticipantContext context, ProjectTerms terms) {
-        if (holdsTestRows(context, terms)) {
+        if (revealsForBounty(context, terms)) {
             ProvedFacts.requireTime(context.network(), terms.phases().revealMillis());
         }
         if (context.role() == Role.SOLVER && source(terms) != Source.OWNER) {
@@ -65,9 +64,17 @@ final class RoundProofs {
         }
     }
 
-    /** A holder that saw a bounty's test rows before it committed could take the whole bounty. */
-    private static boolean holdsTestRows(ParticipantContext context, ProjectTerms terms) {
-        return context.role() == Role.PROPOSER && terms.bounty().isPresent();
+    /** A holder that saw a bounty's test rows, or another's update, before it committed could earn without data. */
+    private static boolean revealsForBounty(ParticipantContext context, ProjectTerms terms) {
+        return terms.bounty().isPresent() && (context.role() == Role.PROPOSER || context.role() == Role.SOLVER);
+    }
+
+    private boolean awaitsReveal(TaskState state) {
+        return context.role() == Role.PROPOSER
+                ? state instanceof TaskState.AwaitingTruth truth && truth.awaits(context.me())
+                : state instanceof TaskState.AwaitingSolutions solutions
+                        && solutions.evidence().commitments().containsKey(context.me())
+                        && !solutions.evidence().answered().contains(context.me());
     }
 
     CompletionStage<Void> confirmTerms(ProjectState.Founded shown) {
@@ -85,12 +92,10 @@ final class RoundProofs {
             return Duty.NOTHING;
         }
         var state = (TaskState) task.domain();
-        if (terms(state).filter(terms -> !belongsTo(project, terms)).isPresent()) {
+        if (TaskState.termsOf(state).filter(terms -> !belongsTo(project, terms)).isPresent()) {
             throw network.lie("shows terms for " + task.id().brief() + " that are not its project's");
         }
-        if (holdsTestRows(context, project.terms())
-                && state instanceof TaskState.AwaitingTruth awaiting
-                && awaiting.awaits(context.me())) {
+        if (revealsForBounty(context, project.terms()) && awaitsReveal(state)) {
             return network.proofs().confirm(task.id(), task.nextSlot(), task.head());
         }
         if (context.role() != Role.SOLVER
@@ -127,15 +132,6 @@ final class RoundProofs {
             }
         });
         return keys;
-    }
-
-    private static Optional<TaskTerms> terms(TaskState state) {
-        if (state instanceof TaskState.Committing committing) {
-            return Optional.of(committing.terms());
-        }
-        return state instanceof TaskState.AwaitingTruth awaiting
-                ? Optional.of(awaiting.terms())
-                : TaskState.evidenceOf(state).map(TaskState.Evidence::terms);
     }
 
     private boolean belongsTo(ProjectState.Founded project, TaskTerms task) {

@@ -294,7 +294,7 @@ public sealed interface TaskState {
         }
 
         /** The solvers that revealed or withheld an update, ascending. */
-        List<Identity> answered() {
+        public List<Identity> answered() {
             return Stream.concat(solutions.keySet().stream(), withheld().stream())
                     .sorted()
                     .toList();
@@ -609,5 +609,15 @@ public sealed interface TaskState {
         public String name() {
             return "Void";
         }
+    }
+
+    /** Empty before the task opens, and if it has ended without evidence. */
+    static Optional<TaskTerms> termsOf(TaskState state) {
+        if (state instanceof Committing committing) {
+            return Optional.of(committing.terms());
+        }
+        return state instanceof AwaitingTruth awaiting
+                ? Optional.of(awaiting.terms())
+                : evidenceOf(state).map(Evidence::terms);
     }
 }

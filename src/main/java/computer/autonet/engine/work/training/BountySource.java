@@ -1,6 +1,9 @@
 package computer.autonet.engine.work.training;
 
 import computer.autonet.base.Durations;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
+import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
 import computer.autonet.port.training.BoostedFamily;
 import computer.autonet.port.training.Examples;
@@ -78,6 +81,26 @@ final class BountySource extends PrivateDataSource {
     @Override
     CompletionStage<Parameters> base(SolverInputs inputs, TaskTerms terms) {
         return new BountyWork(inputs.context(), terms).base();
+    }
+
+    /** WORK-34: proves all terms of the task, because an earlier round's number would select a key that is already public. */
+    @Override
+    CompletionStage<Void> confirmBase(ParticipantContext context, ProcessId task, TaskTerms terms) {
+        NetworkClient network = context.network();
+        if (!network.verifies()) {
+            return Duty.NOTHING;
+        }
+        return network.at(Freshness.FIXED)
+                .proofs()
+                .prove(task, TaskState.class, TaskState::termsOf)
+                .thenAccept(certified -> {
+                    TaskTerms real = certified
+                            .flatMap(found -> found)
+                            .orElseThrow(() -> new IllegalStateException(task.brief() + " is not open"));
+                    if (!real.equals(terms)) {
+                        throw network.lie("shows false terms for " + task.brief());
+                    }
+                });
     }
 
     /** The unchanged base is never admitted, so a recipe that diverges costs its holder nothing. */

@@ -3,6 +3,7 @@ package computer.autonet.engine.work.training;
 import computer.autonet.base.Commitment;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
 import computer.autonet.client.ProvedFacts;
 import computer.autonet.client.RefusedException;
 import computer.autonet.port.training.EncodedExamples;
@@ -53,7 +54,7 @@ abstract sealed class SolverDataSource extends TrainingSource permits PledgedDat
 
     /** WORK-34: the update of a crafted model can expose the solver's rows. */
     @Override
-    CompletionStage<Void> confirmBase(ParticipantContext context, TaskTerms terms) {
+    CompletionStage<Void> confirmBase(ParticipantContext context, ProcessId task, TaskTerms terms) {
         return ProvedFacts.confirmModel(context.network(), context.project(), terms.base());
     }
 

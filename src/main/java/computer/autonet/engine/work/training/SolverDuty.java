@@ -305,7 +305,7 @@ public class SolverDuty implements Duty {
                         base -> train(task, terms, base)
                                 .thenCombineAsync(
                                         TrainingSource.of(terms)
-                                                .confirmBase(context, terms)
+                                                .confirmBase(context, task, terms)
                                                 .thenCompose(confirmed -> updateKey(terms)),
                                         (trained, key) -> {
                                             byte[] plaintext = encode(terms, base, trained);

@@ -101,7 +101,7 @@ public abstract sealed class TrainingSource permits OwnerDataSource, SolverDataS
     abstract CompletionStage<Parameters> base(SolverInputs inputs, TaskTerms terms);
 
     /** Completes when an update of the task's base model may leave this machine. It runs beside the training. */
-    CompletionStage<Void> confirmBase(ParticipantContext context, TaskTerms terms) {
+    CompletionStage<Void> confirmBase(ParticipantContext context, ProcessId task, TaskTerms terms) {
         return Duty.NOTHING;
     }
 
