@@ -6,6 +6,7 @@ import computer.autonet.base.Hash;
 import computer.autonet.client.Risk;
 import computer.autonet.engine.stake.ProviderRenewal;
 import computer.autonet.engine.stake.RenewalListener;
+import computer.autonet.engine.survival.KeepingSteps;
 import java.nio.file.Files;
 import java.time.Duration;
 
@@ -61,6 +62,13 @@ final class AccountStories {
                 .commands("blob pay " + blob + " --price 0.01")
                 .risking(Risk.OMISSION, "\\w+ for prolongBlob", "agreement End: new")
                 .risking(Risk.OMISSION, "StatBlobResponse.blobs.claims hidden", "account KeepBlob: .until_millis")
+                .step("PaidKeeping", run -> {
+                    try (var keeping = new KeepingSteps(run.client(), Cast.key("dave"), run.newest("agreement"))) {
+                        run.turns(3, keeping::step);
+                    }
+                })
+                .mayLockAgain()
+                .risking(Risk.ROUND_PHASE, "state of agreement.*period,", "account Lock for agreement: .until")
                 .commands("blob delete " + blob);
     }
 

@@ -6,13 +6,21 @@ import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** The real trainer, which finishes each job before it returns, so that computing takes no virtual time. */
 final class BlockingTrainer {
     static final Trainer SHARED = of(DispatchingTrainer.withThreads(1));
 
+    private static final AtomicInteger JOBS = new AtomicInteger();
+
     private BlockingTrainer() {}
+
+    /** Its threads outlive a run, so they are not among those of the run's subject. */
+    static boolean isBusy() {
+        return JOBS.get() > 0;
+    }
 
     private static Trainer of(Trainer real) {
         return (Trainer) Proxy.newProxyInstance(
@@ -23,9 +31,11 @@ final class BlockingTrainer {
                     Object result =
                             ReflectionSupport.invokeMethod(method, real, arguments == null ? new Object[0] : arguments);
                     if (result instanceof CompletionStage<?> job) {
+                        JOBS.incrementAndGet();
                         job.toCompletableFuture()
                                 .handle((value, failure) -> true)
                                 .join();
+                        JOBS.decrementAndGet();
                     }
                     return result instanceof Trainer other ? of(other) : result;
                 });

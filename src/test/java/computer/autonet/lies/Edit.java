@@ -20,10 +20,15 @@ record Edit(String name, UnaryOperator<Message> change) {
     /** Every change that makes a difference to this message. In a list, only the last element is changed. */
     static List<Edit> of(Message message) {
         List<Edit> edits = new ArrayList<>(ofFields(message));
-        Cast.DISGUISES.forEach((name, disguise) ->
-                edits.add(new Edit(" with " + Cast.LIAR + " for " + name, any -> (Message) disguised(any, disguise))));
+        Cast.DISGUISES.forEach(
+                (name, disguise) -> edits.add(replacing(" with " + Cast.LIAR + " for " + name, disguise)));
         edits.removeIf(edit -> edit.change.apply(message).equals(message));
         return edits;
+    }
+
+    /** Replaces these values wherever they occur. */
+    static Edit replacing(String name, Map<ByteString, ByteString> values) {
+        return new Edit(name, any -> (Message) disguised(any, values));
     }
 
     private static List<Edit> ofFields(Message message) {

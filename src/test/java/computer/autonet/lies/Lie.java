@@ -1,21 +1,16 @@
 package computer.autonet.lies;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.codec.CodecException;
 import computer.autonet.codec.EntryCodec;
-import computer.autonet.codec.Ids;
 import computer.autonet.codec.KindCodec;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.codec.StateCodec;
-import computer.autonet.codec.Vocabulary;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Code;
-import computer.autonet.protocol.process.Draft;
-import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Outcome;
 import computer.autonet.protocol.process.ProcessState;
@@ -23,7 +18,6 @@ import computer.autonet.protocol.process.Receipt;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.testkit.ManualLedger;
 import io.grpc.Status;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,6 +38,9 @@ interface Lie {
     }
 
     String name();
+
+    /** Called with the world of each run, before the run begins. */
+    default void prepare(SimulatedWorld world) {}
 
     default Message answer(Message honest) {
         return honest;
@@ -117,90 +114,6 @@ interface Lie {
                                 .stateFromProto(edit.change().apply(StateCodec.domain(honest))));
             } catch (CodecException | IllegalArgumentException | ArithmeticException e) {
                 return honest;
-            }
-        }
-    }
-
-    /** All events of one type in a log, with the hash chain and the state's head recomputed. */
-    final class FalseEvents implements Lie {
-        private final ProcessId process;
-        private final Class<?> type;
-        private final Edit edit;
-        private final List<SealedEntry> forged = new ArrayList<>();
-
-        FalseEvents(ProcessId process, Class<?> type, Edit edit) {
-            this.process = process;
-            this.type = type;
-            this.edit = edit;
-        }
-
-        @Override
-        public String name() {
-            return "log of " + process.kind().label() + " " + type.getSimpleName() + edit.name();
-        }
-
-        @Override
-        public Optional<List<SealedEntry>> log(ProcessId asked, ManualLedger ledger) {
-            if (!asked.equals(process)) {
-                return Optional.empty();
-            }
-            ledger.host(process).journal.stream()
-                    .skip(forged.size())
-                    .map(stored -> stored.draft())
-                    .forEach(real -> forged.add(EntryCodec.seal(
-                            process,
-                            new Draft(
-                                    real.slot(),
-                                    real.epoch(),
-                                    real.timestampMillis(),
-                                    real.law(),
-                                    real.input(),
-                                    real.events().stream().map(this::forged).toList(),
-                                    real.bounced(),
-                                    real.extendedMillis(),
-                                    real.outbox(),
-                                    real.mark()),
-                            head())));
-            return Optional.of(forged);
-        }
-
-        private Hash head() {
-            return forged.isEmpty()
-                    ? process.hash()
-                    : forged.get(forged.size() - 1).hash();
-        }
-
-        @Override
-        public ProcessState<?> state(ProcessState<?> honest, ManualLedger ledger) {
-            return log(honest.id(), ledger).isPresent() ? with(honest, head(), honest.domain()) : honest;
-        }
-
-        Event forged(Event honest) {
-            return type.isInstance(honest) ? forged(KindCodec.of(process.kind()).events(), honest) : honest;
-        }
-
-        private <E extends Event> Event forged(Vocabulary<E> events, Event honest) {
-            try {
-                return events.read(
-                                events.name(events.type().cast(honest)),
-                                Ids.bytes(edit.change()
-                                        .apply(message(events, honest))
-                                        .toByteString()))
-                        .orElseThrow();
-            } catch (CodecException | IllegalArgumentException | ArithmeticException e) {
-                return honest;
-            }
-        }
-
-        static <E> Message message(Vocabulary<E> events, Event event) {
-            E own = events.type().cast(event);
-            try {
-                return events.prototype(events.name(own))
-                        .orElseThrow()
-                        .getParserForType()
-                        .parseFrom(events.body(own).toArray());
-            } catch (InvalidProtocolBufferException e) {
-                throw new AssertionError(e);
             }
         }
     }
@@ -289,7 +202,7 @@ interface Lie {
         }
     }
 
-    private static ProcessState<?> with(ProcessState<?> state, Hash head, Object domain) {
+    static ProcessState<?> with(ProcessState<?> state, Hash head, Object domain) {
         return new ProcessState<>(
                 state.id(),
                 state.law(),

@@ -10,6 +10,7 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.client.GatewayApi;
 import computer.autonet.codec.Ids;
+import computer.autonet.codec.MessageCodec;
 import computer.autonet.codec.ModelMessages;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.codec.StateCodec;
@@ -24,6 +25,8 @@ import computer.autonet.protocol.storage.Manifest;
 import computer.autonet.protocol.storage.Policy;
 import computer.autonet.protocol.storage.ShardTree;
 import computer.autonet.protocol.storage.StripeCode;
+import computer.autonet.protocol.task.TaskCommand;
+import computer.autonet.protocol.task.TaskState;
 import computer.autonet.service.local.IndexedFeed;
 import computer.autonet.testkit.MemoryPrograms;
 import computer.autonet.v1.GetAnswerRequest;
@@ -53,7 +56,6 @@ import computer.autonet.v1.SpreadBlob;
 import computer.autonet.v1.StatBlobRequest;
 import computer.autonet.v1.StatBlobResponse;
 import computer.autonet.v1.SubmitRequest;
-import computer.autonet.v1.TaskState;
 import computer.autonet.v1.TryMessageRequest;
 import io.grpc.Status;
 import java.lang.reflect.InvocationTargetException;
@@ -147,6 +149,7 @@ final class MockGateway extends SimulatedGateway {
         if (request instanceof SubmitRequest submit) {
             transcript.submitted.add(Ids.bytes(submit.getMessage()));
             record(submit.getMessage(), ByteString.EMPTY);
+            recordIfEarly(Ids.bytes(submit.getMessage()));
         } else if (request instanceof List<?> chunks) {
             record(keep(chunks), content(chunks));
         } else if (request instanceof ProlongBlobRequest prolong) {
@@ -158,6 +161,21 @@ final class MockGateway extends SimulatedGateway {
 
     private void record(ByteString signed, ByteString upload) {
         effects.add(Effect.signed(Ids.bytes(signed), upload.toByteArray(), nowMillis()));
+    }
+
+    /** An early reveal has the same content as a timely one, so only the true phase shows it. */
+    private void recordIfEarly(Bytes signed) {
+        if (MessageCodec.parse(signed) instanceof MessageCodec.Accepted message
+                && message.input().command() instanceof TaskCommand command) {
+            Object phase = world.ledger
+                    .process(message.target(Cast.GENESIS.networkId()))
+                    .domain();
+            boolean update = command instanceof TaskCommand.RevealSolution;
+            if ((phase instanceof TaskState.Committing && (update || command instanceof TaskCommand.RevealTruth))
+                    || (phase instanceof TaskState.AwaitingTruth && update)) {
+                effects.add(Effect.of("early reveal", command));
+            }
+        }
     }
 
     private static ByteString keep(List<?> chunks) {
@@ -233,7 +251,7 @@ final class MockGateway extends SimulatedGateway {
                         .setProcess(request.getTask())
                         .setNextSlot(state.nextSlot())
                         .setEntryHash(Ids.bytes(state.head())))
-                .setTask((TaskState) StateCodec.domain(state))
+                .setTask((computer.autonet.v1.TaskState) StateCodec.domain(state))
                 .build();
     }
 

@@ -15,6 +15,9 @@ class OneLieTest {
     /** Lies for each step in the gate. */
     private static final int SAMPLE = 2;
 
+    /** The same in {@code faults}. {@link LiesSoak} tells them all. */
+    private static final int LARGER_SAMPLE = 20;
+
     @TempDir
     Path folder;
 
@@ -42,6 +45,7 @@ class OneLieTest {
                         TrainingStories.training(),
                         TrainingStories.challenges(),
                         TrainingStories.bounty(),
+                        FederationStories.federation(),
                         MarketStories.programs(),
                         MarketStories.market(),
                         MarketStories.functions(),
@@ -63,13 +67,13 @@ class OneLieTest {
     }
 
     @Tag("faults")
-    @Timeout(3_600)
+    @Timeout(900)
     @ParameterizedTest
     @MethodSource("selectedStories")
-    void noLieChangesAnything(Story story) throws Exception {
+    void aLargerSampleChangesNothingInAnyStory(Story story) throws Exception {
         assertThat(new Walk(
                                 folder,
-                                Integer.getInteger("autonet.lies", Integer.MAX_VALUE),
+                                Integer.getInteger("autonet.lies", LARGER_SAMPLE),
                                 System.getProperty("autonet.lie", ""))
                         .through(story))
                 .isEmpty();

@@ -34,6 +34,11 @@ class RemovedChecksTest {
         "cli.storage.FragmentCheck, require, blob pay, blobs.root",
         "client.VerifiedCheckpoint, isRecent, blob put, replay",
         "engine.work.RoundProofs, confirmSeats, worker, log of task.* with mallory for carol",
+        "client.ProvedFacts, confirmModel, worker, base crafted",
+        "engine.work.training.BountySource, confirmBase, worker --data, task Opened.terms.attempt",
+        "engine.work.RoundProofs, confirmTask, worker --data, Opened and the next phase",
+        "engine.work.RoundProofs, confirmTask, worker --data, CommitsClosed and the next phase",
+        "protocol.message.DataItem, signatureValid, GatewayLink, key in a Join",
         "client.CertifiedEntries, require, network invitations, log of account"
     })
     void withoutACheckItsLieWorks(

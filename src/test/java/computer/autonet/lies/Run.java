@@ -48,6 +48,7 @@ final class Run {
         this.folder = folder;
         world = new SimulatedWorld(before);
         world.ledger.skip(delayMillis);
+        lie.prepare(world);
         clock = new WorldClock(world);
         gateway = new MockGateway(world, clock, lie);
         CliContext standard = StandardContext.create();

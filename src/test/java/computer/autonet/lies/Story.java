@@ -17,6 +17,10 @@ import java.util.stream.Stream;
 
 /** Steps that build on each other in one network. Each is run honestly, and then from the same start with each lie. */
 final class Story {
+    /** Lies about a round's progress. They exclude the terms that WORK-34 has a worker prove. */
+    private static final String PROGRESS =
+            "(state|log|denial) of (project(?!.(founded|Founded|Begun).(terms|owner))|task(?! Opened.terms.(project|base|samples|safeguards|recipe.(model|manifest|steps|batch|learning)))|aggregator|committee|solver|coordinator)";
+
     interface Action {
         void run(Run run) throws Exception;
     }
@@ -143,13 +147,22 @@ final class Story {
         return risking(Risk.RECEIPT, "(state|denial) of account", "autoid Pay: .amount");
     }
 
-    /** The last step is a worker. Its duties follow the round that it is shown, but not its stake, network or readers. */
-    Story followsRound() {
+    /** The last step is a worker. It attends and proposes for the round that it is shown, but only with the project's recipe. */
+    Story followsProject() {
         return mayLockAgain()
                 .risking(
                         Risk.ROUND_PHASE,
-                        "(?!(state|log) of project.(founded|Founded|Begun).terms)",
-                        "((task|aggregator|committee|solver|coordinator) (?!ShareData: new)\\w+|project (Attend|Propose|Leave)): (?!Network|Expires)|account KeepBlob: (.blob|.size|signer|target)");
+                        PROGRESS,
+                        "project (Attend|Leave): (?!Network|Expires|target)|project Propose: (?!Network|Expires|target|.recipe)|account KeepBlob: (.blob|.size)");
+    }
+
+    /** Outside a bounty it also trains, reveals and votes on the task that it is shown. It never shares data unasked. */
+    Story followsRound() {
+        return followsProject()
+                .risking(
+                        Risk.ROUND_PHASE,
+                        PROGRESS,
+                        "early reveal|(task (Commit|Reveal\\w+|ShareData(?!: new)|SealVote|OpenVote|Plead)|(aggregator|committee) \\w+): (?!Network|Expires)|account KeepBlob: (signer|target)");
     }
 
     /** In the last step each false state comes at every {@link Lie.Depth}, instead of at one. */

@@ -44,11 +44,6 @@ class StoryCoverageTest {
                     "needs deployed contracts; bridge watch reads the log in the same way"),
             Map.entry("Certifier", "makes the checkpoints; SigningGuardTest lies to it"),
             Map.entry(
-                    "GatewayLink, KeyExchange, SumRound",
-                    "a federation checks its members' signatures instead; SplitLogsTest lies to it"),
-            Map.entry("SearchTrial", "a search acts on live scores within its budget, which is the risk ROUND_PHASE"),
-            Map.entry("PaidKeeping", "needs stored fragments, and runs on the system clock"),
-            Map.entry(
                     "BountyProposer",
                     "signs a Resume and a Leave without content; its engine runs in the step worker --data"),
             Map.entry("Node", "trusts itself"));

@@ -38,6 +38,7 @@ import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.service.train.SearchSteps;
 import computer.autonet.service.work.JoinerSteps;
 import computer.autonet.service.work.ParticipantConfig;
 import computer.autonet.service.work.StakeReturn;
@@ -72,6 +73,10 @@ final class TrainingStories {
     static Story projects() {
         return new Story("projects")
                 .given(TrainingStories::foundStripes)
+                .step(
+                        "SearchTrial",
+                        run -> SearchSteps.promote(run.session(), Cast.key("alice"), run.newest("project"), 2))
+                .aside()
                 .commands(
                         "project fund #project 50",
                         "account stake --project $project --role proposer 500",
@@ -236,7 +241,7 @@ final class TrainingStories {
                         run.turns(4, () -> JoinerSteps.scan(worker.joiner.orElseThrow(), run.clock.millis()));
                     }
                 })
-                .followsRound()
+                .followsProject()
                 .threaded()
                 .aside()
                 .given(run -> play(run, run.othersClient(), Duties.OWED))
@@ -330,7 +335,7 @@ final class TrainingStories {
                 .step("train --bounty", TrainingStories::offerBounty)
                 .threaded()
                 .step("worker --data", TrainingStories::earnBounty)
-                .followsRound();
+                .followsProject();
     }
 
     /** The owner stops the command once it waits for holders. */

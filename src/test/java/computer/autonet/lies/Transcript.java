@@ -45,7 +45,7 @@ final class Transcript {
     final List<Bytes> submitted = new ArrayList<>();
 
     /** @param everyDepth whether each false state comes at all depths, instead of at one */
-    List<Lie> lies(SimulatedWorld old, boolean everyDepth) {
+    List<Lie> lies(SimulatedWorld old, Map<Hash, byte[]> blobs, boolean everyDepth) {
         List<Lie> lies = new ArrayList<>(List.of(new Lie.Replayed(old), otherNetwork()));
         for (String method : methods) {
             Stream.of(Status.UNAVAILABLE, Status.UNIMPLEMENTED)
@@ -68,6 +68,7 @@ final class Transcript {
                 .forEach(lies::add);
         addStates(lies, everyDepth);
         addEvents(lies);
+        events.forEach((process, shown) -> lies.addAll(CraftedLies.about(process, shown, blobs)));
         return lies;
     }
 
@@ -92,10 +93,11 @@ final class Transcript {
     private void addEvents(List<Lie> lies) {
         Map<String, Set<ProcessId>> seen = new HashMap<>();
         events.forEach((process, shown) -> shown.forEach(event -> {
-            for (Edit edit :
-                    Edit.of(Lie.FalseEvents.message(KindCodec.of(process.kind()).events(), event))) {
-                var lie = new Lie.FalseEvents(process, event.getClass(), edit);
-                if (isNew(seen, lie.name(), process) && !lie.forged(event).equals(event)) {
+            var vocabulary = KindCodec.of(process.kind()).events();
+            for (Edit edit : Edit.of(FalseLog.message(vocabulary, event))) {
+                var lie = FalseLog.ofEvents(process, event.getClass(), edit);
+                if (isNew(seen, lie.name(), process)
+                        && !FalseLog.edited(vocabulary, event, edit).equals(event)) {
                     lies.add(lie);
                 }
             }

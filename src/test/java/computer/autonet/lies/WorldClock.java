@@ -101,10 +101,16 @@ final class WorldClock implements Timer, Executor {
         }
     }
 
+    private boolean hasDueTask() {
+        synchronized (world) {
+            return !tasks.isEmpty() && tasks.element().dueMillis() <= millis();
+        }
+    }
+
     private boolean runDueTask() {
         Task due;
         synchronized (world) {
-            if (tasks.isEmpty() || tasks.element().dueMillis() > millis()) {
+            if (!hasDueTask()) {
                 return false;
             }
             due = tasks.remove();
@@ -150,6 +156,11 @@ final class WorldClock implements Timer, Executor {
             stopped.cancel(false);
             task.cancel(true);
             thread.join(SimulatedWorld.TICK_MILLIS);
+            // A thread that is still stopping must not write to the next run's files.
+            long deadline = System.nanoTime() + HANG.toNanos();
+            while (idle.isPresent() && !isIdle(threads) && System.nanoTime() < deadline) {
+                LockSupport.parkNanos(idle.get().toNanos());
+            }
         }
     }
 
@@ -162,7 +173,11 @@ final class WorldClock implements Timer, Executor {
             if (!runDueTask()) {
                 boolean wasIdle = isIdle(threads);
                 LockSupport.parkNanos(idle.toNanos());
-                if (wasIdle && isIdle(threads) && !subject.isDone() && !advance(THREADED_STEP_MILLIS)) {
+                if (wasIdle
+                        && isIdle(threads)
+                        && !hasDueTask()
+                        && !subject.isDone()
+                        && !advance(THREADED_STEP_MILLIS)) {
                     subject.cancel(true);
                 }
             }
@@ -172,6 +187,7 @@ final class WorldClock implements Timer, Executor {
     private static boolean isIdle(ThreadGroup group) {
         var threads = new Thread[2 * group.activeCount() + 1];
         return ForkJoinPool.commonPool().isQuiescent()
+                && !BlockingTrainer.isBusy()
                 && Arrays.stream(threads, 0, group.enumerate(threads))
                         .map(Thread::getState)
                         .noneMatch(state -> state == Thread.State.RUNNABLE || state == Thread.State.BLOCKED);

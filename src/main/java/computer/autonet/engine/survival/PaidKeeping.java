@@ -10,6 +10,7 @@ import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.Risk;
+import computer.autonet.client.Timer;
 import computer.autonet.codec.KindCodec;
 import computer.autonet.port.storage.KeptShards;
 import computer.autonet.protocol.agreement.AgreementCommand;
@@ -103,11 +104,11 @@ public final class PaidKeeping implements AutoCloseable {
                 e -> LOG.warn("serving storage agreements failed, and is tried again", e));
     }
 
-    private void look() {
+    void look() {
         if (!fresh.getAsBoolean()) {
             return;
         }
-        long now = System.currentTimeMillis();
+        long now = network.timer().millis();
         Set<Hash> agreements = new HashSet<>(shards.agreements());
         agreements.addAll(bonded);
         for (Hash agreement : agreements) {
@@ -153,10 +154,9 @@ public final class PaidKeeping implements AutoCloseable {
         }
     }
 
-    private static <T> T await(CompletionStage<T> answer) {
-        return answer.toCompletableFuture()
-                .orTimeout(ANSWER_SECONDS, TimeUnit.SECONDS)
-                .join();
+    private <T> T await(CompletionStage<T> answer) {
+        Timer timer = network.timer();
+        return timer.await(timer.within(TimeUnit.SECONDS.toMillis(ANSWER_SECONDS), answer.toCompletableFuture()));
     }
 
     private void look(Hash agreement, long now) {
@@ -237,7 +237,8 @@ public final class PaidKeeping implements AutoCloseable {
 
     /** If another node is faster, the account has the bond back. */
     private void take(ProcessId agreement, Standing standing, int place, long now) {
-        long periods = standing.terms().periods() - standing.period() + 3L;
+        // The period is not proved, and must not prolong the lock beyond the terms.
+        long periods = standing.terms().periods() - Math.max(0, standing.period()) + 3L;
         long until = now + periods * standing.terms().periodMillis();
         ProcessId account =
                 await(network.network()).owned(Kind.ACCOUNT, key.identity().address());

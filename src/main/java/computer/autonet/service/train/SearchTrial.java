@@ -2,6 +2,7 @@ package computer.autonet.service.train;
 
 import computer.autonet.base.Amount;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.Freshness;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.Risk;
 import computer.autonet.codec.RefusalWording;
@@ -36,6 +37,10 @@ final class SearchTrial {
     private final Session session;
     private final SigningKey owner;
     private final ProjectHistory history;
+
+    /** The proved price of a round. The history is live, so it must not set an amount. */
+    private final Amount reward;
+
     private Amount funded;
     private Status status = Status.RUNNING;
     private Optional<String> failure = Optional.empty();
@@ -51,6 +56,7 @@ final class SearchTrial {
         this.funded = funded;
         this.session = session.live().accept(Risk.ROUND_PHASE);
         this.owner = owner;
+        this.reward = session.at(Freshness.FIXED).project(project).terms().reward();
         this.history = new ProjectHistory(project);
         readLog();
     }
@@ -102,7 +108,7 @@ final class SearchTrial {
     }
 
     private Amount price(int rounds) {
-        return history.state().terms().reward().share(rounds, 1);
+        return reward.share(rounds, 1);
     }
 
     /** Pays for the rounds up to {@code round} that are not yet paid. */
