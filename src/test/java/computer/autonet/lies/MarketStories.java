@@ -88,7 +88,9 @@ final class MarketStories {
                                         .answered()
                                         .firstKey()))
                 .aside()
-                .commands("market close $market");
+                .commands("market close $market")
+                // The rules close only the signer's own tabs, all of which this command is meant to close.
+                .risking(Risk.RECEIPT, "state of market.tabs", "market CloseTab");
     }
 
     private static void buyFile(Run run, String line) throws IOException {
