@@ -25,7 +25,7 @@ final class DigestOption {
         if (expected.isEmpty() || expected.get().equalsIgnoreCase(shown.toHex())) {
             return shown;
         }
-        // A prefix would not do: whoever makes up both proposals can search for a collision.
+        // A prefix is too short: an attacker that writes both proposals can search for a collision.
         if (!expected.get().matches("[0-9a-fA-F]{64}")) {
             throw CliException.users(
                     "FLAG_INVALID", "the digest is '" + expected.get() + "'", "give all 64 hexadecimal digits");

@@ -41,7 +41,7 @@ final class ProvedOffers {
     /**
      * The active providers, cheapest first.
      *
-     * @param suffice whether the certified ones will do for now; otherwise this waits for a checkpoint with the new offers
+     * @param suffice whether the certified offers are enough; otherwise this waits for a checkpoint with the new offers
      */
     synchronized List<Map.Entry<Hash, MarketProvider>> ranking(
             Observed<MarketState> live, Predicate<List<Map.Entry<Hash, MarketProvider>>> suffice) {
