@@ -92,7 +92,9 @@ class TestRunnerTest {
         script("contracts/check", "[ $# -gt 0 ] || echo contracts >>target/calls");
         script("src/test/lint/run", "echo lint >>target/calls");
         script("src/test/check-protos", "echo protos >>target/calls");
-        script("data/compat/check.sh", "echo recorded >>target/calls");
+        script("data/compat/check.sh", "echo recorded-$COMPAT_SET >>target/calls");
+        write("data/compat/1/expected.json", "{}");
+        write("data/compat/2/expected.json", "{}");
     }
 
     /** Runs the script, checks its exit status, and returns the calls that it made. */
@@ -135,7 +137,7 @@ class TestRunnerTest {
         run(0, "--suite compat");
         write("docs/page.md", "tests read this");
         assertThat(run(0, "--suite compat --resume"))
-                .containsExactlyInAnyOrder("compat-ATest", "compat-CTest", "recorded");
+                .containsExactlyInAnyOrder("compat-ATest", "compat-CTest", "recorded-1", "recorded-2");
         assertThat(run(0, "--suite compat --resume -Dtests.jit=4")).contains("compat-ATest");
     }
 
@@ -161,7 +163,8 @@ class TestRunnerTest {
                         "format",
                         "lint",
                         "protos",
-                        "recorded");
+                        "recorded-1",
+                        "recorded-2");
     }
 
     @Test

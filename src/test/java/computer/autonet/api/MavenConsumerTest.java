@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.xml.sax.InputSource;
 
 /** Builds Maven projects that depend on the packed jar. They share a reactor with a copy of pom.xml, so nothing is installed. */
-@Tag("integration")
+@Tag("kubernetes")
 class MavenConsumerTest {
     private static final Path JAR = Path.of("target/autonet.jar").toAbsolutePath();
     private static final Path LIB = JAR.resolveSibling("lib");

@@ -392,7 +392,7 @@ class ProgramsTest {
 
     /** Images are gone when newer ones have replaced them. Whoever judges, exports or restores needs none of these. */
     @Test
-    @org.junit.jupiter.api.Tag("integration")
+    @org.junit.jupiter.api.Tag("faults")
     @org.junit.jupiter.api.Tag("computing")
     void prog18Audit12WhoeverLacksAnOldImageComputesAgain() {
         byte[] counter = module("/computer/autonet/app/bench/counter.wasm");

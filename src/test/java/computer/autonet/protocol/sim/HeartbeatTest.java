@@ -103,7 +103,7 @@ class HeartbeatTest {
     }
 
     @Test
-    @Tag("integration")
+    @Tag("faults")
     @Tag("computing")
     void cert13Comm09IfHalfOfTheStakeIsDownForEightHoursWorkHaltsAndTheRestGoesOnAloneAfterItsPatience() {
         goOnWithoutHalfFor(8 * 60 * MINUTE);
@@ -147,7 +147,7 @@ class HeartbeatTest {
     }
 
     @Test
-    @Tag("integration")
+    @Tag("faults")
     @Tag("computing")
     void cert13WhileNobodyAsksForABeaconThoseWhoAreDownStillCountAndWorkWaitsForThem() {
         begin();
