@@ -130,6 +130,9 @@ final class AttemptFinisher {
             progress.pause("every training diverged in the last "
                     + progress.state().terms().attempts()
                     + " rounds; close the project and create one with a lower learning rate");
+        } else if (RoundPolicies.pay(progress.state().terms()).hasBoughtNothing(progress.state())) {
+            progress.pause(
+                    "no holder has improved the model yet, and another round would spend more fees and test rows");
         } else {
             progress.record(new ProjectEvent.TurnsDrawn(next));
             progress.openAttempt();

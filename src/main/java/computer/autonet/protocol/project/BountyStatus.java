@@ -1,6 +1,7 @@
 package computer.autonet.protocol.project;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.Identity;
 import computer.autonet.protocol.task.BountyTerms;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +28,14 @@ public final class BountyStatus {
     /** The published rounds, including pending and withdrawn ones. */
     public List<BountyRound> rounds() {
         return project.ledgerOrInitial().rounds();
+    }
+
+    /** The number of published rounds in which this holder did its work, paid or not. */
+    public int roundsWorkedBy(Identity holder) {
+        return (int) rounds().stream()
+                .flatMap(round -> round.holders().stream())
+                .filter(pay -> pay.holder().equals(holder) && pay.outcome() != HolderOutcome.MISSED)
+                .count();
     }
 
     /** The holders' pay in the rounds that are not withdrawn. */

@@ -72,6 +72,11 @@ sealed interface PayPolicy {
         progress.send(progress.escrow(), new AccountCommand.Release(lock, 0));
     }
 
+    /** BOUNTY-11: whether the rounds so far have cost the owner fees and test rows, and bought nothing. */
+    default boolean hasBoughtNothing(ProjectState.Founded state) {
+        return false;
+    }
+
     /** Acts before a complete project returns its escrow's balance to the owner. */
     default void beforeSweep(ProjectTransition progress) {}
 
@@ -134,6 +139,13 @@ sealed interface PayPolicy {
 
         @Override
         public void release(ProjectTransition progress, long lock) {}
+
+        @Override
+        public boolean hasBoughtNothing(ProjectState.Founded state) {
+            List<BountyRound> rounds = state.ledgerOrInitial().rounds();
+            return !rounds.isEmpty()
+                    && rounds.stream().allMatch(round -> round.awarded().isZero());
+        }
 
         @Override
         public void beforeSweep(ProjectTransition progress) {

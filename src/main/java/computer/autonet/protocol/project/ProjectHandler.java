@@ -189,6 +189,12 @@ record ProjectHandler(ProjectState.Founded state, Context context)
         }
         var progress = progress();
         progress.record(new ProjectEvent.Gathering());
+        long joining =
+                state.terms().joiningTime(context.genesis().timeDivisor()).toMillis();
+        // BOUNTY-11: otherwise the same solvers would have the next round to themselves.
+        if (joining > 0 && RoundPolicies.pay(state.terms()).hasBoughtNothing(state)) {
+            progress.record(new ProjectEvent.JoiningOpened(context.timestampMillis() + joining));
+        }
         progress.openAttempt();
         return progress.accepted();
     }

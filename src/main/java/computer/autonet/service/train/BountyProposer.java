@@ -67,18 +67,24 @@ final class BountyProposer implements AutoCloseable {
             return;
         }
         listener.line("holders    %s", BountyText.holderCommand(project));
-        Duration joining = state.terms()
-                .joiningTime(session.await(session.client().network()).timeDivisor());
-        listener.line(
-                "waiting    round 1 needs %s%s; keep this command running",
-                Report.count(state.terms().bounty().orElseThrow().minHolders(), "holder"),
-                joining.isZero() ? "" : " and a joining time of " + Durations.format(joining.toMillis()));
+        listener.line("waiting    %s; keep this command running", needs(state));
         if (state.stage() instanceof Stage.Paused) {
             session.submit(owner, project, new ProjectCommand.Resume());
         }
         Runtime.getRuntime().addShutdownHook(onExit);
         var unused = engine.proposer(
                 owner, project, Stake.USUAL, sets(rows, state.terms().rounds()), Duties.OWED);
+    }
+
+    private String needs(ProjectState.Founded state) {
+        if (state.round() > 1 || !(state.stage() instanceof Stage.Gathering)) {
+            return "each remaining round needs its test rows";
+        }
+        Duration joining = state.terms()
+                .joiningTime(session.await(session.client().network()).timeDivisor());
+        return "round 1 needs "
+                + Report.count(state.terms().bounty().orElseThrow().minHolders(), "holder")
+                + (joining.isZero() ? "" : " and a joining time of " + Durations.format(joining.toMillis()));
     }
 
     private static HoldoutSource sets(EncodedExamples rows, int rounds) {

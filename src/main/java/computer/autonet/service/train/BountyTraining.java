@@ -178,7 +178,8 @@ record BountyTraining(TrainWorkflow workflow, TrainSettings settings) {
                         project,
                         inputs,
                         progress,
-                        "repeat this command to try again; after project close, it saves the model so far");
+                        "repeat this command to continue; or get the unpaid rest back with project close " + project
+                                + ", and then repeat it to release your stake and save the model so far");
             } finally {
                 proposer.releaseStake();
             }

@@ -95,11 +95,15 @@ class BountyWorkTest {
     }
 
     private ProjectState.Founded finish(ProcessId project, EncodedExamples test) {
+        return runUntil(Stage.Complete.class, project, test);
+    }
+
+    private ProjectState.Founded runUntil(Class<? extends Stage> end, ProcessId project, EncodedExamples test) {
         engine.proposer(Town.key(0), project, Town.STAKE, SlicedHoldout.forBounty(test, 2), Duties.OWED);
         engine.aggregator(Town.key(2), project, Town.STAKE, Duties.OWED);
         IntStream.range(13, 16)
                 .forEach(person -> engine.coordinator(Town.key(person), project, Town.STAKE, Duties.OWED));
-        town.run(any -> ((ProjectState.Founded) town.network.state(project)).stage() instanceof Stage.Complete);
+        town.run(any -> end.isInstance(((ProjectState.Founded) town.network.state(project)).stage()));
         return (ProjectState.Founded) town.network.state(project);
     }
 
@@ -152,7 +156,7 @@ class BountyWorkTest {
         ProcessId project = found(TinyBounty.recipe("trees", TEST), 1, MINUTE);
         holder(project, 3, TinyBounty.rows(2, 300));
 
-        ProjectState.Founded end = finish(project, TinyBounty.rows(1, 300, true));
+        ProjectState.Founded end = runUntil(Stage.Paused.class, project, TinyBounty.rows(1, 300, true));
 
         assertThat(town.event("solver", "Revealed")).isEmpty();
         assertThat(end.models()).containsOnly(end.terms().initialModel());

@@ -38,6 +38,7 @@ class BountyAttacksTest {
     private static Result falseLabels(double share) {
         return measure("false labels: " + share, sim -> {
             sim.table.falsify(share);
+            sim.resumes = true;
             sim.start();
         });
     }

@@ -262,6 +262,9 @@ class BountyRulesTest {
                         HolderOutcome.REDUNDANT,
                         HolderOutcome.INSIGNIFICANT,
                         HolderOutcome.MISSED);
+        assertThat(sim.holders)
+                .map(holder -> sim.status().roundsWorkedBy(holder.identity))
+                .containsExactly(1, 1, 1, 0);
         assertThat(sim.gain(sim.holders.subList(1, 3))).isZero();
         assertThat(sim.gain(sim.holders.get(3))).isCloseTo(-0.5, within(1e-6));
     }
@@ -301,6 +304,34 @@ class BountyRulesTest {
         BountyRound last = sim.finish().status().rounds().get(2);
         assertThat(last.offered()).isEqualTo(BOUNTY);
         assertThat(sim.gain(sim.holders)).isPositive().isCloseTo(ScriptedProject.tokens(last.awarded()), within(1e-6));
+    }
+
+    private static SimulatedBounty pausedByIdleSolvers() {
+        var sim = new SimulatedBounty(1, 4);
+        sim.solvers.clear();
+        sim.outsiders.forEach(idle -> sim.solvers.put(idle, base -> new double[base.length]));
+        sim.start().until(() -> sim.state().stage() instanceof Stage.Paused);
+        return sim;
+    }
+
+    @Test
+    void bounty11IdleSolversCostTheOwnerOneRoundsFee() {
+        SimulatedBounty sim = pausedByIdleSolvers();
+        assertThat(sim.state().truths()).hasSize(1);
+        assertThat(sim.close().finish().gain(sim.owner)).isCloseTo(-25, within(1e-6));
+    }
+
+    @Test
+    void bounty11AResumedBountyWaitsForNewHoldersAndPausesNoMoreOnceItHasPaid() {
+        SimulatedBounty sim = pausedByIdleSolvers();
+        sim.owner.act(sim.id, new ProjectCommand.Resume());
+        assertThat(sim.state().stage().isJoiningTime()).isTrue();
+        Party late = sim.holders.get(0);
+        sim.solvers.put(late, base -> sim.state().round() == 2 ? sim.table.train(base, 0, 0) : new double[base.length]);
+        sim.joinAsSolver(late);
+        assertThat(sim.finish().status().rounds())
+                .extracting(round -> round.awarded().isZero())
+                .containsExactly(true, false, true, true);
     }
 
     private static void convictFirstRound(SimulatedBounty sim) {

@@ -88,6 +88,7 @@ final class SimulatedBounty {
     boolean withholdsUselessUpdates = true;
     boolean revealsTestRows = true;
     boolean repeatsTestRows;
+    boolean resumes;
 
     private final long seed;
     private final Party validator;
@@ -169,11 +170,13 @@ final class SimulatedBounty {
                     world.owned(Kind.COORDINATOR, seat.identity.address()), new CoordinatorCommand.Enlist(List.of(id)));
             join(seat, Role.COORDINATOR);
         }
-        for (Party solver : solvers.keySet()) {
-            solver.act(world.owned(Kind.SOLVER, solver.identity.address()), new SolverCommand.Declare(2, List.of(id)));
-            join(solver, Role.SOLVER);
-        }
+        solvers.keySet().forEach(this::joinAsSolver);
         return this;
+    }
+
+    void joinAsSolver(Party solver) {
+        solver.act(world.owned(Kind.SOLVER, solver.identity.address()), new SolverCommand.Declare(2, List.of(id)));
+        join(solver, Role.SOLVER);
     }
 
     private void join(Party party, Role role) {
@@ -225,6 +228,8 @@ final class SimulatedBounty {
                     .filter(party -> !silent.contains(party))
                     .forEach(party -> solve(party, running.task()));
             seats.stream().filter(party -> !silent.contains(party)).forEach(party -> vote(party, running.task()));
+        } else if (state.stage() instanceof Stage.Paused && resumes) {
+            owner.act(id, new ProjectCommand.Resume());
         } else if (state.stage() instanceof Stage.Averaging) {
             Stream.concat(seats.stream(), Stream.of(aggregator)).forEach(party -> party.play(Set.of(id)));
         }
