@@ -1,5 +1,9 @@
 package computer.autonet.cli.node;
 
+import computer.autonet.ml.data.FileOptions;
+import computer.autonet.ml.data.column.DateOrder;
+import computer.autonet.ml.data.dataset.ReadOptions;
+import computer.autonet.ml.data.table.DecimalMark;
 import computer.autonet.service.work.ParticipantConfig;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Topic;
@@ -51,6 +55,36 @@ final class DataOptions {
                     "Use all of an IDX folder or built-in set. By default two fifths of it are reserved for proposers. Other inputs are always used in full.")
     boolean whole;
 
+    @Option(
+            names = "--decimal",
+            paramLabel = "MARK",
+            description = "The decimal mark: point or comma. Default: the model's, unless the numbers prove another.")
+    @Nullable
+    DecimalMark decimal;
+
+    @Option(
+            names = "--date-order",
+            paramLabel = "ORDER",
+            description =
+                    "How to read 01/02/03: dmy, mdy or ymd. Default: the model's, unless the dates prove another.")
+    @Nullable
+    DateOrder dateOrder;
+
+    @Option(
+            names = "--encoding",
+            paramLabel = "NAME",
+            description = "The encoding of a text file, such as windows-1251. Default: Unicode, or else the model's.")
+    @Nullable
+    String encoding;
+
+    @Option(
+            names = "--sheet",
+            paramLabel = "NAME",
+            description =
+                    "The sheet of an xlsx workbook, by name or number. Default: the first with the model's columns.")
+    @Nullable
+    String sheet;
+
     /**
      * What the flags name; nothing without {@code --data}.
      *
@@ -71,6 +105,9 @@ final class DataOptions {
                 Integer.parseInt(parts.group(2)),
                 split,
                 whole,
-                keepPrivate));
+                keepPrivate,
+                ReadOptions.of(Optional.empty(), Optional.empty(), Optional.ofNullable(decimal))
+                        .withDateOrder(Optional.ofNullable(dateOrder))
+                        .withFileOptions(FileOptions.of(Optional.ofNullable(encoding), Optional.ofNullable(sheet)))));
     }
 }

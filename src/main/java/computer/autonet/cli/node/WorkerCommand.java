@@ -26,6 +26,7 @@ import computer.autonet.port.keys.KeyFiles;
 import computer.autonet.protocol.crypto.NativeBulk;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.project.BountyRound;
+import computer.autonet.protocol.project.BountyStatus;
 import computer.autonet.protocol.project.HolderPay;
 import computer.autonet.protocol.project.Member;
 import computer.autonet.protocol.project.MemberKey;
@@ -304,7 +305,12 @@ public final class WorkerCommand implements Callable<Integer> {
                             target.orElseThrow() + " had published its last round before this worker started",
                             "name a project that is still running");
                 }
-                conclude(console, last.roster().get(new MemberKey(job.role(), me)), doings.rounds());
+                int recorded = BountyStatus.of(last)
+                        .filter(bounty -> job.role() == Role.SOLVER)
+                        .map(bounty -> bounty.roundsWorkedBy(me))
+                        .orElse(0);
+                conclude(
+                        console, last.roster().get(new MemberKey(job.role(), me)), Math.max(recorded, doings.rounds()));
                 return 0;
             }
         } finally {
@@ -361,6 +367,8 @@ public final class WorkerCommand implements Callable<Integer> {
             text = "worked in " + rounds + (rounds == 1 ? " round" : " rounds");
         } else if (member == null) {
             text = "never worked: the last round had begun before its stake arrived";
+        } else if (!member.earned().isZero() || !member.charged().isZero()) {
+            text = "did no work since this command started";
         } else {
             text = "never worked: not selected for any round";
         }

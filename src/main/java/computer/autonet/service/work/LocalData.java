@@ -5,7 +5,6 @@ import computer.autonet.engine.work.training.HoldoutSource;
 import computer.autonet.ml.data.DataSets;
 import computer.autonet.ml.data.Partition;
 import computer.autonet.ml.data.dataset.DataImporter;
-import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.GreyImages;
@@ -114,7 +113,7 @@ public record LocalData(
             Map<String, byte[]> preprocessing = blobs.readAll(manifest.preprocessing())
                     .toCompletableFuture()
                     .join();
-            try (var importer = new DataImporter(ReadOptions.DEFAULTS, notes)) {
+            try (var importer = new DataImporter(source.reading(), notes)) {
                 return fitted(importer.whole(importer.analyze(Path.of(source.set()), preprocessing)));
             }
         }

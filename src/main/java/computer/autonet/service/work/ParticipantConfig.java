@@ -10,6 +10,7 @@ import computer.autonet.ml.data.DataSets;
 import computer.autonet.ml.data.Partition;
 import computer.autonet.ml.data.Split;
 import computer.autonet.ml.data.dataset.DataImporter;
+import computer.autonet.ml.data.dataset.ReadOptions;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.training.Examples;
 import computer.autonet.protocol.role.Role;
@@ -32,8 +33,21 @@ public record ParticipantConfig(Role role, String identity, Stake stake, Optiona
      *
      * @param whole whether an IDX folder or built-in set is used in full, as other inputs always are
      * @param keepPrivate whether projects that would upload the examples are refused
+     * @param reading how a table was saved, where that differs from the model's conventions
      */
-    public record Data(String set, long seed, int share, int shares, String split, boolean whole, boolean keepPrivate) {
+    public record Data(
+            String set,
+            long seed,
+            int share,
+            int shares,
+            String split,
+            boolean whole,
+            boolean keepPrivate,
+            ReadOptions reading) {
+        public Data(String set, long seed, int share, int shares, String split, boolean whole, boolean keepPrivate) {
+            this(set, seed, share, shares, split, whole, keepPrivate, ReadOptions.DEFAULTS);
+        }
+
         public Data(String set, long seed, int share, int shares, String split) {
             this(set, seed, share, shares, split, false, false);
         }

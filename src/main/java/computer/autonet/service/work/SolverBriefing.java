@@ -1,13 +1,16 @@
 package computer.autonet.service.work;
 
 import computer.autonet.base.Amount;
+import computer.autonet.base.Durations;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.ProvedFacts;
 import computer.autonet.ml.data.dataset.Preprocessing;
+import computer.autonet.ml.data.dataset.Preprocessing.CategoricalColumn;
 import computer.autonet.ml.data.table.Cells;
 import computer.autonet.ml.selection.BountyRecipe;
 import computer.autonet.port.training.BoostedFamily;
+import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.Examples;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
@@ -25,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * A solver's checked data, and what it must know before it stakes (JOIN-01, JOIN-02). A dry run shows the same.
@@ -107,8 +111,13 @@ public record SolverBriefing(Examples examples, Map<String, String> facts) {
                             + ", so an update would describe single rows",
                     "give at least " + BoostedFamily.MIN_PRIVATE_LEAF_ROWS);
         }
+        reading.input()
+                .tablePart()
+                .ifPresent(table -> warnOfEmptyColumns(table.categorical(), (EncodedExamples) examples, notes));
         ProjectState.Founded project = read(client, id);
         Law law = client.timer().await(client.law().toCompletableFuture());
+        long lockMillis = law.lockMillis(Role.SOLVER)
+                / client.timer().await(client.network().toCompletableFuture()).timeDivisor();
         Amount remainder = BountyStatus.of(project)
                 .orElseThrow(PrivateSolver::changedTerms)
                 .remainder();
@@ -129,13 +138,27 @@ public record SolverBriefing(Examples examples, Map<String, String> facts) {
                 "stake",
                 "the stake is "
                         + job.stake().of(terms.minimumStake(Role.SOLVER, law)).briefUp()
-                        + " ATN; a missed deadline costs part of it, and an update that does not help costs nothing");
+                        + " ATN, locked for at least " + Durations.format(lockMillis)
+                        + "; a missed deadline costs part of it, and an update that does not help costs nothing");
         facts.put(
                 "uploads",
                 "no row is uploaded; an update that helps on the test rows becomes readable by anyone, under your address");
         facts.put("discloses", disclosure(model));
         facts.put("risks", RISKS);
         return new SolverBriefing(examples, facts);
+    }
+
+    /** The reader reports missing numbers, but takes an empty cell among categories as ordinary. */
+    private static void warnOfEmptyColumns(
+            List<CategoricalColumn> columns, EncodedExamples rows, Consumer<String> notes) {
+        IntStream.range(0, columns.size())
+                .filter(column -> IntStream.range(0, rows.count())
+                        .allMatch(row -> rows.category(row, column)
+                                == columns.get(column).categories().size()))
+                .mapToObj(column -> Cells.quote(columns.get(column).column()))
+                .distinct()
+                .forEach(name -> notes.accept("warning: the column " + name
+                        + " has no value that the model knows, so your update cannot use it and may earn less"));
     }
 
     private static ProjectState.Founded read(NetworkClient client, ProcessId id) {

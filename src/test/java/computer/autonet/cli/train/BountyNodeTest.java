@@ -214,7 +214,8 @@ class BountyNodeTest {
         victim.kill();
         slow.resume();
         for (Forked each : List.of(holder(1, project), slow, third)) {
-            assertThat(finish(each)).contains("round 1 removed", "round 4 removed", "charged 0 ATN");
+            assertThat(finish(each))
+                    .contains("round 1 removed", "round 4 removed", "worked in 4 rounds", "charged 0 ATN");
         }
         assertThat(finish(second)).doesNotContain("failed");
         return project;

@@ -49,6 +49,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -216,6 +217,7 @@ class BountyJoiningTest {
         List<String> told = List.of(
                 "'churned' from 'age', 'shop'",
                 "10 ATN for each 1%",
+                "locked for at least 3 days",
                 "readable by anyone",
                 "at least 20 rows",
                 "second identity");
@@ -282,6 +284,15 @@ class BountyJoiningTest {
             town.network.run("a refusal", () -> town.events.toString().contains("DATA_WOULD_BE_SHARED"));
             assertThat(town.events).noneMatch(event -> event.contains("Locking"));
         }
+    }
+
+    @Test
+    void aHolderIsWarnedOfAnEmptyColumn() throws IOException {
+        List<String> notes = new ArrayList<>();
+        SolverBriefing.dryRun(client, bounty, holder(table(HEADER, 300, "1,,no")), notes::add);
+        assertThat(notes).noneMatch(note -> note.contains("has no value"));
+        SolverBriefing.dryRun(client, bounty, holder(table(HEADER, 0, "1,,no\n2,,yes\n".repeat(10))), notes::add);
+        assertThat(notes).anyMatch(note -> note.startsWith("warning: the column 'shop' has no value"));
     }
 
     @Test
