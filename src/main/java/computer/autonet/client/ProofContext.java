@@ -47,6 +47,10 @@ final class ProofContext {
                 : reader.checkpoint(Freshness.FIXED).thenApply(Optional::of);
     }
 
+    Optional<VerifiedCheckpoint> lastVerified() {
+        return reader == null ? Optional.empty() : reader.lastVerified();
+    }
+
     Receipt received(Receipt receipt, Hash message) {
         if (verifies()) {
             messages.put(receipt, message);

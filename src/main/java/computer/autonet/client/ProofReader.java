@@ -82,6 +82,10 @@ final class ProofReader {
                 .start();
     }
 
+    Optional<VerifiedCheckpoint> lastVerified() {
+        return checkpoints.newest();
+    }
+
     /** The head of a log and its state with the fewest rows. */
     static ProofQuery head(ProcessId process) {
         return page(process, 0, 1);

@@ -3,6 +3,7 @@ package computer.autonet.client;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Stage;
@@ -28,14 +29,27 @@ public final class ProvedFacts {
 
     /** The same as a value, for duties that only warn. */
     public static Optional<RefusedException> lackOfTime(NetworkClient client, long phaseMillis) {
-        if (client.verifies() && phaseMillis < MIN_PHASE_MILLIS) {
+        if (isTooShort(client, phaseMillis)) {
             return Optional.of(new RefusedException(
                     "PHASE_TOO_SHORT",
                     "a phase has " + phaseMillis / 1_000 + " s, and checking the gateway's answers in it can take "
-                            + MIN_PHASE_MILLIS / 1_000,
+                            + minPhaseMillis(client) / 1_000,
                     "ask for terms with longer phases, or take part unverified with --trust-gateway"));
         }
         return Optional.empty();
+    }
+
+    /** Whether waiting for a checkpoint could miss this phase's deadline. */
+    public static boolean isTooShort(NetworkClient client, long phaseMillis) {
+        return client.verifies() && phaseMillis < minPhaseMillis(client);
+    }
+
+    private static long minPhaseMillis(NetworkClient client) {
+        long pause = client.proofContext
+                .lastVerified()
+                .map(last -> last.law().get(Parameter.CERTIFICATE_PAUSE))
+                .orElse(0L);
+        return Math.max(MIN_PHASE_MILLIS, 2 * pause);
     }
 
     /** A certified answer that has the current {@code fact}. Its other parts may be as old as the newest checkpoint. */
@@ -77,7 +91,7 @@ public final class ProvedFacts {
                 });
     }
 
-    /** Fails unless a checkpoint shows that the project started from this model, or published it. */
+    /** Fails unless a checkpoint shows that the project started from this model, published it, or leaves no time to prove that (WORK-34). */
     public static CompletionStage<Void> confirmModel(NetworkClient client, ProcessId id, BlobId model) {
         if (!client.verifies()) {
             return CompletableFuture.completedFuture(null);
@@ -88,7 +102,8 @@ public final class ProvedFacts {
                         id,
                         ProjectState.Founded.class,
                         project -> project.terms().initialModel().equals(model)
-                                || project.models().contains(model))
+                                || project.models().contains(model)
+                                || isTooShort(client, project.terms().phases().commitMillis()))
                 .thenAccept(known -> {
                     if (!known.orElse(false)) {
                         throw client.lie("shows a model that " + id.brief() + " does not have");

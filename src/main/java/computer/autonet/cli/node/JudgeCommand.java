@@ -239,12 +239,16 @@ public final class JudgeCommand implements Callable<Integer> {
         });
     }
 
-    private static CourtState.Founded founded(NetworkClient client, ProcessId id) {
-        return client.state(id, CourtState.Founded.class)
+    /** Also warns of phases that are too short for proofs. */
+    private CourtState.Founded founded(NetworkClient client, ProcessId id) {
+        CourtState.Founded founded = client.state(id, CourtState.Founded.class)
                 .toCompletableFuture()
                 .join()
                 .orElseThrow(
                         () -> new UserError("NO_SUCH_PROCESS", "nobody founded " + id, "compare it with court list"));
+        TrialProofs.lackOfTime(client, founded.terms())
+                .ifPresent(risk -> output.progress("warning: " + risk.getMessage()));
+        return founded;
     }
 
     private void enlist(NetworkClient client, SigningKey key, ProcessId id, ChatJudge judge) {
@@ -270,8 +274,6 @@ public final class JudgeCommand implements Callable<Integer> {
     }
 
     private void lockStake(NetworkClient client, SigningKey key, ProcessId id, CourtState.Founded founded) {
-        TrialProofs.lackOfTime(client, founded.terms())
-                .ifPresent(risk -> output.progress("warning: " + risk.getMessage()));
         var network = client.network().toCompletableFuture().join();
         ProcessId account = network.owned(Kind.ACCOUNT, key.identity().address());
         Readers.missing(client, key)

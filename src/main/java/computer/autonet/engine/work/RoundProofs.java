@@ -59,7 +59,9 @@ final class RoundProofs {
                 if (terms.bounty().isPresent()) {
                     throw risk;
                 }
-                context.tell(new WorkEvent.Troubled(String.valueOf(risk.getMessage())));
+                context.tell(new WorkEvent.Troubled(risk.code() + ": " + risk.detail()
+                        + "; so a round's base model and draw are unverified, and a dishonest gateway could learn your data."
+                        + " For proofs, choose a project with longer phases"));
             });
         }
     }
@@ -109,15 +111,16 @@ final class RoundProofs {
                 : confirmSeats(project.terms(), task, seats).thenRun(() -> readers = seats);
     }
 
-    /** The draw decides nothing if it seats every coordinator. */
+    /** The draw decides nothing if it seats every coordinator. Without time to prove it, any certified coordinator may read. */
     private CompletionStage<Void> confirmSeats(ProjectTerms terms, ProcessState<?> task, Map<Identity, Hash> seats) {
         return network.at(Freshness.RECENT)
                 .state(context.project(), ProjectState.Founded.class)
                 .thenCompose(certified -> {
                     Map<Identity, Hash> staked =
                             certified.map(RoundProofs::coordinators).orElse(Map.of());
-                    return staked.size() <= terms.coordinators()
-                                    && staked.entrySet().containsAll(seats.entrySet())
+                    boolean skipsDraw = staked.size() <= terms.coordinators()
+                            || ProvedFacts.isTooShort(network, terms.phases().revealMillis());
+                    return skipsDraw && staked.entrySet().containsAll(seats.entrySet())
                             ? Duty.NOTHING
                             : network.proofs().confirm(task.id(), task.nextSlot(), task.head());
                 });

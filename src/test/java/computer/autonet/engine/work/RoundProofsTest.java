@@ -134,6 +134,28 @@ class RoundProofsTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"5000, false", "30000, false", "30000, true"})
+    void work34LateCheckpointsCostASolverNothingInShortPhases(long phaseMillis, boolean privateData) {
+        try (var town = new Town(2, 2, 3)) {
+            town.phases = PhaseTimes.each(phaseMillis);
+            town.project = town.found(Parameters.of(town.trainer.initial(Town.MODEL, 0)), 2, 2, 3, privateData, 1, 0);
+            VirtualValidators validators = validators(town, 4);
+            WorkEngine engine = verifying(town, validators);
+            IntStream.range(13, 17).forEach(person -> town.coordinator(engine, person, Behaviour.HONEST));
+            town.run(state -> state.roster().size() == 4);
+            validators.certify();
+            town.staff(engine, 2, 0);
+            town.run(state -> state.stage() instanceof Stage.Running);
+            validators.pause(true);
+
+            town.network.elapse(90_000);
+
+            town.chargedNobody(Role.SOLVER);
+            assertThat(town.state().models()).hasSize(2);
+        }
+    }
+
     @Test
     void aForgedEntryBeforeACertifiedOneIsNotConfirmed() {
         try (var town = new Town(1, 2, 3)) {

@@ -72,7 +72,7 @@ public final class Town implements AutoCloseable {
     final Genesis genesis;
     public final VirtualNetwork network;
     public final NetworkClient client;
-    public final ProcessId project;
+    public ProcessId project;
 
     private final List<WorkEngine> engines = new ArrayList<>();
 
