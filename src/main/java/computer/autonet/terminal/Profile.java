@@ -33,16 +33,11 @@ public record Profile(
     }
 
     public Profile withCheckpoint(Hash id) {
+        return withCheckpoint(Optional.of(id));
+    }
+
+    Profile withCheckpoint(Optional<Hash> id) {
         return new Profile(
-                name,
-                gateways,
-                authority,
-                clientCertificate,
-                keystore,
-                passwordFile,
-                identity,
-                Optional.of(id),
-                workDir,
-                court);
+                name, gateways, authority, clientCertificate, keystore, passwordFile, identity, id, workDir, court);
     }
 }

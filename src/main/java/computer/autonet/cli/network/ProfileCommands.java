@@ -12,6 +12,7 @@ import computer.autonet.terminal.ProfileOption;
 import computer.autonet.terminal.ProfilePins;
 import computer.autonet.terminal.ProfilePins.ProofMode;
 import computer.autonet.terminal.ProfileStore;
+import computer.autonet.terminal.ReplacedNetwork;
 import computer.autonet.terminal.Report;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -107,6 +108,7 @@ public final class ProfileCommands implements Runnable {
         /** A script that saves its whole profile again may have recreated the network, so what a gateway once said does not bind it. */
         boolean startsAfresh(ProfilePins pins) {
             return unpin.contains(ProfilePins.NETWORK)
+                    || (keystore != null && ReplacedNetwork.isShownBy(keystore, pins))
                     || (gateway != null && keystore != null && pins.isFromFirstUse());
         }
 

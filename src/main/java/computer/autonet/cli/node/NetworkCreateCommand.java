@@ -26,6 +26,7 @@ import computer.autonet.terminal.AddressFile;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.ProfileOption;
 import computer.autonet.terminal.ProfileStore;
+import computer.autonet.terminal.ReplacedNetwork;
 import computer.autonet.terminal.Report;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -170,6 +171,7 @@ final class NetworkCreateCommand implements Callable<Integer> {
             NetworkCommand.certify(authority, out, genesis, node, settings.certifiedHosts());
             settings.writeNode(node);
         }
+        ReplacedNetwork.repin(ProfileStore.ofUser(), out, genesis.networkId(), output::progress);
         if (owner.isPresent()) {
             owner.get().save(out, genesis, settings.ownersGateways());
             ProfileOption.overrides(true).forEach(output::progress);

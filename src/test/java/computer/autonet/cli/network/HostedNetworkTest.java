@@ -126,6 +126,34 @@ class HostedNetworkTest {
         assertThat(refused(profiles(), certify, "--provider=a", "--node=a")).startsWith("FLAG_INVALID");
     }
 
+    @Test
+    @Tag("faults")
+    void invite16AProfileFollowsItsKeystoreToANetworkThatItsUserCreated() throws IOException {
+        var store = new ProfileStore(profiles());
+        ProfilePins pins = ProfilePins.of(store, "lab");
+        List<String> save = List.of("network", "profile", "save", "lab", "--keystore");
+        String first =
+                ok(profiles(), create("net", "--host=localhost")).get("network").asText();
+        ok(profiles(), save, folder.resolve("net/owner.p12"), "--proofs=required", "--checkpoint", first);
+        pins.put(ProfilePins.NETWORK, first);
+        Files.writeString(store.createFolder("damaged").resolve("profile.json"), "{");
+        Files.move(folder.resolve("net"), folder.resolve("moved"));
+
+        String second =
+                ok(profiles(), create("net", "--nodes=a")).get("network").asText();
+
+        assertThat(pins.get(ProfilePins.NETWORK)).contains(second);
+        assertThat(pins.proofs()).isEqualTo(ProfilePins.ProofMode.AUTO);
+        assertThat(store.read("lab").checkpoint()).isEmpty();
+        assertThat(ProfilePins.of(store, "owner").get(ProfilePins.NETWORK)).contains(first);
+
+        ok(profiles(), save, folder.resolve("net/owner.p12"));
+        ok(profiles(), save, Files.copy(folder.resolve("moved/owner.p12"), folder.resolve("alone.p12")));
+        assertThat(pins.get(ProfilePins.NETWORK)).contains(second);
+        ok(profiles(), save, folder.resolve("moved/owner.p12"));
+        assertThat(pins.get(ProfilePins.NETWORK)).isEmpty();
+    }
+
     private static List<String> names(Path certificate) throws Exception {
         try (var in = Files.newInputStream(certificate)) {
             var parsed =
