@@ -35,7 +35,6 @@ import computer.autonet.protocol.proposal.Motion;
 import computer.autonet.protocol.proposal.ProposalCommand;
 import computer.autonet.protocol.proposal.ProposalState;
 import computer.autonet.testkit.HybridKeys;
-import computer.autonet.testkit.ManualGateway;
 import computer.autonet.testkit.ManualLedger;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,14 +59,14 @@ final class CircleLedger {
     static final long LIFE_MILLIS = 3_600_000;
 
     final ManualLedger ledger;
-    final ManualGateway gateway;
+    final RewritingGateway gateway;
     final ProcessId circle;
     final ProcessId deployment;
     private final Map<Hash, byte[]> blobs = new ConcurrentHashMap<>();
 
     CircleLedger(Law law) {
         ledger = new ManualLedger(genesis(law));
-        gateway = new ManualGateway(ledger, blobs);
+        gateway = new RewritingGateway(ledger, blobs);
         List<Identity> members = Stream.of(ALICE, BOB, CAROL, DAVE, ERIN)
                 .map(SigningKey::identity)
                 .toList();

@@ -24,9 +24,14 @@ import computer.autonet.port.workload.Sandbox;
 import computer.autonet.protocol.charter.Measure;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.dao.DaoCommand;
+import computer.autonet.protocol.dao.DaoEvent;
+import computer.autonet.protocol.deployment.ActiveVersion;
+import computer.autonet.protocol.deployment.ApprovedTerms;
 import computer.autonet.protocol.deployment.DeploymentCommand;
+import computer.autonet.protocol.deployment.DeploymentEvent;
 import computer.autonet.protocol.message.Message;
 import computer.autonet.protocol.process.Command;
+import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Outcome;
 import computer.autonet.protocol.process.Turn;
@@ -36,6 +41,7 @@ import computer.autonet.testkit.Patience;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,6 +54,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,7 +62,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The forger has every classical key: two whole members, the Ed25519 halves of the others, and the provider's own. In place of the
- * validators' keys it has more than they give, since the provider takes every entry as certified.
+ * validators' keys it has more than they give, since the provider takes every entry as certified. It forks the ledger,
+ * holds back its time, and writes entries that no rules would produce.
  */
 class PinnedCircleTest {
     private static final String UNSIGNED = "lacks the hybrid signatures";
@@ -238,6 +246,65 @@ class PinnedCircleTest {
         network.adopt(new Measure.Admit(FRANK.identity()), ALICE, BOB);
         pin = network.pin();
         assertThat(provide()).contains("version 1 is not the newest");
+    }
+
+    /** Rewrites each approval in the deployment's log as any number of others. */
+    private void showVersions(Function<ActiveVersion, Stream<ActiveVersion>> forger) {
+        network.gateway.rewrite(event -> event instanceof DeploymentEvent.Approved approved
+                ? forger.apply(approved.version()).<Event>map(DeploymentEvent.Approved::new)
+                : Stream.of(event));
+    }
+
+    private static ActiveVersion with(ActiveVersion real, ApprovedTerms terms, long untilMillis) {
+        return new ActiveVersion(
+                terms, real.lock(), untilMillis, real.remaining(), real.target(), real.period(), real.dueMillis());
+    }
+
+    @Test
+    void cloud15ARewrittenLogNeitherSwapsASignedBuildNorProlongsIt() throws Exception {
+        network.adopt(build("evil"), DAVE, ERIN);
+        ApprovedTerms evil = network.state().active().orElseThrow().terms();
+        network.adopt(build("good"), ALICE, BOB);
+        showVersions(Stream::of);
+        assertThat(provide()).isEqualTo("started good");
+
+        showVersions(real -> Stream.of(with(real, evil, real.untilMillis())));
+        assertThat(provide()).contains(UNSIGNED);
+
+        clock.addAndGet(2 * LIFE_MILLIS);
+        showVersions(real -> Stream.of(with(real, real.terms(), real.untilMillis() + 2 * LIFE_MILLIS)));
+        assertThat(provide(Map.of(), true)).as("without a pin").isEqualTo("started good");
+        assertThat(provide()).contains(UNSIGNED);
+    }
+
+    @Test
+    void cloud17AnOlderBuildDoesNotReturnUnderAnyVersionNumber() throws Exception {
+        ProcessId proposal = network.propose(DAVE, build("first"));
+        var signatures = Map.of(ALICE, approval(ALICE, proposal), BOB, approval(BOB, proposal));
+        network.sign(proposal, ALICE, BOB);
+        ActiveVersion first = network.state().active().orElseThrow();
+        network.adopt(build("second"), ALICE, BOB);
+        assertThat(provide()).isEqualTo("started second");
+
+        for (int version : List.of(1, 2, 3)) {
+            showVersions(real -> Collections.nCopies(real.terms().equals(first.terms()) ? 0 : version, first).stream());
+            assertThat(provide())
+                    .contains("version " + version + " " + (version == 1 ? "is not the newest" : UNSIGNED));
+        }
+
+        showVersions(Stream::of);
+        forge(network.propose(DAVE, build("first")), member -> Tables.at(signatures, member));
+        assertThat(provide(Map.of(), true)).as("without a pin").isEqualTo("started first");
+        assertThat(provide()).contains(UNSIGNED);
+    }
+
+    @Test
+    void cloud16AMemberThatOnlyTheLogAdmitsCannotSign() throws Exception {
+        network.adopt(new Measure.Admit(FRANK.identity()), DAVE, ERIN);
+        network.adopt(build("first"), ALICE, FRANK);
+        network.gateway.rewrite(event ->
+                event instanceof DaoEvent.Executed done && done.number() == 1 ? Stream.empty() : Stream.of(event));
+        assertThat(provide()).contains(UNSIGNED);
     }
 
     @Test
