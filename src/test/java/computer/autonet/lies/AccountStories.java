@@ -59,7 +59,20 @@ final class AccountStories {
                 .commands("blob put ~/secret --policy 1+1 --encrypt-to bob", "blob put ~/public --policy 1+1")
                 .download("blob get " + blob + " --out ~/out")
                 .commands("blob pin " + blob + " --keep 60d")
-                .commands("blob pay " + blob + " --price 0.01")
+                .risking(Risk.OMISSION, "StatBlobResponse with 64 copies", "account KeepBlob: .parity")
+                .commands("blob pay --periods 100 " + blob)
+                .risking(Risk.OMISSION, "\\w+ for prolongBlob", "agreement End: new")
+                // These two stay within the default budget, unlike the exorbitant price.
+                .risking(
+                        Risk.OMISSION,
+                        "GetOverlayResponse.self.offers.price",
+                        "account Create: .*(price|bond|amount|funds)")
+                .risking(
+                        Risk.OMISSION,
+                        "StatBlobResponse with 64 copies",
+                        "account Create: .*(manifest|places|amount|funds)|account KeepBlob: .parity")
+                .aside()
+                .commands("blob pay --price 0.01 " + blob)
                 .risking(Risk.OMISSION, "\\w+ for prolongBlob", "agreement End: new")
                 .risking(Risk.OMISSION, "StatBlobResponse.blobs.claims hidden", "account KeepBlob: .until_millis")
                 .step("PaidKeeping", run -> {

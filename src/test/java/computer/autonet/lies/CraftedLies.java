@@ -3,6 +3,7 @@ package computer.autonet.lies;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
@@ -14,7 +15,10 @@ import computer.autonet.protocol.federation.FederationEvent;
 import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Input;
+import computer.autonet.protocol.storage.Policy;
 import computer.autonet.protocol.task.TaskEvent;
+import computer.autonet.v1.GetOverlayResponse;
+import computer.autonet.v1.StatBlobResponse;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -49,6 +53,24 @@ final class CraftedLies {
             }
         }
         return lies;
+    }
+
+    /** Answers that make storage cost far more, yet less than the payer has. */
+    static Stream<Edit> about(Message answer, Map<Hash, byte[]> blobs) {
+        if (answer instanceof GetOverlayResponse overlay) {
+            var dear = overlay.toBuilder();
+            dear.getSelfBuilder().getOffersBuilder(0).setPrice("1000000");
+            return Stream.of(new Edit(" with an exorbitant price", honest -> dear.build()));
+        }
+        if (answer instanceof StatBlobResponse stat && stat.getBlobsCount() > 0) {
+            var wide = stat.toBuilder()
+                    .setBlobs(
+                            0,
+                            MockGateway.form(
+                                    Tables.at(blobs, Ids.hash(stat.getBlobs(0).getId())), new Policy(1, 63)));
+            return Stream.of(new Edit(" with 64 copies", honest -> wide.build()));
+        }
+        return Stream.empty();
     }
 
     private static Lie early(ProcessId task, Class<? extends Event> after, List<Event> later) {

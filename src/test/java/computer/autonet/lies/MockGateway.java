@@ -3,6 +3,7 @@ package computer.autonet.lies;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import computer.autonet.app.bench.sim.SimulatedGateway;
+import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
@@ -12,11 +13,13 @@ import computer.autonet.client.GatewayApi;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.MessageCodec;
 import computer.autonet.codec.ModelMessages;
+import computer.autonet.codec.OverlayCodec;
 import computer.autonet.codec.SealedEntry;
 import computer.autonet.codec.StateCodec;
 import computer.autonet.codec.StateProof;
 import computer.autonet.port.Evaluators;
 import computer.autonet.protocol.message.DataItem;
+import computer.autonet.protocol.overlay.Announcement;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Outcome;
 import computer.autonet.protocol.process.ProcessState;
@@ -35,6 +38,7 @@ import computer.autonet.v1.GetCertifiedStateResponse;
 import computer.autonet.v1.GetModelRequest;
 import computer.autonet.v1.GetModelResponse;
 import computer.autonet.v1.GetNetworkResponse;
+import computer.autonet.v1.GetOverlayResponse;
 import computer.autonet.v1.GetProofRequest;
 import computer.autonet.v1.GetProofResponse;
 import computer.autonet.v1.GetTaskRequest;
@@ -45,6 +49,7 @@ import computer.autonet.v1.ListAnswersRequest;
 import computer.autonet.v1.ListModelsRequest;
 import computer.autonet.v1.ListModelsResponse;
 import computer.autonet.v1.Model;
+import computer.autonet.v1.OverlayNode;
 import computer.autonet.v1.ProjectState;
 import computer.autonet.v1.ProlongBlobRequest;
 import computer.autonet.v1.ProlongBlobResponse;
@@ -83,6 +88,8 @@ import org.jspecify.annotations.Nullable;
 final class MockGateway extends SimulatedGateway {
     private static final ByteString LUA =
             Ids.bytes(Evaluators.library("lua").orElseThrow().hash());
+
+    private static final String NODE = "0".repeat(32);
 
     final Transcript transcript = new Transcript();
     final List<Effect> effects = new CopyOnWriteArrayList<>();
@@ -215,6 +222,13 @@ final class MockGateway extends SimulatedGateway {
                         .setModel(
                                 models(((GetModelRequest) request).getProject()).get(0))
                         .build();
+            case "getOverlay" ->
+                () -> GetOverlayResponse.newBuilder()
+                        .setSelf(OverlayNode.newBuilder()
+                                .setId(NODE)
+                                .addOffers(OverlayCodec.toProto(
+                                        new Announcement(Announcement.STORAGE, 0, Amount.ofTokens(2)))))
+                        .build();
             case "putBlob" -> () -> put((List<?>) request);
             case "prolongBlob" ->
                 () -> ProlongBlobResponse.newBuilder()
@@ -281,20 +295,8 @@ final class MockGateway extends SimulatedGateway {
         if (wish.getData() == 0) {
             return SpreadBlob.getDefaultInstance();
         }
-        // The root is right for one uncompressed stripe, and no story pays for more.
-        var layout = new Layout(wish.getSize(), new Policy(wish.getData(), wish.getParity()));
-        Hash id = Ids.hash(wish.getBlob());
-        List<Hash> shards = Stream.of(new StripeCode(layout.policy()).segments(Tables.at(world.blobs, id)))
-                .map(segment ->
-                        ShardTree.of(List.of(ShardTree.segment(segment))).root())
-                .toList();
-        SpreadBlob blob = SpreadBlob.newBuilder()
-                .setId(wish.getBlob())
-                .setRoot(Ids.bytes(new Manifest(new BlobId(id), layout, shards).root()))
-                .setSize(wish.getSize())
-                .setStored(wish.getSize())
-                .setData(wish.getData())
-                .setParity(wish.getParity())
+        SpreadBlob blob = form(
+                        Tables.at(world.blobs, Ids.hash(wish.getBlob())), new Policy(wish.getData(), wish.getParity()))
                 .addClaims(SpreadBlob.Claim.newBuilder()
                         .setOwner(Ids.bytes(item.signer().address()))
                         .setUntilMillis(wish.getUntilMillis())
@@ -303,6 +305,23 @@ final class MockGateway extends SimulatedGateway {
                 .build();
         world.spread.put(blob.getId(), blob);
         return blob;
+    }
+
+    /** The root is right for one uncompressed stripe, and no story pays for more. */
+    static SpreadBlob.Builder form(byte[] content, Policy policy) {
+        BlobId id = BlobId.of(content);
+        List<Hash> shards = Stream.of(new StripeCode(policy).segments(content))
+                .map(segment ->
+                        ShardTree.of(List.of(ShardTree.segment(segment))).root())
+                .toList();
+        return SpreadBlob.newBuilder()
+                .setId(Ids.bytes(id.hash()))
+                .setRoot(Ids.bytes(new Manifest(id, new Layout(content.length, policy), shards).root()))
+                .setSize(content.length)
+                .setStored(content.length)
+                .setData(policy.data())
+                .setParity(policy.parity())
+                .addKeepers(SpreadBlob.Keeper.newBuilder().setNode(NODE));
     }
 
     private GetCertifiedStateResponse prove(GetCertifiedStateRequest request) {

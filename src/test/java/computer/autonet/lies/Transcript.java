@@ -63,7 +63,8 @@ final class Transcript {
         answers.stream()
                 .filter(answer ->
                         !DERIVED.matcher(answer.getClass().getSimpleName()).matches())
-                .flatMap(answer -> Edit.of(answer).stream().map(edit -> new Lie.FalseAnswer(answer.getClass(), edit)))
+                .flatMap(answer -> Stream.concat(Edit.of(answer).stream(), CraftedLies.about(answer, blobs))
+                        .map(edit -> new Lie.FalseAnswer(answer.getClass(), edit)))
                 .filter(lie -> seen.add(lie.name()))
                 .forEach(lies::add);
         addStates(lies, everyDepth);

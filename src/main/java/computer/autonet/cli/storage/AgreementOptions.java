@@ -3,8 +3,10 @@ package computer.autonet.cli.storage;
 import computer.autonet.base.Amount;
 import computer.autonet.protocol.agreement.AgreementTerms;
 import computer.autonet.protocol.agreement.KeptBlob;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.storage.Layout;
+import computer.autonet.protocol.storage.Policy;
 import computer.autonet.terminal.CliException;
-import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.Session;
 import computer.autonet.v1.SpreadBlob;
@@ -18,6 +20,9 @@ import picocli.CommandLine.Option;
 final class AgreementOptions {
     /** Of an audit: whoever lacks half of the chunks is found out in 15 of 16. */
     private static final int SAMPLES = 4;
+
+    /** Those of 10+4, the widest policy that {@link Policy#usual} chooses. */
+    private static final int USUAL_FRAGMENTS = 14;
 
     /** How long a node has for the answer to an audit, if the period is long enough. */
     private static final long ANSWER_MILLIS = Duration.ofMinutes(10).toMillis();
@@ -53,22 +58,56 @@ final class AgreementOptions {
     @Option(
             names = "--budget",
             paramLabel = "ATN",
-            description = "Most to lock for all blobs and periods (default: no limit).")
+            description =
+                    "Most to lock for all blobs and periods. Without it, a verifying profile refuses very high asking prices.")
     @Nullable
     String budget;
 
-    /** Nodes choose a blob's providers and any provider can ask any price, so no proof could bound the cost. */
-    void requireBudget(Session session, OutputOptions output, Amount cost) {
-        if (budget != null && !Parse.amount(budget).covers(cost)) {
-            throw CliException.users(
-                    "BUDGET_TOO_SMALL",
-                    "the fragments at gateway " + session.address() + " cost " + cost.briefUp()
-                            + " ATN, and nothing was paid",
-                    "raise --budget, or lower --price or --periods");
+    /**
+     * Bounds the cost by numbers that the gateway cannot choose. Signed prices would not do: no log records who holds a fragment, so
+     * a gateway could show providers of its own.
+     *
+     * @param forms with sizes that {@link FragmentCheck} has confirmed, if the client verifies
+     */
+    void requireBudget(BlobOwner payer, List<SpreadBlob> forms, Amount cost) {
+        Session session = payer.session();
+        String found = "the fragments at gateway " + session.address() + " cost " + cost.briefUp() + " ATN";
+        if (budget != null) {
+            if (!Parse.amount(budget).covers(cost)) {
+                throw CliException.users(
+                        "BUDGET_TOO_SMALL",
+                        found + ", and nothing was paid",
+                        "raise --budget, or lower --price or --periods");
+            }
+        } else if (session.client().verifies() && !isBoundedByPrice(payer, forms)) {
+            Amount limit = defaultBudget(session, forms);
+            if (!limit.covers(cost)) {
+                throw CliException.users(
+                        "BUDGET_TOO_SMALL",
+                        found + ", above the default budget of " + limit.brief() + " ATN, and nothing was paid",
+                        "compare another gateway, or accept the cost with --budget " + cost);
+            }
         }
-        if (budget == null && price == null && session.client().verifies()) {
-            output.progress("note: the asking prices are unverified; --budget limits the cost");
-        }
+    }
+
+    /** {@code --price} is per fragment, so their number must be usual or signed by the payer. */
+    private boolean isBoundedByPrice(BlobOwner payer, List<SpreadBlob> forms) {
+        return price != null
+                && forms.stream()
+                        .allMatch(form -> payer.claims(form)
+                                || AgreementGroup.policy(form).shards() <= USUAL_FRAGMENTS);
+    }
+
+    /** A tenth of a provider's minimum stake per GiB of content and day, and at least a hundredth in all. */
+    private Amount defaultBudget(Session session, List<SpreadBlob> forms) {
+        Amount stake = session.await(session.client().law()).amount(Parameter.PROVIDER_STAKE);
+        long chunks = forms.stream()
+                .mapToLong(form -> new Layout(form.getSize(), Policy.TWO_COPIES).chunks())
+                .sum();
+        Amount bySize =
+                AgreementTerms.price(stake.share(1, 10), chunks, periodMillis()).share(periods, 1);
+        Amount least = stake.share(1, 100);
+        return bySize.covers(least) ? bySize : least;
     }
 
     long periodMillis() {
