@@ -6,11 +6,13 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import computer.autonet.audit.bridge.BridgeLog;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Tables;
+import computer.autonet.cli.bridge.BridgeSetup;
 import computer.autonet.engine.bridge.BridgeVoter;
 import computer.autonet.protocol.bridge.Attestation;
 import computer.autonet.protocol.bridge.BridgeCommand;
@@ -48,7 +50,17 @@ final class BridgeStories {
                 .given(
                         "court create --name fair",
                         "market create --project $project --court $court --royalty 20% --to " + ADDRESS,
-                        "account transfer --to $market 5");
+                        "account transfer --to $market 5")
+                .step(
+                        "BridgeSetup",
+                        run -> run.result(
+                                "earlier bridges",
+                                BridgeSetup.createdBy(
+                                                run.session(), Cast.key("alice").identity())
+                                        .stream()
+                                        .map(BridgeLog::id)
+                                        .toList()))
+                .aside();
         Stream.of(
                         "bridge deposit " + ONE_UNIT + " --to bob",
                         "bridge send " + ADDRESS + " --atn " + ONE_UNIT,

@@ -33,11 +33,6 @@ public final class BridgeLog {
         this.cursor = new LogCursor(source, genesis, id);
     }
 
-    /** All bridges of a network. */
-    public static List<BridgeLog> all(LogSource source) {
-        return startingWith(source, "");
-    }
-
     private static List<BridgeLog> startingWith(LogSource source, String digits) {
         return source.processes(BridgeRules.KIND, digits).stream()
                 .map(id -> new BridgeLog(source, id))

@@ -5,14 +5,19 @@ import computer.autonet.adapter.chain.BridgeConnection;
 import computer.autonet.adapter.chain.BridgeDeployment;
 import computer.autonet.adapter.chain.BridgeFunds;
 import computer.autonet.adapter.chain.ChainWallet;
+import computer.autonet.audit.LogSource;
 import computer.autonet.audit.bridge.BridgeLog;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
+import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.codec.EntryCodec;
 import computer.autonet.protocol.bridge.BridgeCommand;
 import computer.autonet.protocol.bridge.BridgeContracts;
 import computer.autonet.protocol.bridge.BridgeMembers;
+import computer.autonet.protocol.bridge.BridgeRules;
 import computer.autonet.protocol.bridge.BridgeState;
 import computer.autonet.protocol.bridge.BridgeTerms;
 import computer.autonet.protocol.bridge.ChainEvent;
@@ -25,6 +30,7 @@ import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GatewayLogSource;
 import computer.autonet.terminal.Session;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -39,9 +45,7 @@ public record BridgeSetup(BridgeDeployment deployment, Amount outside, Duration 
         Genesis genesis = session.await(session.client().genesis());
         Amount supply = genesis.issued().getOrDefault(Asset.ATN, Amount.ZERO);
         var source = new GatewayLogSource(session);
-        List<BridgeLog> earlier = BridgeLog.all(source).stream()
-                .filter(log -> log.last().owner().equals(Optional.of(owner.identity())))
-                .toList();
+        List<BridgeLog> earlier = createdBy(session, owner.identity());
         Amount bonds = BOND.share(deployment.members().signers().seats().size(), 1);
         if (!outside.covers(bonds)
                 || !supply.minus(Amount.ofTokens(1).min(supply)).covers(outside)) {
@@ -77,6 +81,27 @@ public record BridgeSetup(BridgeDeployment deployment, Amount outside, Duration 
             }
             return log;
         }
+    }
+
+    /** Reads the owner's log, because a gateway that left a bridge out of a list could have the reserve paid twice. */
+    public static List<BridgeLog> createdBy(Session session, Identity owner) {
+        ProcessId account = session.account(owner.address());
+        var commands = GatewayLogSource.forCommands(session, account);
+        List<ProcessId> bridges = new ArrayList<>();
+        long slot = 0;
+        List<Bytes> part;
+        do {
+            part = commands.entries(account, slot);
+            slot += part.size();
+            part.stream()
+                    .flatMap(stored -> EntryCodec.read(account, stored).draft().created(account).stream())
+                    .filter(id -> id.kind().equals(BridgeRules.KIND))
+                    .forEach(bridges::add);
+        } while (LogSource.isFull(part));
+        return bridges.stream()
+                .map(id -> new BridgeLog(new GatewayLogSource(session), id))
+                .filter(log -> log.read().terms().isPresent())
+                .toList();
     }
 
     private ProcessId found(Session session, SigningKey owner, BridgeContracts contracts, AnchorClient chain) {
