@@ -1,6 +1,7 @@
 package computer.autonet.lies;
 
 import computer.autonet.ml.training.DispatchingTrainer;
+import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.Trainer;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -20,6 +21,20 @@ final class BlockingTrainer {
     /** Its threads outlive a run, so they are not among those of the run's subject. */
     static boolean isBusy() {
         return JOBS.get() > 0;
+    }
+
+    /** Reads frozen weights straight from the world. An engine's own source would wait for the thread that the job blocks. */
+    static Trainer in(SimulatedWorld world) {
+        Trainer direct = SHARED.withBlobs(blob -> {
+            synchronized (world) {
+                return BlobSource.of(world.blobs.values()).read(blob);
+            }
+        });
+        return (Trainer) Proxy.newProxyInstance(
+                Trainer.class.getClassLoader(),
+                new Class<?>[] {Trainer.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("withBlobs") ? direct : method.invoke(direct, arguments));
     }
 
     private static Trainer of(Trainer real) {

@@ -2,11 +2,13 @@ package computer.autonet.lies;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.sun.net.httpserver.HttpServer;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Risk;
 import computer.autonet.engine.governance.jury.MachineJudge;
@@ -19,13 +21,20 @@ import computer.autonet.port.workload.Sandbox;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.deployment.DeploymentCommand;
+import computer.autonet.protocol.deployment.ReplicaEndpoint;
+import computer.autonet.protocol.deployment.ReplicaUsage;
 import computer.autonet.service.cloud.CloudClient;
 import computer.autonet.service.cloud.ComputeOffer;
 import computer.autonet.service.cloud.ComputeProvider;
+import computer.autonet.service.cloud.DeploymentWatcher;
 import computer.autonet.service.cloud.ProviderSteps;
 import computer.autonet.service.cloud.ReplicaIngress;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -209,7 +218,48 @@ final class GovernanceStories {
                 .step("provider run, CloudClient, HostedDeployment", GovernanceStories::takeLease)
                 .risking(Risk.OMISSION, "log of deployment Leased", "deployment Vacate: new")
                 .aside()
+                .step("cloud logs", withReplica(run -> run.command("cloud logs #deployment")))
+                .aside()
+                .step(
+                        "cloud watch, DeploymentWatcher",
+                        withReplica(run -> run.turns(
+                                3,
+                                new DeploymentWatcher(
+                                        new CloudClient(run.client()),
+                                        Cast.key("bob"),
+                                        run.newest("deployment"),
+                                        0,
+                                        true,
+                                        run::log)::turn)))
+                .aside()
                 .commands("cloud scale #deployment --replicas 2 --as bob", "cloud stop $deployment");
+    }
+
+    /** Carol's replica records what it is asked. Its answer passes for a log, but not for a sign of health. */
+    private static Story.Action withReplica(Story.Action caller) {
+        return run -> {
+            HttpServer replica = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+            replica.createContext("/", exchange -> {
+                run.result("probe", exchange.getRequestURI().getPath());
+                exchange.sendResponseHeaders(200, -1);
+                exchange.close();
+            });
+            replica.start();
+            try {
+                SigningKey key = Cast.key("carol");
+                ProcessId id = run.newest("deployment");
+                var endpoint =
+                        new ReplicaEndpoint("127.0.0.1:" + replica.getAddress().getPort(), Optional.empty(), true);
+                var cloud = new CloudClient(run.othersClient());
+                cloud.submit(
+                        key, Cast.account("carol"), DeploymentCommand.TakeLease.lock(id, cloud.state(id), endpoint));
+                long lease = Tables.at(cloud.state(id).leases(), key.identity()).number();
+                cloud.submit(key, id, new DeploymentCommand.ReportAlive(lease, ReplicaUsage.NONE));
+                caller.run(run);
+            } finally {
+                replica.stop(0);
+            }
+        };
     }
 
     /** No lease counts as certified, so nothing is started. */

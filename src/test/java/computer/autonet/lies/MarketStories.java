@@ -1,6 +1,7 @@
 package computer.autonet.lies;
 
 import computer.autonet.base.Amount;
+import computer.autonet.cli.serve.ServeSteps;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Risk;
 import computer.autonet.client.market.MarketBuyer;
@@ -11,12 +12,14 @@ import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.protocol.market.MarketState;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.service.serve.ServedPredictions;
 import computer.autonet.service.work.MarketSteps;
 import computer.autonet.testkit.LocalModels;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Programs, and the buyers and sellers of computation. */
 final class MarketStories {
@@ -77,6 +80,8 @@ final class MarketStories {
                         served(run -> buyFile(run, "infer --market $market --input ~/few.csv --budget 1 --as alice")))
                 .threaded()
                 .aside()
+                .step("serve --market", served(MarketStories::serve))
+                .aside()
                 .step(
                         "infer --request",
                         served(run ->
@@ -91,6 +96,22 @@ final class MarketStories {
                 .commands("market close $market")
                 // The rules close only the signer's own tabs, all of which this command is meant to close.
                 .risking(Risk.RECEIPT, "state of market.tabs", "market CloseTab");
+    }
+
+    private static void serve(Run run) throws IOException {
+        Path rows = Files.writeString(run.folder.resolve("few.csv"), "x,z\n1,2\n");
+        ServeSteps.serve(
+                new Cast(),
+                run.session(),
+                model -> run.result("answer", ServedPredictions.of(model, rows)),
+                Stream.of(
+                                "--market=#market",
+                                "--budget=1",
+                                "--as=alice",
+                                "--keystore=~/keys.p12",
+                                "--password-file=~/password")
+                        .map(run::expand)
+                        .toArray(String[]::new));
     }
 
     private static void buyFile(Run run, String line) throws IOException {

@@ -43,6 +43,8 @@ class OneLieTest {
                         GovernanceStories.cloud(),
                         TrainingStories.round(),
                         TrainingStories.training(),
+                        TrainingStories.checkers(),
+                        TrainingStories.reviews(),
                         TrainingStories.challenges(),
                         TrainingStories.bounty(),
                         FederationStories.federation(),

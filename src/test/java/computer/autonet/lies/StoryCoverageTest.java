@@ -29,23 +29,13 @@ class StoryCoverageTest {
             Map.entry(
                     "account show, blob list, bridge show, dao watch, key registered, mandate list, proposal list, provider show, task repeat, estimate_training, list_markets, list_proposals, show_allowance",
                     "signs nothing, and only reports"),
-            Map.entry(
-                    "CheckerDuty, PastProjects",
-                    "signs only verdicts and departures, which ROUND_PHASE leaves to the gateway"),
             Map.entry("network profile save", "sets the pins, and signs nothing"),
             Map.entry("mcp", "each tool counts separately"),
-            Map.entry("serve, ApiRoutes", "buys through the MarketBuyer of infer --request, behind an HTTP server"),
-            Map.entry("judge model", "needs a trained language model; it opens its trial as judge review does"),
-            Map.entry(
-                    "cloud logs, cloud watch, DeploymentWatcher",
-                    "connects to the address of a running replica, which needs a sandbox"),
+            Map.entry("ApiRoutes", "submits to a local queue; its purchases have the step serve --market"),
             Map.entry(
                     "bridge create, bridge relay, BridgeRelayer, BridgeVoter",
-                    "needs deployed contracts; bridge watch reads the log in the same way"),
+                    "needs deployed contracts; the steps BridgeSetup and bridge watch make the same reads"),
             Map.entry("Certifier", "makes the checkpoints; SigningGuardTest lies to it"),
-            Map.entry(
-                    "BountyProposer",
-                    "signs a Resume and a Leave without content; its engine runs in the step worker --data"),
             Map.entry("Node", "trusts itself"));
 
     @Test

@@ -17,6 +17,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
+import computer.autonet.client.Risk;
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.engine.challenge.ComputingJuror;
 import computer.autonet.engine.work.SoftmaxTrainer;
@@ -46,6 +47,7 @@ import computer.autonet.support.JsonMappers;
 import computer.autonet.terminal.ProfileStore;
 import computer.autonet.terminal.SessionSource;
 import computer.autonet.testkit.Collusion;
+import computer.autonet.testkit.TinyLlama;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -163,27 +165,31 @@ final class TrainingStories {
     }
 
     private static TrainOptions order(Run run, String owner) {
-        return connected(run, TrainOptions.of(run.folder.resolve("rows.csv")))
-                .label("y")
-                .model("trees")
+        return oneRound(run, owner, "rows.csv").label("y").model("trees");
+    }
+
+    private static TrainOptions oneRound(Run run, String owner, String data) {
+        return signed(run, owner, TrainOptions.of(run.folder.resolve(data)))
                 .rounds(1)
                 .steps(2)
                 .solvers(1)
                 .threads(1)
                 .phaseSeconds(120)
-                .waitForWorkers(true)
-                .as(owner)
-                .keystore(new Keyring() {
-                    @Override
-                    public Path file() {
-                        return run.folder.resolve("keys.p12");
-                    }
+                .waitForWorkers(true);
+    }
 
-                    @Override
-                    public SigningKey signer(String name) {
-                        return Cast.key(name);
-                    }
-                });
+    private static TrainOptions signed(Run run, String owner, TrainOptions options) {
+        return connected(run, options).as(owner).keystore(new Keyring() {
+            @Override
+            public Path file() {
+                return run.folder.resolve("keys.p12");
+            }
+
+            @Override
+            public SigningKey signer(String name) {
+                return Cast.key(name);
+            }
+        });
     }
 
     private static TrainOptions publicOrder(Run run, String owner) {
@@ -281,6 +287,55 @@ final class TrainingStories {
         }
     }
 
+    /** Bob first leaves the complete project. He and Grace then train and check. */
+    static Story checkers() {
+        return trained("checkers")
+                .given(run -> submit(
+                        run, order(run, "alice").model("mlp").budget("20").publishData(true)))
+                .threaded()
+                .step("CheckerDuty, PastProjects", run -> {
+                    ProcessId project = run.newest("project");
+                    try (var others = new Worker(run, run.othersClient(), List.of());
+                            var solvers = new Worker(run, run.client(), List.of())) {
+                        List.of("bob", "grace")
+                                .forEach(name ->
+                                        solvers.engine.solver(Cast.key(name), project, Stake.USUAL, Duties.OWED));
+                        others.staff(project, Duties.OWED);
+                        awaitRound(run);
+                        run.clock.runUntil(() -> run.state("project", ProjectState.Founded.class)
+                                .nonFinal()
+                                .pending()
+                                .isEmpty());
+                    }
+                })
+                .followsRound()
+                // With the owner's data the base model is not proved: a false one exposes no rows of the solver.
+                .risking(
+                        Risk.ROUND_PHASE,
+                        "log of task Opened.terms.base",
+                        "task (Commit|RevealSolution): \\.|account KeepBlob: .blob");
+    }
+
+    static Story reviews() {
+        return new Story("reviews")
+                .file("text.txt", table(600, 1))
+                .file("prompts.txt", "Hello")
+                .given(run -> submit(
+                        run,
+                        oneRound(run, "alice", "text.txt")
+                                .maxTokens(16)
+                                .batch(1)
+                                .model(TinyLlama.write(run.folder.resolve("llama"))
+                                        .toString())
+                                .budget("20")
+                                .samples(0)
+                                .publishData(true)))
+                .threaded()
+                .given(run -> play(run, run.othersClient(), Duties.OWED))
+                .given("court create --name fair --models 2")
+                .commands("judge model --project #project --court #court --prompts ~/prompts.txt --max-tokens 16");
+    }
+
     static Story challenges() {
         List<String> jurors = List.of("grace", "heidi", Cast.VALIDATOR);
         return new Story("challenges")
@@ -335,7 +390,13 @@ final class TrainingStories {
                 .step("train --bounty", TrainingStories::offerBounty)
                 .threaded()
                 .step("worker --data", TrainingStories::earnBounty)
-                .followsProject();
+                .followsProject()
+                .step(
+                        "BountyProposer",
+                        run -> Autonet.train(
+                                signed(run, "alice", TrainOptions.withoutData().resume(run.expand("$project"))),
+                                event -> run.log(event.text())))
+                .threaded();
     }
 
     /** The owner stops the command once it waits for holders. */

@@ -42,7 +42,7 @@ final class Worker implements AutoCloseable {
         console = new Console(output.options);
         engine = new WorkEngine(
                         client,
-                        BlockingTrainer.SHARED,
+                        BlockingTrainer.in(run.world),
                         new Town.Folder(),
                         run.clock,
                         () -> true,

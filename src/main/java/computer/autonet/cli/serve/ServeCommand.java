@@ -1,5 +1,6 @@
 package computer.autonet.cli.serve;
 
+import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.service.serve.ModelServer;
 import computer.autonet.service.serve.RemoteModel;
@@ -139,7 +140,12 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
             }
         }
         if (market.id != null) {
-            models.add(market.open(nameOf(market.id), round, gateway, output::progress));
+            models.add(market.open(
+                    nameOf(market.id),
+                    round,
+                    new Pkcs12KeyFiles(),
+                    () -> gateway.open(new GrpcConnector()),
+                    output::progress));
         }
         if (ignoreOptionalTools) {
             models.replaceAll(ServedModel::ignoringOptionalTools);

@@ -1,19 +1,17 @@
 package computer.autonet.cli.serve;
 
-import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.cli.market.MarketCommands;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.UnreachableException;
 import computer.autonet.client.market.MarketBuyer;
+import computer.autonet.port.keys.KeyFiles;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.service.serve.MarketBackend;
 import computer.autonet.service.serve.RemoteModel;
 import computer.autonet.service.serve.ServedModel;
 import computer.autonet.support.UserError;
-import computer.autonet.terminal.GatewayOptions;
-import computer.autonet.terminal.GrpcConnector;
 import computer.autonet.terminal.KeystoreOptions;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.Session;
@@ -24,6 +22,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -64,18 +63,17 @@ final class ServeMarketOptions {
     private @Nullable MarketBuyer buyer;
 
     /** Locks the budget. Call {@link #close} afterwards, also if this fails. */
-    ServedModel open(String name, int round, GatewayOptions gateway, Consumer<String> progress) {
+    ServedModel open(String name, int round, KeyFiles keys, Supplier<Session> connect, Consumer<String> progress) {
         String signer = keystore.identity(buyerName).orElse("");
         if (signer.isEmpty() || budget.isEmpty()) {
             throw new UserError("OPTIONS_INVALID", "--market needs a buyer and a budget", "give --as and --budget");
         }
         Amount amount = Parse.amount(budget);
         Optional<Amount> priceLimit = Optional.ofNullable(maxPrice).map(Parse::amount);
-        Set<Hash> allowed = providers.stream()
-                .map(text -> keystore.owner(new Pkcs12KeyFiles(), text))
-                .collect(Collectors.toSet());
-        SigningKey key = keystore.signer(new Pkcs12KeyFiles(), signer);
-        session = gateway.open(new GrpcConnector());
+        Set<Hash> allowed =
+                providers.stream().map(text -> keystore.owner(keys, text)).collect(Collectors.toSet());
+        SigningKey key = keystore.signer(keys, signer);
+        session = connect.get();
         var market = MarketCommands.find(session, Objects.requireNonNull(id));
         RemoteModel published = RemoteModel.find(
                 session, market.projectId().toString(), round == 0 ? market.servedRound(allowed) : round);

@@ -1,0 +1,21 @@
+package computer.autonet.cli.serve;
+
+import computer.autonet.port.keys.KeyFiles;
+import computer.autonet.service.serve.ServedModel;
+import computer.autonet.terminal.Session;
+import java.util.function.Consumer;
+import picocli.CommandLine;
+
+/** Lets simulations in other packages run {@code serve --market} without its HTTP server. */
+public final class ServeSteps {
+    private ServeSteps() {}
+
+    public static void serve(KeyFiles keys, Session session, Consumer<ServedModel> requests, String... flags) {
+        ServeMarketOptions market = CommandLine.populateCommand(new ServeMarketOptions(), flags);
+        try {
+            requests.accept(market.open("model", 0, keys, () -> session, line -> {}));
+        } finally {
+            market.close(line -> {});
+        }
+    }
+}
