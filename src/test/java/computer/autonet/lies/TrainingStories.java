@@ -309,6 +309,10 @@ final class TrainingStories {
                     }
                 })
                 .followsRound()
+                .risking(
+                        Risk.ROUND_PHASE,
+                        "log of (project CheckChanged|task Opened.terms.base)",
+                        "project AnswerCheck: .answer")
                 // With the owner's data the base model is not proved: a false one exposes no rows of the solver.
                 .risking(
                         Risk.ROUND_PHASE,
