@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import computer.autonet.testkit.Patience;
+import computer.autonet.testkit.Subprocess;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
@@ -420,6 +421,13 @@ class LauncherTest {
 
         Files.move(lib, checkout.resolve("lib"));
         assertThat(launch("--jvm-options").inputReader().lines()).contains("-XX:+UseSerialGC");
+    }
+
+    @Test
+    void aLocalPredictionHasTheJvmOptionsOfAPurchase() throws Exception {
+        assertThat(Subprocess.output(List.of("./autonet", "--jvm-options", "predict", "model", "rows.csv")))
+                .contains("-XX:Tier4InvocationThreshold")
+                .isEqualTo(Subprocess.output(List.of("./autonet", "--jvm-options", "infer", "--input", "rows.csv")));
     }
 
     /** Tells of each file that it is given whether Java finds it. */
