@@ -141,8 +141,16 @@ final class BatchJob implements AutoCloseable {
             if (e.is(Code.INSUFFICIENT_FUNDS)) {
                 journal.setTab(new BatchJournal.Tab(funds.tab(), true));
             }
-            throw withStatus(fault.filter(found -> work.function().isEmpty()).orElse(e));
+            throw withStatus(fault.filter(found -> work.function().isEmpty())
+                    .map(found -> e.is(Code.INSUFFICIENT_FUNDS) ? unaffordable(found, e) : found)
+                    .orElse(e));
         }
+    }
+
+    /** BATCH-06: keeps the false answer's code, and adds why its rows were not bought again. */
+    private static RefusedException unaffordable(RefusedException fault, RefusedException funds) {
+        return new RefusedException(
+                fault.code(), fault.detail() + ", and " + funds.detail(), funds.remedy() + "; " + fault.remedy());
     }
 
     private static RuntimeException withStatus(RefusedException e) {

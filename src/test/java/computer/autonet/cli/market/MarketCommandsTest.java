@@ -199,6 +199,28 @@ class MarketCommandsTest {
         }
     }
 
+    @Test
+    @Tag("models")
+    void batch06ALiarThatSpendsAnExactBudgetLeavesNoFalseRowAndNoFurtherCost() throws Exception {
+        Path table = Files.writeString(folder.resolve("t.csv"), "x,y\n" + "1.5,a\n2.5,b\n".repeat(10));
+        SavedModel model = LocalModels.train(table, ReadOptions.labelled("y"), Optional.empty());
+        try (TestMarket network = TestMarket.start(folder.resolve("node"), model);
+                var liar = answeringOnlyOnce(network.local().market())) {
+            var terminal = new MarketTerminal(folder, network.node());
+            MarketClient market = network.local().market();
+            Path out = folder.resolve("p.csv");
+
+            Shell.Ran failed = terminal.run(
+                    "infer --as buyer --budget 0.001 --market " + market.id() + " --input " + table + " --out " + out);
+
+            assertThat(failed.exit()).isOne();
+            assertThat(failed.err())
+                    .containsPattern("\nANSWER_FALSE: .*after 0 of 20; .*--budget for the rest; .*market challenge");
+            assertThat(out).doesNotExist();
+            assertThat(market.state().answered()).hasSize(1);
+        }
+    }
+
     private static Path named(Shell.Ran ran, String after) {
         return Path.of(ran.err().split(after, 2)[1].lines().findFirst().orElseThrow());
     }
