@@ -1,6 +1,6 @@
 """Times purchases on emulated machines, from command to file, beside a local run on one such machine.
 
-Usage: batch_benchmark.py SCRATCH SECONDS PART...
+Usage: batch_benchmark.py FOLDER SECONDS PART...
 
 A part is JOB-WORKERS, such as embed-8. Its workers have served the model before and must load it again; with the suffix
 -cold they must also download it. With -faults, one is three times slower, and another is killed after about a third of
@@ -8,19 +8,31 @@ the job. A job for 16 workers takes one core about 150 times SECONDS, one for 8 
 SECONDS. The baseline runs without a quota, and its CPU time is converted; a small run with a quota checks that conversion.
 
 Prints the figures as JSON, and those of each part also to stderr. After a failed part the others still run.
+FOLDER keeps the baselines and finished parts. A later run measures only what is missing, and prints them all.
 """
 
 import json
+import signal
+import subprocess
 import sys
 import threading
 import traceback
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import dataclass
+from dataclasses import asdict, dataclass
 from functools import partial
 from pathlib import Path
 
 from batch_jobs import CORPUS, JOBS, Job, Training
-from batch_network import CORES, PATIENCE_SECONDS, SLOWDOWN, Network, Run, run
+from batch_network import (
+    CORES,
+    LAUNCHER,
+    PATIENCE_SECONDS,
+    SLOWDOWN,
+    Network,
+    Run,
+    emptied,
+    run,
+)
 
 MIN_QUOTA_SHARE = 0.95
 # In CPU seconds for each of SECONDS.
@@ -49,23 +61,36 @@ class Part:
         return Part(name, int(workers), variant, JOBS[job].rows(work * seconds))
 
 
+def save(file: Path, value: object) -> None:
+    draft = file.with_suffix(".tmp")
+    draft.write_text(json.dumps(value))
+    draft.replace(file)
+
+
+def run_locally(job: Job, parent: Path, rows: int, cores: float | None = None) -> Run:
+    """Runs the job on one machine, unless that run is saved."""
+    folder = parent / f"{'limited' if cores else 'local'}-{rows}"
+    saved = folder / "run.json"
+    if not saved.exists():
+        print(f"measuring {parent.name} {folder.name}", file=sys.stderr)
+        machine = emptied(folder) / folder.name
+        # Downloads the model and unpacks libraries, as the buyer's warm-up does.
+        run(machine, ["predict", job.model, str(job.write(folder, 1)), "--out", "one.csv"])
+        save(saved, asdict(run(machine, job.local(job.write(folder, rows), folder / "result"), cores)))
+    return Run(**json.loads(saved.read_text()))
+
+
 class Baseline:
     """Local runs of a job's smallest and largest file. The CPU time of a size between them is interpolated."""
 
     def __init__(self, job: Job, folder: Path, small: int, large: int) -> None:
-        def local(name: str, file: Path, cores: float | None = None) -> Run:
-            return run(folder / name, job.local(file, folder / name / "result"), cores)
-
-        # Downloads the model, outside the timed runs.
-        run(folder / "download", ["predict", job.model, str(job.write(folder, 1)), "--out", "one.csv"])
         self._sizes = small, large
         self.figures: Figures = {}
-        file = job.write(folder, small)
-        self._small = self.large = local("small", file)
+        self._small = self.large = run_locally(job, folder, small)
         if large > small:
             with ThreadPoolExecutor() as pool:
-                limited = pool.submit(local, "limited", file, CORES)
-                self.large = local("large", job.write(folder, large))
+                limited = pool.submit(run_locally, job, folder, small, CORES)
+                self.large = run_locally(job, folder, large)
             self.figures["ConversionRatio"] = limited.result().seconds * CORES / self._small.cpu_seconds
         self.figures |= {"Rows": large, "LocalCpuSeconds": self.large.cpu_seconds}
 
@@ -99,6 +124,8 @@ def measure_part(job: Job, part: Part, network: Network, baseline: Baseline) -> 
     ideal_seconds = local / CORES / part.workers
     trains = isinstance(job, Training)
     asking = [*job.infer(network.published, file), "--estimate", "--machines", str(part.workers)]
+    # The estimate times a sample, so it needs a quiet host. A late worker may still join meanwhile.
+    network.wait_until_left()
     estimate = None if trains else network.buy(asking).result["networkSeconds"]
     network.wait_until_left()
     bought, used = network.measure(
@@ -135,29 +162,42 @@ def break_even(small: Figures, large: Figures) -> Figures:
     return {f"BreakEven{key}": small[key] + share * (large[key] - small[key]) for key in ("Rows", "MachineSeconds")}
 
 
-def measure_job(name: str, parts: list[Part], folder: Path, seconds: int, results: dict[str, Figures]) -> None:
-    """Successive parts share a growing network where they can."""
+def measure_job(name: str, parts: list[Part], folder: Path, seconds: int) -> None:
+    """Saves the figures of the baseline and of each part. Successive parts share a growing network where they can."""
     job = JOBS[name]
-    folder.mkdir()
     large = max(part.rows for part in parts)
-    print(f"measuring {name} locally", file=sys.stderr)
-    baseline = Baseline(job, folder, large if isinstance(job, Training) else job.rows(SMALL_WORK * seconds), large)
-    results[name] = baseline.figures
-    print(flatten({name: baseline.figures}), file=sys.stderr)
+    small = large if isinstance(job, Training) else job.rows(SMALL_WORK * seconds)
+    if large > small:
+        # The same size whichever parts are named, so that later runs share it.
+        large = max(large, Part.parse(f"{name}-16", seconds).rows)
+    baseline = Baseline(job, folder / name, small, large)
+    if large >= load(folder).get(name, {}).get("Rows", 0):
+        record(folder, name, baseline.figures)
     with Network() as network:
         reusable = False
         for part in parts:
             print(f"measuring {part.name}", file=sys.stderr)
             try:
                 if not reusable or part.variant == "cold" or len(network.workers) > part.workers:
-                    network.restart(folder / part.name, job.model)
-                results[part.name] = measure_part(job, part, network, baseline)
-                if f"{part.name}-small" in results:
-                    results[part.name] |= break_even(results[f"{part.name}-small"], results[part.name])
-                print(flatten({part.name: results[part.name]}), file=sys.stderr)
+                    network.restart(folder / name / part.name, job.model)
+                record(folder, part.name, measure_part(job, part, network, baseline))
+                reusable = part.variant != "faults"
             except FAILURES:
                 print(traceback.format_exc(), network.last_lines(), file=sys.stderr)
-            reusable = part.name in results and part.variant != "faults"
+                reusable = False
+
+
+def record(folder: Path, name: str, figures: Figures) -> None:
+    save(folder / f"{name}.json", figures)
+    print(flatten({name: figures}), file=sys.stderr)
+
+
+def load(folder: Path) -> dict[str, Figures]:
+    results: dict[str, Figures] = {file.stem: json.loads(file.read_text()) for file in sorted(folder.glob("*.json"))}
+    for name, figures in results.items():
+        if small := results.get(f"{name}-small"):
+            figures.update(break_even(small, figures))
+    return results
 
 
 def flatten(results: dict[str, Figures]) -> str:
@@ -166,16 +206,24 @@ def flatten(results: dict[str, Figures]) -> str:
     return json.dumps({prefixes[name] + key: value for name in results for key, value in results[name].items()})
 
 
-def main(scratch: str, seconds: str, *names: str) -> None:
+def main(root: str, seconds: str, *names: str) -> None:
     if not CORPUS.exists():
         sys.exit(f"{CORPUS} is missing; see Test data in CONTRIBUTING.md")
-    results: dict[str, Figures] = {}
-    for job in dict.fromkeys(name.split("-")[0] for name in names):
-        parts = [Part.parse(name, int(seconds)) for name in names if name.startswith(f"{job}-")]
+    folder = Path(root).resolve() / f"{seconds}s"
+    if kept := load(folder):
+        print(f"reusing {', '.join(kept)} from {folder}; delete it to measure them again", file=sys.stderr)
+    missing = [name for name in names if name not in kept]
+    # Ends the machines too.
+    signal.signal(signal.SIGTERM, signal.default_int_handler)
+    # Builds and archives classes now, instead of beside a timed run.
+    subprocess.run([LAUNCHER, "--version"], stdout=sys.stderr, check=True)
+    for job in dict.fromkeys(name.split("-")[0] for name in missing):
+        parts = [Part.parse(name, int(seconds)) for name in missing if name.startswith(f"{job}-")]
         try:
-            measure_job(job, parts, Path(scratch).resolve() / job, int(seconds), results)
+            measure_job(job, parts, folder, int(seconds))
         except FAILURES:
             traceback.print_exc()
+    results = load(folder)
     if failed := [name for name in names if name not in results]:
         sys.exit(f"{', '.join(failed)} failed; the other figures are\n{flatten(results)}")
     print(flatten(results))

@@ -11,8 +11,8 @@ from batch_network import LAUNCHER, SLOWDOWN, Run
 CORPUS = Path(LAUNCHER).parent / os.environ.get("AUTONET_TEST_DATA", "../shared") / "data/shakespeare/input.txt"
 ENCODER = "sentence-transformers/all-MiniLM-L6-v2"
 LABELS = ("early", "middle", "late")
-# The default piece time, slowed like everything else.
-PURCHASE = ["--budget", "100", "--piece-time", f"{10 * SLOWDOWN}s"]
+# The default piece time and timeout, slowed like everything else.
+PURCHASE = ["--budget", "100", "--piece-time", f"{10 * SLOWDOWN}s", "--timeout", f"{60 * SLOWDOWN}s"]
 
 
 @dataclass
@@ -49,7 +49,7 @@ class Job:
         return ["infer", "--model", published, "--input", str(file), *self.flags]
 
     def purchase(self, published: str, file: Path, out: Path) -> list[str]:
-        return [*self.infer(published, file), "--out", str(out), *PURCHASE, "--timeout", f"{60 * SLOWDOWN}s"]
+        return [*self.infer(published, file), "--out", str(out), *PURCHASE]
 
     def agrees(self, local: Run, bought: Run, rows: int) -> bool:
         """The local run may have had more rows."""

@@ -3,6 +3,7 @@
 import json
 import os
 import re
+import shutil
 import sys
 import time
 from collections.abc import Callable
@@ -35,6 +36,13 @@ class Run:
     seconds: float
     cpu_seconds: float
     result: Any
+
+
+def emptied(folder: Path) -> Path:
+    """A command would continue from what an interrupted run has left, and so seem faster."""
+    shutil.rmtree(folder, ignore_errors=True)
+    folder.mkdir(parents=True)
+    return folder
 
 
 def start(folder: Path, words: list[str], cores: float | None = None) -> Machine:
@@ -85,8 +93,7 @@ class Network(ExitStack):
         self.close()
         self._servers.clear()
         self._start_seconds: dict[Machine, float] = {}
-        self.folder = folder
-        folder.mkdir()
+        self.folder = emptied(folder)
         self._court = ["--court", self._own("network", "create", "--out", "net", "--nodes", "a")["court"]]
         # The node judges, but at this price it sells nothing.
         flags = "--auto --min-price 1000000 --gateway-port 0 --operator-port -1"

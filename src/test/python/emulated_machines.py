@@ -53,7 +53,7 @@ class Machine:
         return int(found[1]) * 1024 / 1e6 if found else 0
 
     def printed(self) -> str:
-        return (self.folder / "out").read_text() + (self.folder / "err").read_text()
+        return "".join((self.folder / name).read_text(errors="replace") for name in ("out", "err"))
 
     def has_ended(self) -> bool:
         """Raises an error if it has failed."""

@@ -17,19 +17,15 @@ record BatchBenchmark(List<String> named) implements Benchmark {
 
     @Override
     public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException, InterruptedException {
-        Set<String> parts = new LinkedHashSet<>(List.of(
-                "embed-8",
-                "embed-16-small",
-                "embed-16",
-                "generate-8",
-                "generate-16-small",
-                "generate-16",
-                "features-8"));
+        Set<String> parts = new LinkedHashSet<>(
+                List.of("embed-8", "embed-16-small", "embed-16", "generate-8", "generate-16-small", "generate-16"));
         if (!named.isEmpty()) {
-            parts.addAll(List.of("embed-8-faults", "embed-16-cold"));
+            parts.addAll(List.of("features-8", "embed-8-faults", "embed-16-cold"));
         }
         Benchmark.retainParts(name(), parts, named);
-        List<String> arguments = new ArrayList<>(List.of(scratch.toString(), Integer.toString(seconds)));
+        // Unlike the scratch folder, this keeps baselines and finished parts for the next run.
+        Path kept = CheckoutScript.home().resolve("target/bench-batch");
+        List<String> arguments = new ArrayList<>(List.of(kept.toString(), Integer.toString(seconds)));
         arguments.addAll(parts);
         return CheckoutScript.figures(
                 "python3", "batch_benchmark.py", arguments, "it needs Linux, root and two idle cores");
