@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The figures of bench bounty. A trial measures the seeds 1 to 3, and three further ones: 7 to 9 in trial 1. */
+/** The figures of bench bounty. A trial measures the seeds 1 to 3, and three further ones: 10 to 12 in trial 1. */
 @Tag("soak")
 class BountySoak {
     @Test
@@ -21,7 +21,7 @@ class BountySoak {
         Campaign.run("bounty", trial -> {
             Map<String, Double> figures = new TreeMap<>();
             List<BountyFigures> all = new ArrayList<>();
-            for (int first : List.of(1, 3 * (int) trial + 4)) {
+            for (int first : List.of(1, 3 * (int) trial + 7)) {
                 List<BountyData> splits =
                         BountyData.load(scratch, BountyFigures.REPORTED, List.of(first, first + 1, first + 2));
                 for (BountyFigures set : BountyFigures.measure(splits, List.of(BountyStrategy.values()), true)) {
