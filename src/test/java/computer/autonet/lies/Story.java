@@ -150,6 +150,10 @@ final class Story {
     /** The last step is a worker. It attends and proposes for the round that it is shown, but only with the project's recipe. */
     Story followsProject() {
         return mayLockAgain()
+                // WORK-01: repeating these is free.
+                .risking(Risk.RECEIPT, "refusal", "(solver Declare|coordinator Enlist): repeated")
+                // A proposer that cannot upload misses the attempt, and encrypts its rows for the next.
+                .risking(Risk.OMISSION, "\\w+ for putBlob", "project Attend: (new|repeated)|account KeepBlob: .blob")
                 .risking(
                         Risk.ROUND_PHASE,
                         PROGRESS,

@@ -6,6 +6,7 @@ import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.HostPort;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
@@ -59,6 +60,9 @@ final class Walk {
     List<String> through(Story story) throws IOException, InterruptedException {
         String profiles =
                 System.setProperty(PROFILES, folder.resolve("profiles").toString());
+        // A command that reads its input finds it empty, instead of waiting for the test runner's.
+        InputStream input = System.in;
+        System.setIn(InputStream.nullInputStream());
         // Nothing dials the address of the profile. Holding its port makes sure that it is nobody else's.
         try (var port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Run.createProfile(folder, new HostPort("127.0.0.1", port.getLocalPort()), world.checkpoint);
@@ -68,6 +72,7 @@ final class Walk {
             }
             return findings;
         } finally {
+            System.setIn(input);
             if (profiles == null) {
                 System.clearProperty(PROFILES);
             } else {
