@@ -51,6 +51,9 @@ final class BridgeStories {
                         "court create --name fair",
                         "market create --project $project --court $court --royalty 20% --to " + ADDRESS,
                         "account transfer --to $market 5")
+                .given(run -> assertThat(BridgeSetup.createdBy(
+                                run.session(), Cast.key("alice").identity()))
+                        .hasSize(1))
                 .step(
                         "BridgeSetup",
                         run -> run.result(
