@@ -3,7 +3,9 @@ package computer.autonet.cli.storage;
 import computer.autonet.base.Amount;
 import computer.autonet.protocol.agreement.AgreementTerms;
 import computer.autonet.protocol.agreement.KeptBlob;
+import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.storage.Layout;
 import computer.autonet.protocol.storage.Policy;
 import computer.autonet.terminal.CliException;
@@ -13,6 +15,7 @@ import computer.autonet.v1.SpreadBlob;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -69,7 +72,7 @@ final class AgreementOptions {
      *
      * @param forms with sizes that {@link FragmentCheck} has confirmed, if the client verifies
      */
-    void requireBudget(BlobOwner payer, List<SpreadBlob> forms, Amount cost) {
+    void requireBudget(BlobOwner payer, List<SpreadBlob> forms, Amount cost, Consumer<String> notes) {
         Session session = payer.session();
         String found = "the fragments at gateway " + session.address() + " cost " + cost.briefUp() + " ATN";
         if (budget != null) {
@@ -80,13 +83,18 @@ final class AgreementOptions {
                         "raise --budget, or lower --price or --periods");
             }
         } else if (session.client().verifies() && !isBoundedByPrice(payer, forms)) {
-            Amount limit = defaultBudget(session, forms);
-            if (!limit.covers(cost)) {
+            Law law = session.await(session.client().law());
+            Amount limit = defaultBudget(law, forms);
+            if (limit.covers(cost)) {
+                return;
+            }
+            if (RulesFeature.STORAGE_BUDGET.isEnacted(law)) {
                 throw CliException.users(
                         "BUDGET_TOO_SMALL",
                         found + ", above the default budget of " + limit.brief() + " ATN, and nothing was paid",
                         "compare another gateway, or accept the cost with --budget " + cost);
             }
+            notes.accept("warning: " + found + " at unverified prices; --budget limits the cost");
         }
     }
 
@@ -99,8 +107,8 @@ final class AgreementOptions {
     }
 
     /** A tenth of a provider's minimum stake per GiB of content and day, and at least a hundredth in all. */
-    private Amount defaultBudget(Session session, List<SpreadBlob> forms) {
-        Amount stake = session.await(session.client().law()).amount(Parameter.PROVIDER_STAKE);
+    private Amount defaultBudget(Law law, List<SpreadBlob> forms) {
+        Amount stake = law.amount(Parameter.PROVIDER_STAKE);
         long chunks = forms.stream()
                 .mapToLong(form -> new Layout(form.getSize(), Policy.TWO_COPIES).chunks())
                 .sum();

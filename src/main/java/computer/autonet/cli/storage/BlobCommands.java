@@ -117,7 +117,7 @@ public final class BlobCommands implements Runnable {
             Map<AgreementGroup, AgreementTerms> offers = new LinkedHashMap<>();
             AgreementGroup.of(forms).forEach(group -> offers.put(group, offer.terms(session, group, periodMillis)));
             Amount locked = offers.values().stream().map(AgreementTerms::whole).reduce(Amount.ZERO, Amount::plus);
-            offer.requireBudget(who, forms, locked);
+            offer.requireBudget(who, forms, locked, output::progress);
             List<Report> rows = new ArrayList<>();
             offers.forEach((group, terms) -> {
                 int shards = group.kept().size();
