@@ -71,7 +71,7 @@ class PortableCodeTest {
                 new Ban(
                         "read the file: Windows cannot delete a mapped one",
                         "MapMode.READ_ONLY",
-                        "ml/weights/Safetensors|ml/model/bert/PretrainedEncoder",
+                        "ml/weights/Safetensors",
                         "MapMode"),
                 new Ban(
                         "use OwnedFile: Windows cannot read a locked file",
