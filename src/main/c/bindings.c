@@ -11,6 +11,24 @@
     JNIEXPORT type JNICALL Java_computer_autonet_ml_tensor_NativeCalls_##name( \
         JNIEnv *env, __attribute__((unused)) jclass owner, __VA_ARGS__)
 
+#ifdef __x86_64__
+#include <cpuid.h>
+
+/* Set once, before any kernel runs. */
+static int avx512;
+#define CHOSEN(name) (avx512 ? name##_avx512 : name)
+
+/* The JVM has checked the foundation of AVX-512 and the system's support, but not these extensions. */
+METHOD(jint, chooseVectorBits, jboolean allow_avx512) {
+    (void)env;
+    unsigned a, b, c, d, needed = bit_AVX512BW | bit_AVX512DQ | bit_AVX512VL;
+    avx512 = allow_avx512 && __get_cpuid_count(7, 0, &a, &b, &c, &d) && (b & needed) == needed;
+    return avx512 ? 512 : 256;
+}
+#else
+#define CHOSEN(name) name
+#endif
+
 typedef struct {
     JNIEnv *env;
     jarray array;
@@ -55,21 +73,22 @@ METHOD(jlong, address, jobject buffer) { return (jlong)(intptr_t)(*env)->GetDire
 METHOD(void, pack, jfloatArray b_array, jint from, jint row_stride, jint column_stride, jint depth, jint columns,
        jlong target, jint panel_stride) {
     PIN(b);
-    pack((matrix){b + from, row_stride, column_stride}, depth, columns, at(target), panel_stride);
+    CHOSEN(pack)((matrix){b + from, row_stride, column_stride}, depth, columns, at(target), panel_stride);
 }
 
 METHOD(void, widen, jint format, jintArray words_array, jint from, jint columns, jboolean transposed, jlong target,
        jint panel_stride) {
     PIN(words);
-    (transposed ? widen_transposed : widen)((block_format)format, words + from, columns, at(target), panel_stride);
+    if (transposed) CHOSEN(widen_transposed)((block_format)format, words + from, columns, at(target), panel_stride);
+    else CHOSEN(widen)((block_format)format, words + from, columns, at(target), panel_stride);
 }
 
 METHOD(void, multiplyPacked, jint rows, jint depth, jint columns, jfloatArray a_array, jint a_from, jint row_stride,
        jint column_stride, jlong b, jint panel_stride, jfloatArray c_array, jint c_from, jint c_stride) {
     PIN(a);
     PIN(c);
-    multiply_add(rows, depth, columns, (matrix){a + a_from, row_stride, column_stride},
-                 (panels){at(b), PANEL_COLUMNS, panel_stride}, c + c_from, c_stride);
+    CHOSEN(multiply_add)(rows, depth, columns, (matrix){a + a_from, row_stride, column_stride},
+                         (panels){at(b), PANEL_COLUMNS, panel_stride}, c + c_from, c_stride);
 }
 
 METHOD(void, multiplyInPlace, jint rows, jint depth, jint columns, jfloatArray a_array, jint a_from, jint a_stride,
@@ -77,8 +96,8 @@ METHOD(void, multiplyInPlace, jint rows, jint depth, jint columns, jfloatArray a
     PIN(a);
     PIN(b);
     PIN(c);
-    multiply_add(rows, depth, columns, (matrix){a + a_from, a_stride, 1}, (panels){b + b_from, columns, PANEL_COLUMNS},
-                 c + c_from, c_stride);
+    CHOSEN(multiply_add)(rows, depth, columns, (matrix){a + a_from, a_stride, 1}, (panels){b + b_from, columns, PANEL_COLUMNS},
+                         c + c_from, c_stride);
 }
 
 METHOD(void, multiplyBlocks, jint rows, jint depth, jint count, jfloatArray a_array, jint a_from, jint a_stride,
@@ -90,55 +109,72 @@ METHOD(void, multiplyBlocks, jint rows, jint depth, jint count, jfloatArray a_ar
     PIN(a);
     PIN(c);
     for (int j = 0; j < count; j++) blocks[j] = pin(env, arrays[j]);
-    multiply_blocks(rows, depth, count, (matrix){a + a_from, a_stride, 1}, (block_format)format, blocks, c + c_from,
-                    c_stride);
+    CHOSEN(multiply_blocks)(rows, depth, count, (matrix){a + a_from, a_stride, 1}, (block_format)format, blocks, c + c_from,
+                            c_stride);
     for (int j = 0; j < count; j++) unpin(&(pinned){env, arrays[j], blocks[j]});
+}
+
+METHOD(void, roundInputs, jint rows, jint depth, jfloatArray a_array, jint a_from, jint a_stride, jintArray pairs_array,
+       jfloatArray scales_array) {
+    PIN(a);
+    PIN(pairs);
+    PIN(scales);
+    CHOSEN(round_inputs)(rows, depth, (matrix){a + a_from, a_stride, 1}, (int32_t *)pairs, scales);
+}
+
+METHOD(void, multiplyInt8, jint rows, jint groups, jint columns, jintArray pairs_array, jfloatArray scales_array,
+       jobject buffer, jint from, jfloatArray c_array, jint c_from, jint c_stride) {
+    const int8_t *weights = (*env)->GetDirectBufferAddress(env, buffer);
+    PIN(pairs);
+    PIN(scales);
+    PIN(c);
+    CHOSEN(multiply_int8)(rows, groups, columns, (int32_t *)pairs, scales, weights + from, c + c_from, c_stride);
 }
 
 METHOD(void, exp, jfloatArray x_array, jint from, jint count) {
     PIN(x);
-    exponentials(x + from, count);
+    CHOSEN(exponentials)(x + from, count);
 }
 
 METHOD(jfloat, max, jfloatArray x_array, jint from, jint count) {
     PIN(x);
-    return maximum(x + from, count);
+    return CHOSEN(maximum)(x + from, count);
 }
 
 METHOD(void, shiftAndScale, jfloatArray x_array, jint from, jint count, jfloat shift, jfloat scale) {
     PIN(x);
-    shift_and_scale(x + from, count, shift, scale);
+    CHOSEN(shift_and_scale)(x + from, count, shift, scale);
 }
 
 METHOD(void, softmax, jfloatArray x_array, jint from, jint rows, jint stride, jint first_length, jint growth,
        jfloat scale) {
     PIN(x);
-    for (int i = 0; i < rows; i++) softmax(x + from + i * stride, first_length + i * growth, scale);
+    for (int i = 0; i < rows; i++) CHOSEN(softmax)(x + from + i * stride, first_length + i * growth, scale);
 }
 
 METHOD(void, relu, jfloatArray x_array, jint from, jint count) {
     PIN(x);
-    relu(x + from, count);
+    CHOSEN(relu)(x + from, count);
 }
 
 METHOD(void, reluGradient, jfloatArray y_array, jfloatArray gradient_array, jint from, jint count) {
     PIN(y);
     PIN(gradient);
-    relu_gradient(y + from, gradient + from, count);
+    CHOSEN(relu_gradient)(y + from, gradient + from, count);
 }
 
 METHOD(void, gelu, jfloatArray x_array, jfloatArray y_array, jfloatArray slope_array, jint from, jint count) {
     PIN(x);
     PIN(y);
     PIN(slope);
-    gelu(x + from, y + from, slope + from, count);
+    CHOSEN(gelu)(x + from, y + from, slope + from, count);
 }
 
 METHOD(void, swiGlu, jfloatArray gate_array, jfloatArray x_array, jfloatArray y_array, jint from, jint count) {
     PIN(gate);
     PIN(x);
     PIN(y);
-    swiglu(gate + from, x + from, y + from, count);
+    CHOSEN(swiglu)(gate + from, x + from, y + from, count);
 }
 
 METHOD(void, swiGluGradient, jfloatArray gate_array, jfloatArray x_array, jfloatArray dg_array, jfloatArray dx_array,
@@ -147,5 +183,5 @@ METHOD(void, swiGluGradient, jfloatArray gate_array, jfloatArray x_array, jfloat
     PIN(x);
     PIN(dg);
     PIN(dx);
-    swiglu_gradient(gate + from, x + from, dg + from, dx + from, count);
+    CHOSEN(swiglu_gradient)(gate + from, x + from, dg + from, dx + from, count);
 }

@@ -2,7 +2,7 @@
 #include "kernels.h"
 #include "simd.h"
 
-enum { GROUP_ROWS = 4, STREAMS = 3, VECTORS = PAIRS / LANES };
+enum { GROUP_ROWS = LANES == 16 ? 8 : 4, STREAMS = 3, VECTORS = PAIRS / LANES };
 
 /* The values of some rows of a block, and of the rows PAIRS further on. */
 typedef struct {
@@ -29,7 +29,7 @@ INLINE pair load_pair(block_format format, const float *words) {
 }
 
 /* The block's rows become the columns of two panels. */
-void widen_transposed(block_format format, const float *words, int depth, float *target, ptrdiff_t panel_stride) {
+void VARIANT(widen_transposed)(block_format format, const float *words, int depth, float *target, ptrdiff_t panel_stride) {
     for (int p = 0; p < depth; p++, words += column_words(format), target += PANEL_COLUMNS) {
         UNROLLED for (int v = 0; v < PAIRS; v += LANES) {
             prefetch(words + 2 * v, 2048);
@@ -62,7 +62,7 @@ INLINE void widen_panel(block_format format, const float *words, float *panel) {
 }
 
 /* The block's rows become BLOCK_ROWS lines of each panel. */
-void widen(block_format format, const float *words, int columns, float *target, ptrdiff_t panel_stride) {
+void VARIANT(widen)(block_format format, const float *words, int columns, float *target, ptrdiff_t panel_stride) {
     float padded[PANEL_COLUMNS * BLOCK_ROWS];
     int stride = column_words(format);
     for (int j = 0; j < columns; j += PANEL_COLUMNS, target += panel_stride) {
@@ -113,6 +113,20 @@ INLINE void pass(block_format format, int rows, int vectors, int depth, matrix a
     }
 }
 
+#ifdef AVX512
+INLINE void multiply_block(block_format format, int rows, int depth, matrix a, const float *words,
+                           const float *following, float *c, ptrdiff_t c_stride) {
+    int passes = rows / 8 + (rows % 8 + 3) / 4;
+    lookahead next = {following, 0, (column_words(format) * (int)sizeof(float) + passes - 1) / passes};
+    for (int height; rows > 0; rows -= height, a.values += height * a.row_stride, c += height * c_stride) {
+        if (rows >= 8) pass(format, height = 8, VECTORS, depth, a, words, c, c_stride, &next);
+        else if (rows >= 4) pass(format, height = 4, VECTORS, depth, a, words, c, c_stride, &next);
+        else if (rows == 3) pass(format, height = 3, VECTORS, depth, a, words, c, c_stride, &next);
+        else if (rows == 2) pass(format, height = 2, VECTORS, depth, a, words, c, c_stride, &next);
+        else pass(format, height = 1, VECTORS, depth, a, words, c, c_stride, &next);
+    }
+}
+#else
 /* The sums of one or two rows fit the registers; three or four rows take two passes. */
 INLINE void multiply_block(block_format format, int rows, int depth, matrix a, const float *words,
                            const float *following, float *c, ptrdiff_t c_stride) {
@@ -127,6 +141,7 @@ INLINE void multiply_block(block_format format, int rows, int depth, matrix a, c
     if (rows == 2) pass(format, 2, VECTORS, depth, a, words, c, c_stride, &next);
     if (rows == 1) pass(format, 1, VECTORS, depth, a, words, c, c_stride, &next);
 }
+#endif
 
 /* One row is limited by memory, which a core reads faster from several blocks at once. */
 INLINE void stream_blocks(block_format format, int depth, const float *row, float *const *blocks, float *c) {
@@ -164,8 +179,8 @@ INLINE void multiply_in_format(int rows, int depth, int count, matrix a, block_f
 }
 
 /* C += A Wᵀ for a few contiguous rows of A and `count` blocks of W, without packing. */
-void multiply_blocks(int rows, int depth, int count, matrix a, block_format format, float *const *blocks, float *c,
-                     ptrdiff_t c_stride) {
+void VARIANT(multiply_blocks)(int rows, int depth, int count, matrix a, block_format format, float *const *blocks, float *c,
+                              ptrdiff_t c_stride) {
     switch (format) {
         case BF16: multiply_in_format(rows, depth, count, a, BF16, blocks, c, c_stride); break;
         case F16: multiply_in_format(rows, depth, count, a, F16, blocks, c, c_stride); break;

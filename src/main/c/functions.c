@@ -2,7 +2,7 @@
 #include "kernels.h"
 #include "simd.h"
 
-static const float EXP_MIN = -50, ROUNDER = 0x1.8p23f;
+static const float EXP_MIN = -50;
 
 INLINE vec exponential(vec value) {
     vec x = greater(splat(EXP_MIN), value);
@@ -20,7 +20,7 @@ INLINE vec exponential(vec value) {
 
 INLINE vec sigmoid(vec x) { return 1 / (1 + exponential(-greater(splat(EXP_MIN), x))); }
 
-void exponentials(float *values, int count) {
+void VARIANT(exponentials)(float *values, int count) {
     for (int i = 0; i < count; i += LANES) {
         store_up_to(values + i, exponential(load_up_to(values + i, count - i)), count - i);
     }
@@ -40,7 +40,7 @@ INLINE float largest_number(const float *values, int count) {
 }
 
 /* As Java's Math.max: a NaN wins, and 0 is above -0. */
-float maximum(const float *values, int count) {
+float VARIANT(maximum)(const float *values, int count) {
     float result = largest_number(values, count);
     for (int i = 0; result == 0 && i < count; i++) {
         if (values[i] == 0) result += values[i];
@@ -56,7 +56,7 @@ float maximum(const float *values, int count) {
     return result;
 }
 
-void shift_and_scale(float *values, int count, float shift, float scale) {
+void VARIANT(shift_and_scale)(float *values, int count, float shift, float scale) {
     for (int i = 0; i < count; i += LANES) {
         store_up_to(values + i, (load_up_to(values + i, count - i) - shift) * scale, count - i);
     }
@@ -74,22 +74,22 @@ INLINE float ordered_sum(const float *values, int count) {
 }
 
 /* A NaN reaches every result through the sum, and both zeros have one exponential, so largest_number is enough. */
-void softmax(float *values, int count, float scale) {
+void VARIANT(softmax)(float *values, int count, float scale) {
     float shift = largest_number(values, count);
     for (int i = 0; i < count; i += LANES) {
         store_up_to(values + i, exponential((load_up_to(values + i, count - i) - shift) * scale), count - i);
     }
-    shift_and_scale(values, count, 0, 1 / ordered_sum(values, count));
+    VARIANT(shift_and_scale)(values, count, 0, 1 / ordered_sum(values, count));
 }
 
-void relu(float *values, int count) {
+void VARIANT(relu)(float *values, int count) {
     for (int i = 0; i < count; i += LANES) {
         vec x = load_up_to(values + i, count - i);
         store_up_to(values + i, choose(x <= 0, splat(0), x), count - i);
     }
 }
 
-void relu_gradient(const float *y, float *gradient, int count) {
+void VARIANT(relu_gradient)(const float *y, float *gradient, int count) {
     for (int i = 0; i < count; i += LANES) {
         vec output = load_up_to(y + i, count - i);
         store_up_to(gradient + i, load_up_to(gradient + i, count - i) * choose(output > 0, splat(1), output), count - i);
@@ -99,7 +99,7 @@ void relu_gradient(const float *y, float *gradient, int count) {
 /* Two short loops over a chunk are faster than one whose chain of dependent operations fills the scheduler. */
 enum { CHUNK = 512 };
 
-void gelu(const float *x, float *y, float *slope, int count) {
+void VARIANT(gelu)(const float *x, float *y, float *slope, int count) {
     for (int start = 0; start < count; start += CHUNK) {
         int end = min(count, start + CHUNK);
         for (int i = start; i < end; i += LANES) {
@@ -121,14 +121,14 @@ void gelu(const float *x, float *y, float *slope, int count) {
     }
 }
 
-void swiglu(const float *gate, const float *x, float *y, int count) {
+void VARIANT(swiglu)(const float *gate, const float *x, float *y, int count) {
     for (int i = 0; i < count; i += LANES) {
         vec g = load_up_to(gate + i, count - i);
         store_up_to(y + i, sigmoid(g) * g * load_up_to(x + i, count - i), count - i);
     }
 }
 
-void swiglu_gradient(const float *gate, const float *x, float *gate_gradient, float *gradient, int count) {
+void VARIANT(swiglu_gradient)(const float *gate, const float *x, float *gate_gradient, float *gradient, int count) {
     for (int i = 0; i < count; i += LANES) {
         vec g = load_up_to(gate + i, count - i), s = sigmoid(g);
         vec scaled = load_up_to(gradient + i, count - i) * s;

@@ -6,10 +6,22 @@
 #define AUTONET_KERNELS_H
 
 #include <stddef.h>
+#include <stdint.h>
+
+/* For x86-64 each kernel is compiled twice, under two names, and bindings.c chooses between them. */
+#define KERNEL(type, name, ...) type name(__VA_ARGS__), name##_avx512(__VA_ARGS__)
+#ifdef AVX512
+#define VARIANT(name) name##_avx512
+#else
+#define VARIANT(name) name
+#endif
 
 /* As in NativeCalls.java and FrozenBlock.java. */
 enum { PANEL_COLUMNS = 16, MAX_DEPTH = 576, MAX_BLOCKS = 12, BLOCK_ROWS = 32, PAIRS = BLOCK_ROWS / 2 };
 typedef enum { BF16, F16, F32 } block_format;
+
+/* As in Int8Matrix.java and Int8Inputs.java. */
+enum { GROUP = 64, MAX_INPUT_ROWS = 32 };
 
 typedef struct {
     const float *values;
@@ -23,24 +35,29 @@ typedef struct {
 } panels;
 
 /* product.c */
-void pack(matrix source, int depth, int columns, float *target, ptrdiff_t panel_stride);
-void multiply_add(int rows, int depth, int columns, matrix a, panels b, float *c, ptrdiff_t c_stride);
+KERNEL(void, pack, matrix source, int depth, int columns, float *target, ptrdiff_t panel_stride);
+KERNEL(void, multiply_add, int rows, int depth, int columns, matrix a, panels b, float *c, ptrdiff_t c_stride);
 
 /* frozen.c. The words of a block are typed as floats, but only moved until they are widened. */
-void widen_transposed(block_format format, const float *words, int depth, float *target, ptrdiff_t panel_stride);
-void widen(block_format format, const float *words, int columns, float *target, ptrdiff_t panel_stride);
-void multiply_blocks(int rows, int depth, int count, matrix a, block_format format, float *const *blocks, float *c,
-                     ptrdiff_t c_stride);
+KERNEL(void, widen_transposed, block_format format, const float *words, int depth, float *target, ptrdiff_t panel_stride);
+KERNEL(void, widen, block_format format, const float *words, int columns, float *target, ptrdiff_t panel_stride);
+KERNEL(void, multiply_blocks, int rows, int depth, int count, matrix a, block_format format, float *const *blocks, float *c,
+       ptrdiff_t c_stride);
+
+/* int8.c */
+KERNEL(void, round_inputs, int rows, int depth, matrix a, int32_t *pairs, float *scales);
+KERNEL(void, multiply_int8, int rows, int groups, int columns, const int32_t *pairs, const float *scales,
+       const int8_t *weights, float *c, ptrdiff_t c_stride);
 
 /* functions.c */
-void exponentials(float *values, int count);
-float maximum(const float *values, int count);
-void shift_and_scale(float *values, int count, float shift, float scale);
-void softmax(float *values, int count, float scale);
-void relu(float *values, int count);
-void relu_gradient(const float *y, float *gradient, int count);
-void gelu(const float *x, float *y, float *slope, int count);
-void swiglu(const float *gate, const float *x, float *y, int count);
-void swiglu_gradient(const float *gate, const float *x, float *gate_gradient, float *gradient, int count);
+KERNEL(void, exponentials, float *values, int count);
+KERNEL(float, maximum, const float *values, int count);
+KERNEL(void, shift_and_scale, float *values, int count, float shift, float scale);
+KERNEL(void, softmax, float *values, int count, float scale);
+KERNEL(void, relu, float *values, int count);
+KERNEL(void, relu_gradient, const float *y, float *gradient, int count);
+KERNEL(void, gelu, const float *x, float *y, float *slope, int count);
+KERNEL(void, swiglu, const float *gate, const float *x, float *y, int count);
+KERNEL(void, swiglu_gradient, const float *gate, const float *x, float *gate_gradient, float *gradient, int count);
 
 #endif

@@ -5,7 +5,9 @@
 #include "kernels.h"
 #include "simd.h"
 
-enum { TILE_ROWS = 6, VECTORS = PANEL_COLUMNS / LANES };
+/* A tile's width is a multiple of STRIP columns. */
+enum { TILE_ROWS = 6, STRIP = LANES == 16 ? 16 : 8, STRIPS = LANES == 16 ? 4 : 2 };
+enum { TILE_COLUMNS = STRIPS * STRIP, VECTORS = TILE_COLUMNS / LANES };
 
 static void pack_rows(matrix source, int depth, int columns, float *target, ptrdiff_t panel_stride) {
     for (int p = 0; p < depth; p++) {
@@ -40,7 +42,7 @@ static void pack_strip(matrix source, int first, int count, int depth, float *st
     }
 }
 
-void pack(matrix source, int depth, int columns, float *target, ptrdiff_t panel_stride) {
+void VARIANT(pack)(matrix source, int depth, int columns, float *target, ptrdiff_t panel_stride) {
     if (source.column_stride == 1) {
         pack_rows(source, depth, columns, target, panel_stride);
         return;
@@ -52,17 +54,16 @@ void pack(matrix source, int depth, int columns, float *target, ptrdiff_t panel_
     }
 }
 
-INLINE void sized_tile(int rows, int vectors, int depth, const matrix *a, const float *b, ptrdiff_t b_stride, float *c,
-                       ptrdiff_t c_stride) {
+INLINE void sized_tile(int rows, int vectors, int depth, const matrix *a, const panels *b, float *c, ptrdiff_t c_stride) {
     vec sums[TILE_ROWS][VECTORS];
     UNROLLED for (int i = 0; i < rows; i++) {
         UNROLLED for (int v = 0; v < vectors; v++) sums[i][v] = load(c + i * c_stride + v * LANES);
     }
-    const float *column = a->values;
+    const float *column = a->values, *row = b->values;
 #pragma GCC unroll 2
-    for (int p = 0; p < depth; p++, column += a->column_stride, b += b_stride) {
+    for (int p = 0; p < depth; p++, column += a->column_stride, row += b->row_stride) {
         vec line[VECTORS];
-        UNROLLED for (int v = 0; v < vectors; v++) line[v] = load(b + v * LANES);
+        UNROLLED for (int v = 0; v < vectors; v++) line[v] = load(row + v * (LANES == 16 ? b->panel_stride : LANES));
         UNROLLED for (int i = 0; i < rows; i++) {
             vec factor = splat(column[i * a->row_stride]);
             UNROLLED for (int v = 0; v < vectors; v++) sums[i][v] = fused(factor, line[v], sums[i][v]);
@@ -73,45 +74,42 @@ INLINE void sized_tile(int rows, int vectors, int depth, const matrix *a, const 
     }
 }
 
-/* Up to TILE_ROWS rows times a panel, or its first half. */
-static __attribute__((noinline)) void tile(int rows, int half, int depth, const matrix *a, const float *b,
-                                           ptrdiff_t b_stride, float *c, ptrdiff_t c_stride) {
-#define CASE(ROWS)                                                                   \
-    case ROWS:                                                                       \
-        if (half) sized_tile(ROWS, VECTORS / 2, depth, a, b, b_stride, c, c_stride); \
-        else sized_tile(ROWS, VECTORS, depth, a, b, b_stride, c, c_stride);          \
-        break;
+INLINE void tile_of_height(int rows, int strips, int depth, const matrix *a, const panels *b, float *c, ptrdiff_t c_stride) {
+    if (strips == 1) sized_tile(rows, STRIP / LANES, depth, a, b, c, c_stride);
+    else if (strips == 2 && STRIPS > 2) sized_tile(rows, 2 * STRIP / LANES, depth, a, b, c, c_stride);
+    else if (strips == 3 && STRIPS > 3) sized_tile(rows, 3 * STRIP / LANES, depth, a, b, c, c_stride);
+    else sized_tile(rows, VECTORS, depth, a, b, c, c_stride);
+}
+
+static __attribute__((noinline)) void tile(int rows, int strips, int depth, const matrix *a, const panels *b, float *c,
+                                           ptrdiff_t c_stride) {
+#define CASE(ROWS) \
+    case ROWS: tile_of_height(ROWS, strips, depth, a, b, c, c_stride); break;
     switch (rows) { CASE(1) CASE(2) CASE(3) CASE(4) CASE(5) CASE(6) }
 #undef CASE
 }
 
-static void copy_rows(int rows, int columns, const float *from, ptrdiff_t from_stride, float *to, ptrdiff_t to_stride) {
-    for (int i = 0; i < rows; i++, from += from_stride, to += to_stride) {
-        for (int j = 0; j < columns; j += LANES) store_up_to(to + j, load_up_to(from + j, columns - j), columns - j);
-    }
-}
-
 static void row_of_tiles(int rows, int depth, int columns, const matrix *a, panels b, float *c, ptrdiff_t c_stride) {
-    for (int j = 0; j < columns; j += PANEL_COLUMNS, b.values += b.panel_stride) {
-        int width = min(PANEL_COLUMNS, columns - j), half = width <= PANEL_COLUMNS / 2;
+    for (int j = 0; j < columns; j += TILE_COLUMNS, b.values += TILE_COLUMNS / PANEL_COLUMNS * b.panel_stride) {
+        int width = min(TILE_COLUMNS, columns - j), strips = (width + STRIP - 1) / STRIP;
         /* A chain starts from C, so a tile can do nothing until its part of C has arrived. */
         UNROLLED for (int i = 0; i < TILE_ROWS; i++) {
             ptrdiff_t below = (rows + i) * c_stride * (ptrdiff_t)sizeof(float);
             if (j == 0) prefetch(c, below);
-            prefetch(c + j + width - 1, below);
+            for (int last = width - 1; last >= 0; last -= PANEL_COLUMNS) prefetch(c + j + last, below);
         }
-        if (width % (PANEL_COLUMNS / 2) == 0) {
-            tile(rows, half, depth, a, b.values, b.row_stride, c + j, c_stride);
+        if (width % STRIP == 0) {
+            tile(rows, strips, depth, a, &b, c + j, c_stride);
         } else {
-            float edge[TILE_ROWS * PANEL_COLUMNS] = {0};
-            copy_rows(rows, width, c + j, c_stride, edge, PANEL_COLUMNS);
-            tile(rows, half, depth, a, b.values, b.row_stride, edge, PANEL_COLUMNS);
-            copy_rows(rows, width, edge, PANEL_COLUMNS, c + j, c_stride);
+            float edge[TILE_ROWS * TILE_COLUMNS] = {0};
+            copy_rows(rows, width, c + j, c_stride, edge, TILE_COLUMNS);
+            tile(rows, strips, depth, a, &b, edge, TILE_COLUMNS);
+            copy_rows(rows, width, edge, TILE_COLUMNS, c + j, c_stride);
         }
     }
 }
 
-void multiply_add(int rows, int depth, int columns, matrix a, panels b, float *c, ptrdiff_t c_stride) {
+void VARIANT(multiply_add)(int rows, int depth, int columns, matrix a, panels b, float *c, ptrdiff_t c_stride) {
     float gathered[MAX_DEPTH * TILE_ROWS];
     for (int i = 0, height; i < rows; i += height) {
         /* Fewer than four rows cannot hide the latency of a multiply-add, so the last two tiles share their rows. */

@@ -15,7 +15,7 @@ record CpuDecoderOps(Tape tape) implements DecoderOps<CpuTensor> {
         for (int i = 0; bias != null && i < x.rows(); i++) {
             System.arraycopy(bias, 0, y.values(), i * y.columns(), y.columns());
         }
-        tape.kernels().project(x.matrix(), weight, y, tape.loop());
+        weight.project(tape.kernels(), x.matrix(), y, tape.loop());
         GradientAccumulator dx = x.accumulator();
         return tape.record(
                 y,

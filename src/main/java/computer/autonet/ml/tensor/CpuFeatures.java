@@ -33,8 +33,8 @@ public final class CpuFeatures {
         return number("UseAVX") >= 2 && hasFma();
     }
 
-    static boolean allowsWideVectors() {
-        return number("MaxVectorSize") >= 64;
+    static boolean hasAvx512() {
+        return number("UseAVX") >= 3;
     }
 
     /** HotSpot does, except with {@code -Xcheck:jni}. Threads that wrote to copies of an array would undo each other's work. */

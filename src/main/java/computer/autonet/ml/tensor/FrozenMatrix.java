@@ -1,5 +1,6 @@
 package computer.autonet.ml.tensor;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -7,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A large weight that is held once, in 16 bits if that loses nothing. The same copy serves products in both directions and embedding
- * lookups. Thread-safe.
+ * lookups. One that is {@linkplain #ofInt8 quantized} serves only inference on the CPU. Thread-safe.
  */
 public final class FrozenMatrix {
     /** Decodes rows. */
@@ -19,13 +20,36 @@ public final class FrozenMatrix {
     private final int columns;
     private final FrozenBlock[] blocks;
     private final boolean bf16;
+    private final @Nullable Int8Matrix int8;
     private @Nullable FloatMatrix dense;
 
     /** Reads each row once, in ascending order, and does not keep the reader. */
     public FrozenMatrix(int rows, int columns, RowReader reader) {
+        this(rows, columns, pack(rows, columns, reader));
+    }
+
+    FrozenMatrix(int rows, int columns, FrozenBlock[] blocks) {
+        this(rows, columns, blocks, null);
+    }
+
+    private FrozenMatrix(int rows, int columns, FrozenBlock[] blocks, @Nullable Int8Matrix int8) {
         this.rows = rows;
         this.columns = columns;
-        this.blocks = new FrozenBlock[Gemm.ceilDiv(rows, FrozenBlock.ROWS)];
+        this.blocks = blocks;
+        this.int8 = int8;
+        this.bf16 = int8 == null && Arrays.stream(blocks).allMatch(block -> block.format() == FrozenBlock.Format.BF16);
+    }
+
+    /**
+     * A view of what {@link Int8Matrix#quantize} wrote, from the position of a direct or mapped buffer. The position does not move.
+     * An address that is a multiple of 64 is fastest.
+     */
+    public static FrozenMatrix ofInt8(int rows, int columns, ByteBuffer packed) {
+        return new FrozenMatrix(rows, columns, new FrozenBlock[0], new Int8Matrix(rows, columns, packed));
+    }
+
+    private static FrozenBlock[] pack(int rows, int columns, RowReader reader) {
+        var blocks = new FrozenBlock[Gemm.ceilDiv(rows, FrozenBlock.ROWS)];
         float[] values = new float[FrozenBlock.ROWS * columns];
         for (int j = 0; j < blocks.length; j++) {
             int count = Math.min(FrozenBlock.ROWS, rows - j * FrozenBlock.ROWS);
@@ -35,7 +59,7 @@ public final class FrozenMatrix {
             Arrays.fill(values, count * columns, values.length, 0);
             blocks[j] = FrozenBlock.of(values);
         }
-        this.bf16 = Arrays.stream(blocks).allMatch(block -> block.format() == FrozenBlock.Format.BF16);
+        return blocks;
     }
 
     /** The number of values that such a matrix holds, padding included. */
@@ -51,13 +75,34 @@ public final class FrozenMatrix {
         return columns;
     }
 
+    /** The transpose as a right operand for many rows. */
+    RightOperand transposed(Kernels kernels) {
+        return int8 == null ? kernels.forward(this) : new Int8Product(kernels, int8);
+    }
+
+    /** {@code y += x thisᵀ}, by the fastest method for the number of rows. */
+    void project(Kernels kernels, FloatMatrix x, FloatMatrix y, ParallelLoop loop) {
+        if (int8 == null) {
+            kernels.project(x, this, y, loop);
+        } else {
+            transposed(kernels).multiplyAdd(x.view(), y.view(), loop);
+        }
+    }
+
+    private FrozenBlock[] floatBlocks() {
+        if (int8 != null) {
+            throw new IllegalStateException("8-bit weights serve only inference on the CPU");
+        }
+        return blocks;
+    }
+
     int blocks() {
-        return blocks.length;
+        return floatBlocks().length;
     }
 
     /** The last block is padded with rows of zeros. */
     FrozenBlock block(int index) {
-        return blocks[index];
+        return floatBlocks()[index];
     }
 
     /** Whether every block is in BF16. */
@@ -69,7 +114,12 @@ public final class FrozenMatrix {
     public FloatMatrix select(int... indices) {
         FloatMatrix selected = FloatMatrix.zeros(indices.length, columns);
         for (int i = 0; i < indices.length; i++) {
-            FrozenBlock block = blocks[Objects.checkIndex(indices[i], rows) / FrozenBlock.ROWS];
+            Objects.checkIndex(indices[i], rows);
+            if (int8 != null) {
+                int8.readRow(indices[i], selected.values(), i * columns);
+                continue;
+            }
+            FrozenBlock block = blocks[indices[i] / FrozenBlock.ROWS];
             for (int k = 0; k < columns; k++) {
                 selected.values()[i * columns + k] = block.get(indices[i] % FrozenBlock.ROWS, k);
             }

@@ -43,12 +43,9 @@ record KernelChoice(Kernels kernels, String description) {
     }
 
     private static Optional<String> reasonToPreferJava() {
-        if (!CpuFeatures.allocationWaitsForPinnedArrays()) {
-            return Optional.of("this JVM's GCLockerRetryAllocationCount is too low for the native kernels");
-        }
-        return CpuFeatures.allowsWideVectors() && javaKernels().vectorBits() >= 512
-                ? Optional.of("wider than the native kernels")
-                : Optional.empty();
+        return CpuFeatures.allocationWaitsForPinnedArrays()
+                ? Optional.empty()
+                : Optional.of("this JVM's GCLockerRetryAllocationCount is too low for the native kernels");
     }
 
     private static KernelChoice compared(Library library) {
@@ -57,12 +54,20 @@ record KernelChoice(Kernels kernels, String description) {
             Optional<String> difference = KernelComparison.atStart(kernels);
             return difference.isPresent()
                     ? inJava("the library gives other bits in " + difference.get())
-                    : new KernelChoice(kernels, kernels.vectorBits() == 256 ? "native AVX2" : "native NEON");
+                    : new KernelChoice(kernels, "native " + instructionSet(kernels));
         } catch (IOException e) {
             return inJava(String.valueOf(e.getMessage()));
         } catch (UnsatisfiedLinkError e) {
             return inJava("the library lacks " + e.getMessage());
         }
+    }
+
+    private static String instructionSet(Kernels kernels) {
+        return switch (kernels.vectorBits()) {
+            case 512 -> "AVX-512";
+            case 256 -> "AVX2";
+            default -> "NEON";
+        };
     }
 
     private static KernelChoice inJava(String reason) {

@@ -1,5 +1,6 @@
 package computer.autonet.ml.tensor;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -33,6 +34,7 @@ final class KernelComparison {
     private final FloatMatrix y;
     private final FloatMatrix weight;
     private final FrozenMatrix frozen;
+    private final FrozenMatrix quantized;
     private final float[] page;
     private final float[] factors;
 
@@ -43,10 +45,12 @@ final class KernelComparison {
         this.y = new FloatMatrix(trial.rows, trial.columns, inputs(trial.rows * trial.columns));
         float[] weights = weights(trial.columns * trial.depth);
         this.weight = new FloatMatrix(/* rows= */ trial.columns, /* columns= */ trial.depth, weights);
-        this.frozen = new FrozenMatrix(
-                weight.rows(),
-                weight.columns(),
-                (row, target, offset) -> System.arraycopy(weights, row * trial.depth, target, offset, trial.depth));
+        FrozenMatrix.RowReader reader =
+                (row, target, offset) -> System.arraycopy(weights, row * trial.depth, target, offset, trial.depth);
+        this.frozen = new FrozenMatrix(weight.rows(), weight.columns(), reader);
+        ByteBuffer packed = ByteBuffer.allocateDirect((int) Int8Matrix.byteSize(weight.rows(), weight.columns()));
+        Int8Matrix.quantize(weight.rows(), weight.columns(), reader, packed);
+        this.quantized = FrozenMatrix.ofInt8(weight.rows(), weight.columns(), packed.flip());
         this.page = weights(trial.depth * PageKernel.COLUMNS);
         this.factors = weights(y.values().length);
     }
@@ -54,9 +58,9 @@ final class KernelComparison {
     /** Small enough for the interpreter, with whole and partial tiles of each kind. */
     static Optional<String> atStart(Kernels kernels) {
         Trial[] trials = {
-            new Trial(11, 9, 35, Values.ORDINARY, FrozenBlock.Format.BF16, 1),
+            new Trial(11, 17, 67, Values.ORDINARY, FrozenBlock.Format.BF16, 1),
             new Trial(2, 9, 24, Values.SUBNORMAL, FrozenBlock.Format.F16, 2),
-            new Trial(1, 3, 97, Values.ORDINARY, FrozenBlock.Format.BF16, 3),
+            new Trial(1, 3, 129, Values.ORDINARY, FrozenBlock.Format.BF16, 3),
             new Trial(3, 1, 17, Values.SIGNED_ZEROS, FrozenBlock.Format.BF16, 4),
             new Trial(4, 2, 17, Values.EXTREME, FrozenBlock.Format.F32, 5)
         };
@@ -109,6 +113,7 @@ final class KernelComparison {
                 .multiplyAdd(
                         y.view(), results.add("a frozen product's gradient", x).view(), loop);
         kernels.project(x, frozen, results.add("a projection", y), loop);
+        quantized.project(kernels, x, results.add("an 8-bit product", y), loop);
         int padded = Gemm.ceilDiv(trial.rows, PageKernel.ROWS) * PageKernel.ROWS;
         float[] sums = Arrays.copyOf(y.values(), padded * PageKernel.COLUMNS);
         kernels.pageKernel()

@@ -23,6 +23,9 @@ interface Kernels {
     /** {@code y += x weightᵀ}, by the fastest method for the number of rows. */
     void project(FloatMatrix x, FrozenMatrix weight, FloatMatrix y, ParallelLoop loop);
 
+    /** Rounds up to {@link Int8Inputs#MAX_ROWS} contiguous rows. */
+    Int8Inputs roundInputs(MatrixView x);
+
     PageKernel pageKernel();
 
     /** Replaces each value in the range, which must be at most 88, by its exponential. */

@@ -14,6 +14,9 @@ final class NativeCalls {
 
     private NativeCalls() {}
 
+    /** On x86-64, selects the widest variant of the kernels that the processor has, and returns its width. */
+    static native int chooseVectorBits(boolean allowAvx512);
+
     static native long address(ByteBuffer direct);
 
     static native void pack(
@@ -58,6 +61,20 @@ final class NativeCalls {
             int aStride,
             int format,
             int[][] words,
+            float[] c,
+            int cFrom,
+            int cStride);
+
+    static native void roundInputs(int rows, int depth, float[] a, int aFrom, int aStride, int[] pairs, float[] scales);
+
+    static native void multiplyInt8(
+            int rows,
+            int groups,
+            int columns,
+            int[] pairs,
+            float[] scales,
+            ByteBuffer weights,
+            int from,
             float[] c,
             int cFrom,
             int cStride);

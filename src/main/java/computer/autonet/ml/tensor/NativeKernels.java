@@ -56,6 +56,11 @@ final class NativeKernels implements Kernels {
     }
 
     @Override
+    public Int8Inputs roundInputs(MatrixView x) {
+        return new NativeInt8Inputs(x);
+    }
+
+    @Override
     public PageKernel pageKernel() {
         return new PageKernel() {
             @Override

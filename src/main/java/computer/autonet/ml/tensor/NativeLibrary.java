@@ -50,7 +50,7 @@ final class NativeLibrary {
                 }
                 loadFromAnyFolder(library.readAllBytes());
             }
-            loaded = new NativeKernels(x86 ? 256 : 128);
+            loaded = new NativeKernels(x86 ? NativeCalls.chooseVectorBits(CpuFeatures.hasAvx512()) : 128);
         }
         return loaded;
     }

@@ -33,6 +33,11 @@ final class ScalarKernels implements JavaKernels {
     }
 
     @Override
+    public Int8Inputs roundInputs(MatrixView x) {
+        return ScalarInt8Inputs.of(x);
+    }
+
+    @Override
     public int tileRows() {
         return 3;
     }

@@ -29,8 +29,7 @@ record TokenLossOp(Tape tape, CpuTensor x, FrozenMatrix head, int[] labels) {
         int rows = Math.min(chunk, labels.length - first);
         int width = head.rows();
         FloatMatrix logits = FloatMatrix.zeros(rows, width);
-        tape.kernels()
-                .forward(head)
+        head.transposed(tape.kernels())
                 .multiplyAdd(x.matrix().view().block(first, 0, rows, x.columns()), logits.view(), tape.loop());
         float[] values = logits.values();
         tape.loop().run(rows, values.length, (from, to) -> {

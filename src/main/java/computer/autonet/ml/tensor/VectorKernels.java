@@ -49,6 +49,11 @@ final class VectorKernels implements JavaKernels {
     }
 
     @Override
+    public Int8Inputs roundInputs(MatrixView x) {
+        return VectorInt8Inputs.of(x);
+    }
+
+    @Override
     public int tileRows() {
         return TALL_TILES ? VectorTallTile.ROWS : 3;
     }

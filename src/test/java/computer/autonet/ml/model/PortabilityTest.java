@@ -60,6 +60,14 @@ class PortabilityTest {
         assumeTrue(Files.exists(cpu) && Files.readString(cpu).contains("avx512vl"), "this processor has no AVX-512");
         assertThat(PortabilityProbe.run(HOME.resolve("bin/java").toString(), "-XX:UseAVX=3"))
                 .isEqualTo("512 bits\n" + PortabilityProbe.HASHES.repeat(2));
+        KernelLibraries.assumeLoaded();
+        assertThat(PortabilityProbe.runOn(
+                        "native",
+                        System.getProperty("java.class.path"),
+                        HOME.resolve("bin/java").toString(),
+                        "-XX:UseAVX=3",
+                        "-XX:TieredStopAtLevel=1"))
+                .isEqualTo("512 bits\n" + PortabilityProbe.HASHES.repeat(2));
     }
 
     @Test

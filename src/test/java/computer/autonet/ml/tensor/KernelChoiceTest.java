@@ -19,16 +19,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 class KernelChoiceTest {
     @ParameterizedTest
     @CsvSource({
-        "'', false, native [A-Z2]+",
-        "auto, true, Java.*wider.*",
-        "Native, true, native [A-Z2]+",
+        "'', false, native [A-Z0-9-]+",
+        "auto, true, Java.*flags.*",
+        "Native, true, native [A-Z0-9-]+",
         "java, false, Java.*is java.",
         "off, false, Java.*is none of.*"
     })
-    void theSettingAndTheVectorWidthDecide(String setting, boolean javaIsWider, String description) {
+    void theSettingAndTheJvmsFlagsDecide(String setting, boolean lacksFlags, String description) {
         Kernels library = NativeKernelsTest.assumeLibrary();
         KernelChoice choice =
-                KernelChoice.of(setting, () -> javaIsWider ? Optional.of("wider") : Optional.empty(), () -> library);
+                KernelChoice.of(setting, () -> lacksFlags ? Optional.of("flags") : Optional.empty(), () -> library);
         assertThat(choice.description()).matches(description);
         assertThat(choice.kernels()).isSameAs(description.startsWith("native") ? library : KernelChoice.javaKernels());
     }

@@ -30,14 +30,17 @@ class NativeBuildsTest {
         assumeTrue(Path.of(runtime).isAbsolute(), "no AddressSanitizer: install gcc");
         String classPath = build(folder, "-O1 -fsanitize=address -DEXACT_COPIES");
         // The JVM uses SIGSEGV itself, and frees little at its exit. Copies of an array allow only one thread.
-        assertThat(trials(
-                        2_000,
-                        classPath,
-                        "LD_PRELOAD=" + runtime,
-                        "ASAN_OPTIONS=handle_segv=0:detect_leaks=0",
-                        JAVA,
-                        "-Dtrials.threads=1"))
-                .matches("native \\w+ \\[]");
+        for (var variant : KernelLibraries.variants().entrySet()) {
+            assertThat(trials(
+                            2_000,
+                            classPath,
+                            "LD_PRELOAD=" + runtime,
+                            "ASAN_OPTIONS=handle_segv=0:detect_leaks=0",
+                            JAVA,
+                            variant.getValue(),
+                            "-Dtrials.threads=1"))
+                    .isEqualTo("native " + variant.getKey() + " []");
+        }
     }
 
     @Test
@@ -48,7 +51,10 @@ class NativeBuildsTest {
 
     @Test
     void theReleasedLibraryGivesTheScalarBits(@TempDir Path folder) throws Exception {
-        assertThat(trials(2_000, build(folder, "", NativeLibrary.platform()), JAVA))
-                .matches("native \\w+ \\[]");
+        String classPath = build(folder, "", NativeLibrary.platform());
+        for (var variant : KernelLibraries.variants().entrySet()) {
+            assertThat(trials(2_000, classPath, JAVA, variant.getValue()))
+                    .isEqualTo("native " + variant.getKey() + " []");
+        }
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.abort;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -31,6 +32,19 @@ class NativeKernelsTest {
     @Test
     void nativeKernelsGiveTheScalarBitsOnRandomShapes() {
         assertThat(RandomTrials.differences(assumeLibrary(), 300, 3_000)).isEmpty();
+    }
+
+    @Test
+    void theJvmsInstructionSetSelectsAVariantWithTheScalarBits() throws Exception {
+        for (var variant : KernelLibraries.variants().entrySet()) {
+            assertThat(KernelLibraries.trials(
+                            100,
+                            KernelLibraries.CLASS_PATH,
+                            KernelLibraries.JAVA,
+                            "-XX:TieredStopAtLevel=1",
+                            variant.getValue()))
+                    .isEqualTo("native " + variant.getKey() + " []");
+        }
     }
 
     @Test
@@ -65,6 +79,7 @@ class NativeKernelsTest {
         float[] fits = new float[64];
         float[] small = new float[63];
         var square = new MatrixView(fits, 0, 8, 8, 8, 1);
+        var int8 = new Int8Matrix(8, 8, ByteBuffer.allocateDirect(Int8Matrix.GROUP_BYTES));
         for (MatrixView bad : List.of(
                 new MatrixView(small, 0, 8, 8, 8, 1),
                 new MatrixView(fits, -1, 8, 8, 8, 1),
@@ -73,9 +88,13 @@ class NativeKernelsTest {
             refused(() -> kernels.operand(bad).multiplyAdd(square, square, ParallelLoop.SERIAL));
             refused(() -> kernels.operand(square).multiplyAdd(bad, square, ParallelLoop.SERIAL));
             refused(() -> kernels.operand(square).multiplyAdd(square, bad, ParallelLoop.SERIAL));
+            refused(() -> kernels.roundInputs(bad));
+            refused(() -> kernels.roundInputs(square).multiplyAdd(int8, 0, bad));
             refused(() -> kernels.softmax(bad, false, 1));
         }
         refused(() -> kernels.softmax(square.block(0, 0, 8, 7), true, 1));
+        refused(() -> kernels.roundInputs(square).multiplyAdd(int8, 1, square));
+        refused(() -> kernels.roundInputs(new MatrixView(fits, 0, 64, 1, 1, 1)));
         refused(() -> kernels.exp(small, 0, 64));
         refused(() -> kernels.max(fits, -1, 64));
         refused(() -> kernels.shiftAndScale(small, 0, 64, 0, 1));

@@ -1,0 +1,35 @@
+package computer.autonet.ml.tensor;
+
+import static computer.autonet.ml.tensor.Int8Inputs.MAX_ROWS;
+import static computer.autonet.ml.tensor.Int8Matrix.BLOCK_ROWS;
+
+/** The transpose of an {@link Int8Matrix} as a right operand (KERNEL-16). It divides a product into tasks for the threads. */
+record Int8Product(Kernels kernels, Int8Matrix weight) implements RightOperand {
+    /** Short tasks keep all threads busy to the end. */
+    private static final int TASK_BLOCKS = 4;
+
+    /** A single row reads several blocks at once. */
+    private static final int ONE_ROW_TASK_BLOCKS = 16;
+
+    @Override
+    public void multiplyAdd(MatrixView a, MatrixView c, ParallelLoop loop) {
+        RightOperand.checkShapes(a, weight.columns(), weight.rows(), c);
+        var inputs = new Int8Inputs[Gemm.ceilDiv(a.rows(), MAX_ROWS)];
+        long values = (long) a.rows() * a.columns();
+        loop.runEach(inputs.length, values, i -> inputs[i] = kernels.roundInputs(chunk(a, i, 0, a.columns())));
+        int blocks = Gemm.ceilDiv(weight.rows(), BLOCK_ROWS);
+        int limit = a.rows() == 1 ? ONE_ROW_TASK_BLOCKS : TASK_BLOCKS;
+        int parts = Math.min(blocks, Gemm.ceilDiv(blocks, limit * loop.threads()) * loop.threads());
+        loop.runEach(inputs.length * parts, 2 * values * weight.rows(), task -> {
+            long part = task % parts;
+            int first = (int) (part * blocks / parts);
+            int end = Math.min(c.columns(), (int) ((part + 1) * blocks / parts) * BLOCK_ROWS);
+            inputs[task / parts].multiplyAdd(weight, first, chunk(c, task / parts, first * BLOCK_ROWS, end));
+        });
+    }
+
+    private static MatrixView chunk(MatrixView matrix, int index, int fromColumn, int toColumn) {
+        int row = index * MAX_ROWS;
+        return matrix.block(row, fromColumn, Math.min(MAX_ROWS, matrix.rows() - row), toColumn - fromColumn);
+    }
+}
