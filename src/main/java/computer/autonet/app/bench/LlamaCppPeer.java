@@ -46,10 +46,13 @@ final class LlamaCppPeer implements AutoCloseable {
         return peer;
     }
 
-    private static PyTorchPeer python(Path scratch) throws IOException {
+    static String interpreter() {
         Path environment = Path.of(System.getProperty("user.home"), ".cache/autonet/llama-cpp/bin/python");
-        String interpreter = Files.isExecutable(environment) ? environment.toString() : PyTorchPeer.interpreter();
-        return PyTorchPeer.start(interpreter, Files.createTempDirectory(scratch, "peer"), SCRIPT);
+        return Files.isExecutable(environment) ? environment.toString() : PyTorchPeer.interpreter();
+    }
+
+    private static PyTorchPeer python(Path scratch) throws IOException {
+        return PyTorchPeer.start(interpreter(), Files.createTempDirectory(scratch, "peer"), SCRIPT);
     }
 
     private static double call(PyTorchPeer python, Object... request) throws IOException {

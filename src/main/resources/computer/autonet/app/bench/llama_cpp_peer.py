@@ -1,4 +1,4 @@
-"""The llama.cpp side of `autonet bench serve`, through llama-cpp-python's C API.
+"""The llama.cpp side of `autonet bench serve` and `int8`, through llama-cpp-python.
 
 Reads one JSON array per line, a method of Peer with its arguments, and prints the
 number that it returns. Workloads return elapsed seconds.
@@ -6,12 +6,12 @@ number that it returns. Workloads return elapsed seconds.
 
 import itertools
 import json
+import logging
 import random
 import sys
 import time
 from pathlib import Path
 
-import gguf
 import llama_cpp as llama
 import numpy as np
 
@@ -37,6 +37,9 @@ def read_bf16(file: Path) -> dict[str, np.ndarray]:
 
 def write_gguf(folder: Path, target: Path, kind: str) -> None:
     """Converts a Llama checkpoint, without its tokenizer."""
+    # Imported here, so that it does not count in the time to start.
+    import gguf
+
     config = json.loads((folder / "config.json").read_text())
     layers = config["num_hidden_layers"]
     heads = config["num_attention_heads"]
@@ -65,7 +68,8 @@ def write_gguf(folder: Path, target: Path, kind: str) -> None:
             model.add_tensor(name, bits.view(np.uint8), raw_dtype=bf16)
         else:
             values = (bits.astype(np.uint32) << 16).view(np.float32)
-            model.add_tensor(name, values.astype("f2" if bits.ndim == 2 else "f4"))
+            encoding = gguf.GGMLQuantizationType[kind if bits.ndim == 2 else "F32"]
+            model.add_tensor(name, gguf.quantize(values, encoding), raw_dtype=encoding)
     model.write_header_to_file()
     model.write_kv_data_to_file()
     model.write_tensors_to_file()
@@ -77,6 +81,10 @@ class Peer:
         self.random = random.Random(1)
         self.batch = llama.llama_batch_init(CONTEXT, 0, 1)
         self.lengths = [0] * MAX_STREAMS
+
+    def convert(self, folder: str, file: str, kind: str) -> float:
+        write_gguf(Path(folder), Path(file), kind)
+        return 0
 
     def choose_variant(self, folder: str, scratch: str, threads: int) -> float:
         """Writes the GGUF files, and returns the index of the fastest variant."""
@@ -92,15 +100,20 @@ class Peer:
 
     def load(self, scratch: str, variant: int, threads: int) -> float:
         kind, flash = VARIANTS[variant]
+        file = str(Path(scratch, f"{kind}.gguf"))
+        return self.load_file(file, threads, {"flash_attn_type": int(flash)})
+
+    def load_file(self, file: str, threads: int, settings: dict[str, int]) -> float:
         self.model = llama.llama_model_load_from_file(
-            bytes(Path(scratch, f"{kind}.gguf")), llama.llama_model_default_params()
+            bytes(Path(file)), llama.llama_model_default_params()
         )
         options = llama.llama_context_default_params()
         options.n_ctx = options.n_batch = CONTEXT
         options.n_seq_max = MAX_STREAMS
         options.kv_unified = True
         options.n_threads = options.n_threads_batch = threads
-        options.flash_attn_type = int(flash)
+        for name, value in settings.items():
+            setattr(options, name, value)
         self.context = llama.llama_init_from_model(self.model, options)
         vocabulary = llama.llama_model_get_vocab(self.model)
         self.vocabulary = llama.llama_vocab_n_tokens(vocabulary)
@@ -142,6 +155,7 @@ class Peer:
 
 
 def main() -> None:
+    logging.getLogger("llama-cpp-python").setLevel(logging.ERROR)
     llama.llama_backend_init()
     peer = Peer()
     print(llama.__version__, flush=True)

@@ -1,0 +1,27 @@
+package computer.autonet.app.bench;
+
+import computer.autonet.ml.data.hub.PretrainedDecoder;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.SortedMap;
+
+/** The start, memory and speed of {@code serve --quantize int8} beside llama.cpp's Q8_0. */
+final class Int8Benchmark implements Benchmark {
+    private static final String MODEL = "HuggingFaceTB/SmolLM2-1.7B-Instruct";
+
+    @Override
+    public String name() {
+        return "int8";
+    }
+
+    @Override
+    public SortedMap<String, Object> measure(Path scratch, int seconds) throws IOException, InterruptedException {
+        Path model = PretrainedDecoder.fetch(MODEL, System.err::println).folder();
+        return CheckoutScript.figures(
+                LlamaCppPeer.interpreter(),
+                "int8_benchmark.py",
+                List.of(model.toString(), scratch.toString()),
+                "if llama.cpp is missing, run " + LlamaCppPeer.INSTALL);
+    }
+}
