@@ -54,7 +54,7 @@ final class InferCall {
             try (Session session = NetworkSessions.open(values.gateway.orElseThrow())) {
                 var purchase = new BatchPurchase(session, order, progress);
                 JobModel model = new JobModels(purchase, values.threads, () -> DispatchingTrainer.withThreads(1))
-                        .find(values.model, values.round);
+                        .find(values.model, values.round, values.predict.quantization());
                 return work.apply(new FileInference(model, request, progress), purchase);
             }
         });

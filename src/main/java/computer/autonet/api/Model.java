@@ -60,8 +60,13 @@ public final class Model implements AutoCloseable {
 
     /** Like {@link #load}, but also takes a Hugging Face language model: its folder, or OWNER/NAME to download it. */
     public static Model loadLanguageModel(String nameOrFolder, Consumer<Progress> progress) {
+        return loadLanguageModel(nameOrFolder, PredictOptions.defaults(), progress);
+    }
+
+    /** Also admits a model that fits in memory only with {@link PredictOptions#quantize}. Pass the same options to {@link #generate}. */
+    public static Model loadLanguageModel(String nameOrFolder, PredictOptions options, Consumer<Progress> progress) {
         try (var scope = phases(progress)) {
-            return guard(() -> new Model(LanguageModels.load(nameOrFolder, lines(progress)), Optional.empty()));
+            return guard(() -> new Model(LanguageModels.load(nameOrFolder, options.quantization(), lines(progress)), Optional.empty()));
         }
     }
 
@@ -120,7 +125,8 @@ public final class Model implements AutoCloseable {
      */
     public void predict(Path input, PredictOptions options, Consumer<Progress> progress, Consumer<Prediction> results) {
         guard(Executors.callable(() -> {
-            ModelFiles.InputFile file = options.file(input);
+            options.quantization().requireSupport(task == LearningTask.GENERATION);
+ ModelFiles.InputFile file = options.file(input);
             Predictor.requireKeepable(file.keep(), readsImages());
             try (var scope = phases(progress)) {
                 shared.predict(
@@ -140,7 +146,7 @@ public final class Model implements AutoCloseable {
 
     /** Also passes each piece of the text to {@code pieces}, which returns false to end the generation early. */
     public Generation generate(String prompt, PredictOptions options, Predicate<String> pieces) {
-        return guard(() -> shared.withGenerator(options.computeEngine(), generator -> {
+        return guard(() -> shared.withGenerator(options.computeEngine(), options.quantization(), generator -> {
             int[] ids = options.encode(generator, prompt);
             var ended = new AtomicBoolean();
             GeneratedText text = generator.generate(

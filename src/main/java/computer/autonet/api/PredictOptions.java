@@ -2,6 +2,7 @@ package computer.autonet.api;
 
 import computer.autonet.ml.data.column.DateOrder;
 import computer.autonet.ml.data.table.DecimalMark;
+import computer.autonet.ml.language.LanguageModels;
 import computer.autonet.ml.prediction.DecisionThreshold;
 import computer.autonet.ml.prediction.DetailRequest;
 import computer.autonet.ml.training.ComputeEngine;
@@ -9,6 +10,7 @@ import computer.autonet.port.language.ChatTurn;
 import computer.autonet.port.language.GenerationSettings;
 import computer.autonet.port.language.TextGenerator;
 import computer.autonet.port.training.ModelFiles;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.service.batch.PromptSettings;
 import computer.autonet.support.UserError;
 import java.nio.file.Path;
@@ -32,6 +34,7 @@ public final class PredictOptions {
         Optional<String> sheet = Optional.empty();
         List<String> keep = List.of();
         ComputeEngine engine = ComputeEngine.CPU;
+ Quantization quantization = Quantization.NONE;
         boolean explain = false;
         Optional<Double> interval = Optional.empty();
         Optional<DecisionThreshold> threshold = Optional.empty();
@@ -52,6 +55,7 @@ public final class PredictOptions {
             copy.sheet = sheet;
             copy.keep = keep;
             copy.engine = engine;
+ copy.quantization = quantization;
             copy.explain = explain;
             copy.interval = interval;
             copy.threshold = threshold;
@@ -71,7 +75,8 @@ public final class PredictOptions {
     private final DetailRequest details;
 
     private PredictOptions(Values values) {
-        this.values = values;
+        LanguageModels.requireCompatible(values.quantization, values.engine);
+ this.values = values;
         details = new DetailRequest(values.explain, values.interval, values.threshold);
         generation =
                 new GenerationSettings(values.maxTokens, values.temperature, values.topP, values.seed, values.stop, 0);
@@ -134,6 +139,11 @@ public final class PredictOptions {
     /** {@code cpu}, the default, which gives the same bits on every machine, or {@code djl} for PyTorch. */
     public PredictOptions engine(String name) {
         return with(copy -> copy.engine = choice("engine", name, ComputeEngine.values()));
+    }
+
+    /** {@code int8} rounds a language model's weights, which halves its memory and changes its text slightly. Default: {@code none}. */
+    public PredictOptions quantize(String type) {
+        return with(copy -> copy.quantization = choice("quantize", type, Quantization.values()));
     }
 
     /** Generation: sends the prompt as a user's message, in the model's chat template. */
@@ -212,7 +222,11 @@ public final class PredictOptions {
         return values.engine;
     }
 
-    GenerationSettings generation() {
+    Quantization quantization() {
+ return values.quantization;
+ }
+
+ GenerationSettings generation() {
         return generation;
     }
 

@@ -31,8 +31,10 @@ public final class ModelDownloads {
     /** Each holds a few copies of the trained parameters, and one frozen blob. */
     private static final int MAX_DOWNLOADS = 2;
 
-    /** Of one frozen blob, and of all preprocessing files together. */
-    private static final int MAX_BLOB_BYTES = 64 << 20;
+    /** Of one frozen blob. */
+ private static final int MAX_BLOB_BYTES = 96 << 20;
+
+ private static final int MAX_PREPROCESSING_BYTES = 64 << 20;
 
     /** The weights that are held to write a model's files: see {@link #openedBytes}. */
     private static final long MAX_OPENED_BYTES = 128L << 20;
@@ -56,7 +58,7 @@ public final class ModelDownloads {
         return result.refusal().or(() -> {
             ModelManifest manifest = result.manifest();
             boolean large = openedBytes(manifest) > MAX_OPENED_BYTES
-                    || BlobRef.totalSize(manifest.preprocessing()) > MAX_BLOB_BYTES
+                    || BlobRef.totalSize(manifest.preprocessing()) > MAX_PREPROCESSING_BYTES
                     || manifest.frozen().values().stream().anyMatch(blob -> blob.size() > MAX_BLOB_BYTES);
             return large ? Optional.of(ResultModels.tooLarge()) : Optional.empty();
         });

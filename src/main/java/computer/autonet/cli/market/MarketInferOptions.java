@@ -138,7 +138,7 @@ public final class MarketInferOptions implements InferenceSource {
             var purchase = new BatchPurchase(
                     session, order, caller.isPresent() ? caller.get()::progress : call.output()::progress);
             JobModel found =
-                    new JobModels(purchase, threads, context.trainer()).find(Optional.ofNullable(model), call.round());
+                    new JobModels(purchase, threads, context.trainer()).find(Optional.ofNullable(model), call.round(), text.quantization());
             request.ifPresentOrElse(
                     new SinglePurchase(purchase, found, call.output(), prompt != null)::run,
                     () -> runFile(call, purchase, found));
@@ -156,7 +156,7 @@ public final class MarketInferOptions implements InferenceSource {
                         "--provider",
                         "--check",
                         "--for",
-                        "--mandate",
+                        "--mandate", "--quantize",
                         "--threads")
                 .onlyWith("--market", "--prompt", "--request")
                 .onlyWith("--model", "--court")

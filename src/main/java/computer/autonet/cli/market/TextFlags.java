@@ -3,6 +3,7 @@ package computer.autonet.cli.market;
 import computer.autonet.api.PredictOptions;
 import computer.autonet.cli.project.PredictionOptions;
 import computer.autonet.port.language.GenerationSettings;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.service.batch.FileRequest;
 import computer.autonet.service.batch.PromptSettings;
 import computer.autonet.service.serve.PredictionOutput;
@@ -51,6 +52,9 @@ public final class TextFlags {
     @Option(names = "--stop", paramLabel = "TEXT", description = "End before this text. May be repeated.")
     List<String> stop = new ArrayList<>();
 
+    @Option(names = "--quantize", paramLabel = "TYPE", description = "int8 rounds a language model's weights: half the memory, more speed, and slightly different text (default: ${DEFAULT-VALUE}).")
+    Quantization quantization = Quantization.NONE;
+
     @Option(names = "--embed", description = "Write each text's embedding, also if the model classifies.")
     boolean embed;
 
@@ -58,13 +62,17 @@ public final class TextFlags {
         return maxTokens;
     }
 
-    public boolean embeds() {
+    public Quantization quantization() {
+ return quantization;
+ }
+
+ public boolean embeds() {
         return embed;
     }
 
     public PredictOptions options() {
         PredictOptions options = PredictOptions.defaults()
-                .chat(chat)
+                .quantize(quantization.name()).chat(chat)
                 .maxTokens(maxTokens)
                 .temperature(temperature)
                 .topP(topP)

@@ -78,7 +78,7 @@ final class ListenOptions {
                 address(key.isPresent()), models.get(), new ApiAccess(key), new RequestQueue(running, queue));
     }
 
-    private static void requireRange(String flag, int value, int min, int max) {
+    static void requireRange(String flag, int value, int min, int max) {
         if (value < min || value > max) {
             throw new UserError("OPTIONS_INVALID", flag + " is " + value, "give " + min + " to " + max);
         }

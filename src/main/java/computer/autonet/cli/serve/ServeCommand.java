@@ -2,10 +2,12 @@ package computer.autonet.cli.serve;
 
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
 import computer.autonet.port.file.PathNames;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.service.serve.ModelServer;
 import computer.autonet.service.serve.RemoteModel;
 import computer.autonet.service.serve.ServedModel;
 import computer.autonet.service.serve.ServedModelLoader;
+import computer.autonet.support.Cores;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.GatewayOptions;
 import computer.autonet.terminal.GivenFlags;
@@ -37,8 +39,7 @@ import picocli.CommandLine.Parameters;
             "         autonet serve --market HEX --budget 5 --as alice"
         })
 public final class ServeCommand implements Callable<Integer>, LocalByDefault {
-    /** One request is too small to keep more threads busy. */
-    private static final int MAX_THREADS = 8;
+    private static final int MAX_THREADS = 64;
 
     @Mixin
     OutputOptions output = new OutputOptions();
@@ -80,6 +81,12 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
             description = "Let a model without tool calls answer chats that offer tools, as Open WebUI's do.")
     boolean ignoreOptionalTools;
 
+    @Option(names = "--quantize", paramLabel = "TYPE", description = "int8 rounds a language model's weights: half the memory, more speed, and slightly different text (default: ${DEFAULT-VALUE}).")
+    Quantization quantization = Quantization.NONE;
+
+    @Option(names = "--threads", paramLabel = "N", description = "Threads for each model; answers do not depend on them (default: the cores, up to 8).")
+    int threads = Cores.DEFAULT_THREADS;
+
     private final List<ServedModel> models = new ArrayList<>();
 
     @Override
@@ -105,6 +112,10 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
         new GivenFlags(output.command)
                 .onlyWith(market.id == null ? "--project" : "--market", "--round")
                 .onlyWith("--market", "--as", "--budget", "--max-price", "--provider");
+        if (market.id != null) {
+            new GivenFlags(output.command).onlyWith("MODEL or --project", "--quantize", "--threads");
+        }
+        ListenOptions.requireRange("--threads", threads, 1, MAX_THREADS);
         if (Stream.of(!sources.isEmpty(), project != null, market.id != null)
                         .filter(given -> given)
                         .count()
@@ -132,7 +143,7 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
 
     private List<ServedModel> load() {
         var loader = new ServedModelLoader(
-                Math.min(MAX_THREADS, Runtime.getRuntime().availableProcessors()), output::progress);
+                threads, quantization, output::progress);
         sources.forEach(source -> models.add(loader.local(nameOf(source), source)));
         if (project != null) {
             try (Session session = gateway.openPatiently(new GrpcConnector())) {
@@ -147,7 +158,8 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
                     () -> gateway.open(new GrpcConnector()),
                     output::progress));
         }
-        if (ignoreOptionalTools) {
+        quantization.requireSupport(models.stream().anyMatch(model -> model.generator().isPresent()));
+ if (ignoreOptionalTools) {
             models.replaceAll(ServedModel::ignoringOptionalTools);
         }
         return models;

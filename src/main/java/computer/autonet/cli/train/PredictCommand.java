@@ -81,7 +81,7 @@ public final class PredictCommand implements Callable<Integer> {
             return 0;
         }
         try (Model model = input == null
-                ? Model.loadLanguageModel(folder.toString(), shown(output::progress))
+                ? Model.loadLanguageModel(folder.toString(), options, shown(output::progress))
                 : Model.load(folder)) {
             print(model, options);
         }

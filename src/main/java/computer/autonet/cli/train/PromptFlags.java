@@ -79,7 +79,7 @@ final class PromptFlags {
     /** Runs a file as {@code infer} does at a market. */
     void runFile(Path model, Path input, PredictionOptions options, OutputOptions output) {
         FileRequest request = settings.request(options, input, output.json(), keepGoing, Optional.empty());
-        JobModel local = JobModel.local(model, Cores.DEFAULT_THREADS, output::progress);
+        JobModel local = JobModel.local(model, settings.quantization(), Cores.DEFAULT_THREADS, output::progress);
         output.print(
                 new FileInference(local, request, output::progress).runHere(),
                 request.output().out());

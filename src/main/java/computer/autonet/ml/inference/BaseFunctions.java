@@ -19,6 +19,7 @@ import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
 import java.nio.file.Path;
 import java.util.Map;
@@ -50,19 +51,26 @@ public final class BaseFunctions {
 
     /** A language model or a text encoder, by its Hugging Face name or folder. It is downloaded if necessary. */
     public static LocalFunction of(String nameOrFolder, Consumer<String> progress) {
+        return of(nameOrFolder, Quantization.NONE, progress);
+    }
+
+    /** Each quantization gives another function on the same blobs. */
+    public static LocalFunction of(String nameOrFolder, Quantization quantization, Consumer<String> progress) {
         if (PathNames.existing(nameOrFolder).filter(ModelFolder::holdsModel).isPresent()) {
             throw new DataException(
                     DataException.Reason.MODEL_UNSUPPORTED,
                     nameOrFolder + " holds a trained model, not a pretrained base",
                     "name its project, or a Hugging Face model");
         }
-        Path config = new ModelHub(System.getenv(), progress).file(nameOrFolder, ModelHub.CONFIG);
+        var hub = new ModelHub(System.getenv(), progress);
+ Path config = hub.file(nameOrFolder, ModelHub.CONFIG);
         if (!BertConfig.isEncoder(ConfigFile.read(config).path("model_type").asText())) {
-            // Loading the folder keeps the name, of which there are several spellings, out of the description.
-            Path folder = PretrainedDecoder.fetch(nameOrFolder, progress).folder();
-            SavedModel decoder = LanguageModels.load(folder.toString(), progress);
-            return local(decoder.manifest(), decoder.frozen(), decoder.preprocessing());
+            PretrainedDecoder base = PretrainedDecoder.fetchForGeneration(nameOrFolder, quantization, hub);
+            // The name has several spellings, and stays out of the description.
+            SavedModel decoder = LanguageModels.of(new PretrainedDecoder(base.folder(), "", base.shape()), quantization);
+            return local(quantization.apply(decoder.manifest()), decoder.frozen(), decoder.preprocessing());
         }
+        quantization.requireSupport(false);
         var pretrained = new PretrainedModel(PretrainedModel.fetch(nameOrFolder, progress));
         Map<String, byte[]> files = pretrained.textFiles();
         Map<String, BlobRef> names = new TreeMap<>();
@@ -76,6 +84,6 @@ public final class BaseFunctions {
         BlobSource others = BlobSource.of(manifest.preprocessing(), files);
         return new LocalFunction(
                 new MarketFunction.Model(manifest),
-                blob -> (manifest.frozen().containsValue(blob) ? weights : others).read(blob));
+                BlobSource.cacheable(blob -> (manifest.frozen().containsValue(blob) ? weights : others).read(blob)));
     }
 }

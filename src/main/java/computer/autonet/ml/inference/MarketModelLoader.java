@@ -2,6 +2,8 @@ package computer.autonet.ml.inference;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.ml.training.ComputeEngine;
+import computer.autonet.port.file.ModelCache;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ModelDefinition;
@@ -26,7 +28,7 @@ public record MarketModelLoader(ModelPredictor builtIn, int threads) implements 
 
     /** Opens a model of any family, which needs no other engine. */
     public static MarketModel open(ModelManifest manifest, Parameters parameters, BlobSource blobs, int threads) {
-        return open(download(manifest, parameters, blobs), threads);
+        return LanguageModels.generatesText(manifest) ? languageModel(manifest, parameters, blobs, threads) : new MarketPredictor(download(manifest, parameters, blobs), threads);
     }
 
     /** The same for a model on this machine. */
@@ -39,7 +41,8 @@ public record MarketModelLoader(ModelPredictor builtIn, int threads) implements 
     /** Opens a model that {@link LanguageModels#generatesText}, which needs no other engine. */
     public static MarketModel languageModel(
             ModelManifest manifest, Parameters parameters, BlobSource blobs, int threads) {
-        return new MarketGenerator(LanguageModels.open(download(manifest, parameters, blobs), threads));
+        ModelCache cache = blobs.isCacheable() ? ModelCache.ofUser() : ModelCache.NONE;
+ return new MarketGenerator(LanguageModels.open(download(manifest, parameters, blobs), threads, ComputeEngine.CPU, cache));
     }
 
     private static SavedModel download(ModelManifest manifest, Parameters parameters, BlobSource blobs) {

@@ -3,11 +3,9 @@ package computer.autonet.ml.language;
 import computer.autonet.ml.model.llama.LlamaDecoder;
 import computer.autonet.ml.tensor.KeyValueCache;
 import computer.autonet.port.language.GeneratedToken;
-import computer.autonet.port.training.BlobRef;
 import computer.autonet.support.ProgressMeter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
@@ -31,7 +29,7 @@ final class BatchRunner implements AutoCloseable {
 
     private boolean stepping;
 
-    BatchRunner(LlamaDecoder decoder, int threads, Map<String, BlobRef> weights) {
+    BatchRunner(LlamaDecoder decoder, int threads, HeapShare.Weights weights) {
         this.decoder = decoder;
         HeapShare share = HeapShare.open(weights);
         long pageBytes = decoder.cacheBytesPerToken() * KeyValueCache.PAGE_TOKENS;

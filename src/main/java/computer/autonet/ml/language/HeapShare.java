@@ -1,6 +1,7 @@
 package computer.autonet.ml.language;
 
 import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.Quantization;
 import java.util.Collection;
 import java.util.Map;
 import java.util.WeakHashMap;
@@ -10,12 +11,14 @@ import java.util.WeakHashMap;
  * The rest is for activations, requests and the garbage collector.
  */
 final class HeapShare implements AutoCloseable {
-    /** Each open model's frozen weights. */
-    private static final Map<HeapShare, Map<String, BlobRef>> OPEN = new WeakHashMap<>();
+    /** A model's frozen weights. */
+ record Weights(Map<String,BlobRef> blobs, Quantization quantization) {}
+
+    private static final Map<HeapShare, Weights> OPEN = new WeakHashMap<>();
 
     private HeapShare() {}
 
-    static HeapShare open(Map<String, BlobRef> weights) {
+    static HeapShare open(Weights weights) {
         var share = new HeapShare();
         synchronized (OPEN) {
             OPEN.put(share, weights);
@@ -31,8 +34,8 @@ final class HeapShare implements AutoCloseable {
     }
 
     /** Models on the same base, such as two rounds of a project, hold its weights once. */
-    static long cacheBytes(long heap, Collection<Map<String, BlobRef>> models) {
-        long weights = models.stream().distinct().mapToLong(BlobRef::totalSize).sum();
+    static long cacheBytes(long heap, Collection<Weights> models) {
+        long weights = models.stream().distinct().mapToLong(each -> each.quantization.heldBytes(each.blobs)).sum();
         return Math.max(0, heap - weights) / 2 / Math.max(1, models.size());
     }
 

@@ -3,6 +3,7 @@ package computer.autonet.ml.language;
 import computer.autonet.ml.data.DataException;
 import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.data.hub.ModelHub;
 import computer.autonet.ml.data.hub.PretrainedDecoder;
 import computer.autonet.ml.data.text.ChatTokenizer;
 import computer.autonet.ml.model.RandomExamples;
@@ -10,6 +11,7 @@ import computer.autonet.ml.model.llama.LlamaDecoder;
 import computer.autonet.ml.model.llama.LlamaFamily;
 import computer.autonet.ml.model.llama.grpo.GrpoFamily;
 import computer.autonet.ml.training.ComputeEngine;
+import computer.autonet.port.file.ModelCache;
 import computer.autonet.port.file.PathNames;
 import computer.autonet.port.language.GenerationException;
 import computer.autonet.port.language.TextGenerator;
@@ -17,8 +19,10 @@ import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.support.UserError;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.Map;
@@ -37,6 +41,11 @@ public final class LanguageModels {
 
     /** Reads a folder that {@code train} wrote, or a Hugging Face model by folder or name, which gets an adapter of zeros. */
     public static SavedModel load(String nameOrFolder, Consumer<String> progress) {
+        return load(nameOrFolder, Quantization.NONE, progress);
+    }
+
+    /** The same model. The {@code planned} quantization only decides whether it fits in memory, which is checked before a download. */
+    public static SavedModel load(String nameOrFolder, Quantization planned, Consumer<String> progress) {
         if (PathNames.existing(nameOrFolder).filter(ModelFolder::holdsModel).isPresent()) {
             return ModelFolder.read(Path.of(nameOrFolder));
         }
@@ -46,13 +55,17 @@ public final class LanguageModels {
                     "there is no folder " + nameOrFolder,
                     "give the folder that train wrote, or OWNER/NAME on Hugging Face");
         }
-        PretrainedDecoder base = PretrainedDecoder.fetch(nameOrFolder, progress);
+        return of(PretrainedDecoder.fetchForGeneration(nameOrFolder, planned, new ModelHub(System.getenv(), progress)), planned);
+    }
+
+    /** The same for a model that has been fetched. */
+    public static SavedModel of(PretrainedDecoder base, Quantization planned) {
         Map<String, byte[]> files = Preprocessing.CorpusInput.files(base, 2);
         Map<String, BlobRef> blobs = new TreeMap<>();
         files.forEach((name, content) -> blobs.put(name, BlobRef.of(content)));
         EncodedExamples sample = RandomExamples.of(Preprocessing.from(files).schema(), 1, 1);
         ModelFamily.Design design =
-                new LlamaFamily().design(new ModelFamily.Request(blobs, sample, 1, Optional.of(base.folder()), 1));
+                new LlamaFamily().designForGeneration(new ModelFamily.Request(blobs, sample, 1, Optional.of(base.folder()), 1), planned);
         return new SavedModel(
                 design.manifest(),
                 design.frozen(),
@@ -60,14 +73,19 @@ public final class LanguageModels {
                 Parameters.of(new float[design.manifest().parameterCount()]));
     }
 
-    /** Opens a model on the reproducible kernels; throws MODEL_UNSUPPORTED unless it {@link #generatesText}. */
+    /** Opens a model on the reproducible kernels, with its manifest's {@link Quantization}; throws MODEL_UNSUPPORTED unless it {@link #generatesText}. */
     public static TextGenerator open(SavedModel model, int threads) {
         return open(model, threads, ComputeEngine.CPU);
     }
 
     /** Only {@link ComputeEngine#CPU} gives the same text on every machine. */
     public static TextGenerator open(SavedModel trained, int threads, ComputeEngine engine) {
-        SavedModel model = GrpoFamily.withoutEnvironment(trained);
+        return open(trained, threads, engine, ModelCache.ofUser());
+    }
+
+    /** The cache keeps the packed weights for the next start. */
+    public static TextGenerator open(SavedModel trained, int threads, ComputeEngine engine, ModelCache cache) {
+        SavedModel model = GrpoFamily.withoutEnvironment(Quantization.NONE.apply(trained));
         if (!generatesText(model.manifest())
                 || !(Preprocessing.from(model.preprocessing()).input() instanceof Preprocessing.CorpusInput input)) {
             throw new GenerationException(
@@ -75,12 +93,21 @@ public final class LanguageModels {
                     "a model of family " + model.manifest().family() + " does not generate text",
                     "use a language model, or give this one a file of inputs");
         }
+        Quantization quantization = Quantization.of(trained.manifest());
+        requireCompatible(quantization, engine);
         var decoder = new LlamaDecoder(
-                engine.apply(model.open(threads), threads), model.parameters().toArray(), threads);
+                engine.apply(new LlamaFamily().openForGeneration(model, quantization, cache, threads), threads), model.parameters().toArray(), threads);
         var tokenizer = new ChatTokenizer(model.preprocessing(), decoder.shape().vocabulary());
         Set<Integer> endTokens = new HashSet<>(input.endTokens());
         tokenizer.endToken().ifPresent(endTokens::add);
-        var batch = new BatchRunner(decoder, threads, model.manifest().frozen());
+        var batch = new BatchRunner(decoder, threads, new HeapShare.Weights(model.manifest().frozen(), quantization));
         return LlamaGenerator.of(batch, tokenizer, endTokens);
+    }
+
+    /** Throws OPTIONS_INVALID unless the engine computes with such weights. */
+    public static void requireCompatible(Quantization quantization, ComputeEngine engine) {
+        if (quantization != Quantization.NONE && engine != ComputeEngine.CPU) {
+            throw new UserError("OPTIONS_INVALID", "--quantize does not work with --engine " + engine, "leave out one of them");
+        }
     }
 }

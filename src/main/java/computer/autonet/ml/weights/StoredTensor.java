@@ -71,11 +71,20 @@ public record StoredTensor(Encoding encoding, ByteBuffer bytes) {
     boolean isFinite() {
         int exponent = encoding == Encoding.F16 ? 0x7c00 : 0x7f80;
         int width = encoding.width();
-        for (int at = width - Short.BYTES; at < bytes.limit(); at += width) {
+        // Eight bytes at a time: adding one to a full exponent carries into the place of the sign.
+        long lanes = encoding == Encoding.F32 ? 0x0001_0000_0001_0000L : 0x0001_0001_0001_0001L;
+        long exponents = lanes * exponent;
+        long ones = lanes * Integer.lowestOneBit(exponent);
+        int words = bytes.limit() / Long.BYTES;
+        long carries = 0;
+        for (int i = 0; i < words; i++) {
+            carries |= (bytes.getLong(i * Long.BYTES) & exponents) + ones;
+        }
+        for (int at = words * Long.BYTES + width - Short.BYTES; at < bytes.limit(); at += width) {
             if ((bytes.getShort(at) & exponent) == exponent) {
                 return false;
             }
         }
-        return true;
+        return (carries & (lanes << 15)) == 0;
     }
 }

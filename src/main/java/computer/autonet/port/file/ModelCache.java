@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The files of base models by their SHA-256, shared by all programs of one user (BLOB-19). A damaged file or an unusable folder
- * only costs a download, so no method fails.
+ * only costs a download, so no public method fails. Each {@link DerivedFile} counts towards the same limit.
  */
 public record ModelCache(Path folder, long maxBytes) {
     /** Keeps nothing. */
@@ -87,7 +87,6 @@ public record ModelCache(Path folder, long maxBytes) {
                 markUsed(file(id));
                 return;
             }
-            Folders.createPrivate(folder);
             if (makeRoom(content.length)) {
                 WholeFile.replaceShared(file(id), ByteBuffer.wrap(content));
             }
@@ -97,7 +96,8 @@ public record ModelCache(Path folder, long maxBytes) {
     }
 
     /** Drafts that a crash has left count and age like blobs. */
-    private boolean makeRoom(long size) throws IOException {
+    boolean makeRoom(long size) throws IOException {
+ Folders.createPrivate(folder);
         List<Entry> entries;
         try (Stream<Path> files = Files.list(folder)) {
             entries = files.map(file -> new Entry(
@@ -107,14 +107,25 @@ public record ModelCache(Path folder, long maxBytes) {
         }
         long used = entries.stream().mapToLong(Entry::size).sum();
         long room = Math.min(maxBytes, used + folder.toFile().getUsableSpace() - RESERVE_BYTES) - size;
-        for (int oldest = 0; room >= 0 && used > room; oldest++) {
-            Files.deleteIfExists(entries.get(oldest).file());
-            used -= entries.get(oldest).size();
+        for (int oldest = 0; room >= 0 && used > room && oldest < entries.size(); oldest++) {
+            if (delete(entries.get(oldest).file())) {
+                used -= entries.get(oldest).size();
+            }
         }
-        return room >= 0;
+        return used <= room;
     }
 
-    private static void markUsed(Path file) {
+    /** Whether the file is gone. Windows keeps one that a process has mapped. */
+    static boolean delete(Path file) {
+        try {
+            Files.deleteIfExists(file);
+            return true;
+        } catch (IOException busyOrReadOnly) {
+            return false;
+        }
+    }
+
+    static void markUsed(Path file) {
         try {
             Files.setLastModifiedTime(file, FileTime.from(Instant.now()));
         } catch (IOException readOnly) {

@@ -43,8 +43,13 @@ public final class WholeFile {
 
     /** Like {@link #replace}, for a file that several programs may write at once: each has its own draft, and the last one wins. */
     public static void replaceShared(Path file, ByteBuffer... content) throws IOException {
+        replace(file, sharedDraftSuffix(file), new FileAttribute<?>[0], content);
+    }
+
+    /** What to append to a file's name for a draft of one's own. Removes the drafts that crashes have left. */
+    static String sharedDraftSuffix(Path file) throws IOException {
         removeAbandonedDrafts(behindLinks(file));
-        replace(file, "." + UUID.randomUUID() + DRAFT, new FileAttribute<?>[0], content);
+        return "." + UUID.randomUUID() + DRAFT;
     }
 
     private static void removeAbandonedDrafts(Path file) throws IOException {

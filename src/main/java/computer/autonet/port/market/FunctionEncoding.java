@@ -4,6 +4,7 @@ import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.TrainingException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -54,6 +55,10 @@ final class FunctionEncoding {
             };
             if (in.hasRemaining()) {
                 throw unknown();
+            }
+            if (function instanceof MarketFunction.Model model) {
+                // Throws for a quantization that only a later release can compute.
+                var unused = Quantization.of(model.manifest());
             }
             return function;
         } catch (BufferUnderflowException | IllegalArgumentException | TrainingException e) {

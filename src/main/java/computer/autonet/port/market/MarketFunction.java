@@ -6,6 +6,7 @@ import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.MemoryAllowance;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.project.DeclaredModel;
 import java.util.ArrayList;
@@ -88,10 +89,10 @@ public sealed interface MarketFunction {
             return blobs;
         }
 
-        /** A decoder keeps its weights as they are stored, while an encoder also decodes and packs them. */
+        /** A decoder keeps its weights as they are stored or quantized, while an encoder also decodes and packs them. */
         @Override
         public long heapBytes() {
-            long weights = BlobRef.totalSize(manifest.frozen());
+            long weights = Quantization.of(manifest).heldBytes(manifest.frozen());
             return (generates() ? weights + weights / 2 : 4 * weights)
                     + 8 * BlobRef.totalSize(manifest.preprocessing())
                     + MemoryAllowance.forWeights(manifest.parameterCount(), 0)

@@ -20,7 +20,27 @@ public interface BlobSource {
     /** This source behind the user's {@link ModelCache}. Only for files of models that are not confidential. */
     default BlobSource cached() {
         ModelCache cache = ModelCache.ofUser();
-        return blob -> cache.read(blob.id(), blob.size(), () -> read(blob));
+        return cacheable(blob -> cache.read(blob.id(), blob.size(), () -> read(blob)));
+    }
+
+    /** Whether weights that are computed from these blobs may be kept on disk. A source that wraps this one does not inherit it. */
+    default boolean isCacheable() {
+        return false;
+    }
+
+    /** Marks a source whose blobs are not confidential, and match their hashes. */
+    static BlobSource cacheable(BlobSource source) {
+        return new BlobSource() {
+            @Override
+            public CompletionStage<byte[]> read(BlobRef blob) {
+                return source.read(blob);
+            }
+
+            @Override
+            public boolean isCacheable() {
+                return true;
+            }
+        };
     }
 
     /** Reads named blobs, one at a time. */

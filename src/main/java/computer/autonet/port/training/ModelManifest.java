@@ -161,11 +161,12 @@ public record ModelManifest(
 
     /** The same model for examples with or without weights. */
     public ModelManifest withRowWeights(boolean weighted) {
+        return weighted ? withSetting(ROW_WEIGHTS, "1") : withoutSetting(ROW_WEIGHTS);
+    }
+
+    ModelManifest withoutSetting(String name) {
         Map<String, String> changed = new TreeMap<>(settings);
-        changed.remove(ROW_WEIGHTS);
-        if (weighted) {
-            changed.put(ROW_WEIGHTS, "1");
-        }
+        changed.remove(name);
         return new ModelManifest(family, schema, changed, frozen, preprocessing, parameterCount, costPerExample);
     }
 

@@ -18,6 +18,7 @@ import computer.autonet.port.training.DataFileException;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.support.Interruptibly;
@@ -51,11 +52,11 @@ public record JobModel(
         Supplier<Map<String, byte[]>> preprocessing,
         Supplier<MarketModel> local) {
     /** A trained model's folder or archive, or a pretrained base by its name or folder. */
-    public static JobModel local(Path source, int threads, Consumer<String> progress) {
+    public static JobModel local(Path source, Quantization quantization, int threads, Consumer<String> progress) {
         if (namesBase(source)) {
-            return of(base(source, progress), false, 0, threads);
+            return of(base(source, quantization, progress), false, 0, threads);
         }
-        SavedModel saved = ModelFolder.read(source);
+        SavedModel saved = quantization.apply(ModelFolder.read(source));
         return new JobModel(
                 saved.manifest(),
                 saved.id().hash(),
@@ -68,9 +69,9 @@ public record JobModel(
     }
 
     /** A name that the Hub cannot supply may be a mistyped folder, and fails with that code. */
-    private static LocalFunction base(Path source, Consumer<String> progress) {
+    private static LocalFunction base(Path source, Quantization quantization, Consumer<String> progress) {
         try {
-            return BaseFunctions.of(source.toString(), progress);
+            return BaseFunctions.of(source.toString(), quantization, progress);
         } catch (DataFileException hub) {
             if (Files.notExists(source) && !hub.code().equals("MODEL_UNSUPPORTED")) {
                 try {
@@ -155,9 +156,14 @@ public record JobModel(
         return new SoldWork(function, published, function.isPresent() ? SoldFunction.ROUND : round, format, local);
     }
 
+    Quantization quantization() {
+        return definition instanceof ModelManifest manifest ? Quantization.of(manifest) : Quantization.NONE;
+    }
+
     Report report() {
-        return new Report()
+        Report report = new Report()
                 .with("round", Optional.of(round).filter(number -> number > 0))
                 .with("model", id);
+        return quantization() == Quantization.NONE ? report : report.with("quantize", quantization().toString());
     }
 }

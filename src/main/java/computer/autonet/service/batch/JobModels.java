@@ -16,6 +16,7 @@ import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ModelPredictor;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.process.RulesFeature;
@@ -33,12 +34,16 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
      *
      * @param name a project, a Hugging Face name or folder, or the id of a published base
      * @param round 0 for the best
+     * @param quantization must be that of a market or a description that has one (LLAMA-10)
      */
-    public JobModel find(Optional<String> name, int round) {
-        JobModel model = name.map(text -> named(text, round))
+    public JobModel find(Optional<String> name, int round, Quantization quantization) {
+        JobModel model = name.map(text -> named(text, round, quantization))
                 .orElseGet(() -> soldAt(
                         JobMarkets.find(session(), purchase.order().market().orElseThrow()), round));
         FileRequest.refuseIf(round != 0 && model.round() == 0, "--round needs a project", "leave it out");
+        quantization.requireSupport(model.generates());
+        FileRequest.refuseIf(model.quantization() != quantization, "this model is sold with --quantize " + model.quantization(),
+                "give that, or choose the model with --model");
         return model;
     }
 
@@ -46,17 +51,17 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
         return purchase.session();
     }
 
-    private JobModel named(String name, int round) {
+    private JobModel named(String name, int round, Quantization quantization) {
         session().require(RulesFeature.FUNCTION_MARKETS);
         if (!name.matches("project:.*|[0-9a-f]{4,64}")
                 || PathNames.existing(name).isPresent()) {
-            return JobModel.of(BaseFunctions.of(name, purchase.progress()), false, 0, threads);
+            return JobModel.of(BaseFunctions.of(name, quantization, purchase.progress()), false, 0, threads);
         }
         if (name.matches("[0-9a-f]{64}")
                 && session()
                         .await(session().client().processes(Kind.PROJECT, name))
                         .isEmpty()) {
-            return described(new BlobId(Hash.ofHex(name)));
+            return described(new BlobId(Hash.ofHex(name)), quantization);
         }
         var published = RemoteModel.find(session(), name, round).model();
         if (!(RemoteModel.definition(published) instanceof ModelManifest manifest)) {
@@ -66,15 +71,16 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
                     "use --market or --project");
         }
         return onNetwork(
-                new MarketFunction.Model(manifest, Optional.of(new BlobId(Ids.hash(published.getId())))),
+                new MarketFunction.Model(quantization.apply(manifest), Optional.of(new BlobId(Ids.hash(published.getId())))),
                 published.getRound());
     }
 
-    private JobModel described(BlobId description) {
-        return onNetwork(
-                MarketFunction.parse(
-                        session().await(session().client().getBlob(description, MarketFunction.MAX_BYTES))),
-                0);
+    private JobModel described(BlobId description, Quantization added) {
+        MarketFunction function = MarketFunction.parse(session().await(session().client().getBlob(description, MarketFunction.MAX_BYTES)));
+        if (added != Quantization.NONE && function instanceof MarketFunction.Model model) {
+            function = new MarketFunction.Model(added.apply(model.manifest()), model.trained());
+        }
+        return onNetwork(function, 0);
     }
 
     private JobModel onNetwork(MarketFunction function, int round) {
@@ -86,7 +92,7 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
     private JobModel soldAt(MarketClient market, int wanted) {
         MarketTerms terms = market.terms();
         if (terms.function().isPresent()) {
-            return described(terms.function().get().description());
+            return described(terms.function().get().description(), Quantization.NONE);
         }
         int round = wanted == 0 ? market.servedRound(purchase.order().providers()) : wanted;
         RemoteModel remote = RemoteModel.find(session(), terms.project().toString(), round);

@@ -8,10 +8,12 @@ import computer.autonet.ml.prediction.PredictionAnnotator;
 import computer.autonet.ml.training.ComputeEngine;
 import computer.autonet.port.language.TextGenerator;
 import computer.autonet.port.training.ModelFiles;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.service.serve.Predictor;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.Lock;
@@ -19,19 +21,21 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** A saved model that threads can share. It is opened on first use, once for each engine. */
+/** A saved model that threads can share. It is opened on first use, once for each engine and quantization. */
 public final class SharedModel implements AutoCloseable {
     /** A batch is too small to keep more threads busy. */
     private static final int THREADS = Math.min(8, Runtime.getRuntime().availableProcessors());
 
-    private final SavedModel saved;
+    private record Arithmetic(ComputeEngine engine, Quantization quantization) {}
+
+ private final SavedModel saved;
     private final PredictionAnnotator annotator;
 
     /** Guards the fields below, and each batch, because a {@link TrainableModel} serves one thread at a time. */
     private final Lock lock = new ReentrantLock(true);
 
     private final Map<ComputeEngine, Predictor> predictors = new EnumMap<>(ComputeEngine.class);
-    private final Map<ComputeEngine, TextGenerator> generators = new EnumMap<>(ComputeEngine.class);
+    private final Map<Arithmetic, TextGenerator> generators = new HashMap<>();
     private int generations;
     private boolean closed;
 
@@ -78,10 +82,10 @@ public final class SharedModel implements AutoCloseable {
     }
 
     /** Keeps the generator open while {@code work} runs. Concurrent generations are computed as one batch. */
-    public <T> T withGenerator(ComputeEngine engine, Function<TextGenerator, T> work) {
+    public <T> T withGenerator(ComputeEngine engine, Quantization quantization, Function<TextGenerator, T> work) {
         TextGenerator generator = Cancellation.locked(lock, () -> {
             requireOpen();
-            TextGenerator opened = generators.computeIfAbsent(engine, key -> LanguageModels.open(saved, THREADS, key));
+            TextGenerator opened = generators.computeIfAbsent(new Arithmetic(engine, quantization), key -> LanguageModels.open(quantization.apply(saved), THREADS, engine));
             generations++;
             return opened;
         });

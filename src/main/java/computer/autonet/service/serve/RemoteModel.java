@@ -20,6 +20,7 @@ import computer.autonet.port.training.ModelFamily;
 import computer.autonet.port.training.ModelFiles;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.protocol.learning.MalformedParameters;
@@ -181,11 +182,11 @@ public final class RemoteModel {
     }
 
     private Map<String, byte[]> frozen(ModelManifest manifest) {
-        return fetch(manifest.frozen(), Runtime.getRuntime().maxMemory() / 4 * 3);
+        return fetch(manifest.frozen(), Quantization.of(manifest).heldBytes(manifest.frozen()), Runtime.getRuntime().maxMemory() / 4 * 3);
     }
 
     public Map<String, byte[]> preprocessing(ModelManifest manifest) {
-        return fetch(manifest.preprocessing(), MAX_PREPROCESSING_BYTES);
+        return fetch(manifest.preprocessing(), BlobRef.totalSize(manifest.preprocessing()), MAX_PREPROCESSING_BYTES);
     }
 
     private static Parameters decode(byte[] encoded) {
@@ -197,8 +198,7 @@ public final class RemoteModel {
         }
     }
 
-    private Map<String, byte[]> fetch(Map<String, BlobRef> blobs, long limit) {
-        long size = BlobRef.totalSize(blobs);
+    private Map<String, byte[]> fetch(Map<String, BlobRef> blobs, long size, long limit) {
         if (size > limit) {
             throw CliException.users(
                     "MODEL_UNUSABLE",

@@ -13,6 +13,7 @@ import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
 import computer.autonet.port.training.ModelPredictor;
 import computer.autonet.port.training.ModelSpec;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.terminal.CliException;
@@ -22,8 +23,12 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Opens models that run in this process. */
-public record ServedModelLoader(int threads, Consumer<String> progress) {
+/** Opens models that run in this process. Only those that generate text are quantized. */
+public record ServedModelLoader(int threads, Quantization quantization, Consumer<String> progress) {
+    public ServedModelLoader(int threads, Consumer<String> progress) {
+        this(threads, Quantization.NONE, progress);
+    }
+
     /** Opens a folder that {@code train} wrote, or a Hugging Face model by folder or name. */
     public ServedModel local(String name, String source) {
         Path folder = Path.of(source);
@@ -32,7 +37,7 @@ public record ServedModelLoader(int threads, Consumer<String> progress) {
             return open(name, ModelFolder.read(folder));
         }
         if (!isEncoder(new ModelHub(System.getenv(), progress).file(source, ModelHub.CONFIG))) {
-            return open(name, LanguageModels.load(source, progress));
+            return open(name, LanguageModels.load(source, quantization, progress));
         }
         var pretrained = new PretrainedModel(PretrainedModel.fetch(source, progress));
         SentenceEncoder encoder = SentenceEncoder.pretrained(pretrained.folder(), threads);
@@ -57,7 +62,7 @@ public record ServedModelLoader(int threads, Consumer<String> progress) {
         progress.accept("downloading the model of round " + remote.model().getRound());
         ModelDefinition definition = RemoteModel.definition(remote.model());
         if (definition instanceof ModelManifest manifest) {
-            return open(name, remote.download(manifest, remote.parameters(manifest.parameterCount())));
+            return open(name, remote.download(quantization.apply(manifest), remote.parameters(manifest.parameterCount())));
         }
         var spec = (ModelSpec) definition;
         ModelPredictor predictor = DispatchingTrainer.withThreads(1);
@@ -75,7 +80,7 @@ public record ServedModelLoader(int threads, Consumer<String> progress) {
 
     ServedModel open(String name, SavedModel saved) {
         if (LanguageModels.generatesText(saved.manifest())) {
-            return ServedModel.of(name, new LocalCompletionModel(LanguageModels.open(saved, threads)));
+            return ServedModel.of(name, new LocalCompletionModel(LanguageModels.open(quantization.apply(saved), threads)));
         }
         TrainableModel model = saved.open(threads);
         float[] parameters = saved.parameters().toArray();

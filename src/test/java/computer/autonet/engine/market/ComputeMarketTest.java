@@ -2,6 +2,7 @@ package computer.autonet.engine.market;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -30,15 +31,21 @@ import computer.autonet.engine.work.SoftmaxTrainer;
 import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.WorkEngine;
 import computer.autonet.engine.work.training.WorkListener;
+import computer.autonet.ml.inference.BaseFunctions;
 import computer.autonet.ml.inference.MarketJson;
+import computer.autonet.ml.inference.MarketModelLoader;
+import computer.autonet.ml.tensor.CpuFeatures;
 import computer.autonet.port.Evaluators;
 import computer.autonet.port.market.FunctionRuntime;
 import computer.autonet.port.market.LocalFunction;
 import computer.autonet.port.market.MarketFunction;
+import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.PieceRows;
 import computer.autonet.port.market.Pieces;
 import computer.autonet.port.market.ProgramLogs;
 import computer.autonet.port.training.BlobSource;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.challenge.ChallengeOutcome;
 import computer.autonet.protocol.court.CourtCommand;
@@ -56,8 +63,11 @@ import computer.autonet.protocol.program.Letter;
 import computer.autonet.protocol.program.ProgramState;
 import computer.autonet.protocol.trial.JurySeat;
 import computer.autonet.protocol.trial.TrialState;
+import computer.autonet.testkit.TinyLlama;
 import computer.autonet.testkit.VirtualNetwork;
 import computer.autonet.testkit.VirtualValidators;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,10 +78,12 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
-/** Markets for a Lua function and for the resolution of logs, with real providers and jurors on virtual time. */
+/** Markets for a Lua function, a quantized model and the resolution of logs, with real providers and jurors on virtual time. */
 @org.junit.jupiter.api.Tag("faults")
 class ComputeMarketTest {
     private static final SigningKey BUYER = LocalMarket.key("buyer");
@@ -92,6 +104,10 @@ class ComputeMarketTest {
     private final ProcessId court = NetworkCourt.of(genesis()).orElseThrow();
     private final ProgramLogs logs = new GatewayProgramLogs(client);
     private int sent;
+ private ProcessId lastTrial;
+    private MarketModel.Loader loader = (definition, parameters, blobs) -> {
+        throw new AssertionError("no model is sold");
+    };
 
     private static Genesis genesis() {
         SortedMap<Identity, Amount> funds = new TreeMap<>();
@@ -107,10 +123,8 @@ class ComputeMarketTest {
                 List.of(BUYER.identity()));
     }
 
-    private static PublishedModels models() {
-        return new PublishedModels((definition, parameters, blobs) -> {
-            throw new AssertionError("no model is sold");
-        });
+    private PublishedModels models() {
+ return new PublishedModels(loader);
     }
 
     private MarketClient market(LocalFunction local) {
@@ -221,6 +235,30 @@ class ComputeMarketTest {
         assertThat(stakeAfterTrial(market, number)).isLessThan(Amount.ofTokens(181));
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void llama10JurorsOnJavaKernelsConfirmANativeProviderOnlyIfItQuantizes(Quantization used, @TempDir Path folder) throws IOException {
+        assumeTrue(CpuFeatures.kernelDescription().startsWith("native"), "the native kernels are not in use");
+        enlistJurors();
+        Path base = TinyLlama.write(folder, 96, 200);
+        MarketClient market = market(BaseFunctions.of(base.toString(), Quantization.INT8, note -> {}));
+        loader = (sold, parameters, blobs) -> MarketModelLoader.open(used.apply((ModelManifest) sold), parameters, blobs, 2);
+        serve(market, CHEAP, "0.001");
+        // The log probabilities reveal any difference in the logits.
+        Bytes piece = Pieces.request(Stream.of("To be, or not to be", "Hi")
+                .map(prompt -> MarketJson.write(MarketJson.object().put("prompt", prompt).put("max_tokens", 8).put("logprobs", 3)))
+                .toList());
+        PaidAnswer answer = MarketBuyer.open(market, BUYER, Amount.ofTokens(1)).ask(piece.toArray(), UNITS);
+        assertThat(Pieces.results(answer.output(), 2).orElseThrow()).allMatch(row -> row.text().contains("completion_tokens"));
+
+        loader = (sold, parameters, blobs) -> new JavaKernelModel(base, Quantization.of((ModelManifest) sold));
+        Amount stake = stakeAfterTrial(market, answer.request());
+
+        assertThat(stake.equals(STAKE)).isEqualTo(used == Quantization.INT8);
+        assertThat(((TrialState.Opened) network.state(lastTrial)).ruling())
+                .isEqualTo((used == Quantization.INT8 ? ChallengeOutcome.STANDS : ChallengeOutcome.FALSE).ruling());
+    }
+
     private void enlistJurors() {
         var validators = new WorkEngine(
                 client,
@@ -299,8 +337,8 @@ class ComputeMarketTest {
     }
 
     private Amount stakeAfterTrial(MarketClient market, long request) {
-        new ChallengeFiler(client, BUYER)
-                .file(court, market.id(), LoggedRequest.read(market, request).challenge(market, BUYER));
+        lastTrial = new ChallengeFiler(client, BUYER)
+                .file(court, market.id(), LoggedRequest.read(market, request).challenge(market, BUYER)).trial();
         var examiner = new AnswerExaminer(client, models(), Duration.ofHours(1));
         List<String> log = new ArrayList<>();
         List<ComputingJuror> jurors = JURORS.stream()

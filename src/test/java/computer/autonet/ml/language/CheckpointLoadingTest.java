@@ -103,7 +103,7 @@ class CheckpointLoadingTest {
             "rope_theta": 0 | rope_theta
             "quantization_config": {} | quantized
             "num_attention_heads": 0 | num_attention_heads
-            "num_hidden_layers": 64, "hidden_size": 4096, "num_attention_heads": 32, "intermediate_size": 9999 | the limit is 6500
+            "num_hidden_layers": 64, "hidden_size": 4096, "num_attention_heads": 32, "intermediate_size": 9999 | the limit is 10000
             """)
     void aConfigThatIsUnsupportedOrDoesNotMatchIsRefusedByName(String entries, String message) throws IOException {
         Path config = folder.resolve("config.json");

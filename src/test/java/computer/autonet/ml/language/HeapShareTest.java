@@ -3,14 +3,15 @@ package computer.autonet.ml.language;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.Quantization;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** LLAMA-07 */
 class HeapShareTest {
-    private static Map<String, BlobRef> weights(int bytes) {
-        return Map.of("001.safetensors", BlobRef.of(new byte[bytes]));
+    private static HeapShare.Weights weights(int bytes) {
+        return new HeapShare.Weights(Map.of("001.safetensors", BlobRef.of(new byte[bytes])), Quantization.NONE);
     }
 
     @Test
@@ -20,5 +21,12 @@ class HeapShareTest {
                 .isEqualTo(100);
         assertThat(HeapShare.cacheBytes(1_000, List.of(weights(600), weights(200))))
                 .isEqualTo(50);
+    }
+
+    @Test
+    void quantizedWeightsLeaveMoreRoomAndAreHeldBesideTheExactOnes() {
+        var quantized = new HeapShare.Weights(weights(640).blobs(), Quantization.INT8);
+        assertThat(HeapShare.cacheBytes(1_330, List.of(quantized))).isEqualTo(500);
+        assertThat(HeapShare.cacheBytes(1_330, List.of(quantized, weights(640)))).isEqualTo(90);
     }
 }

@@ -45,7 +45,7 @@ public final class ModelHub {
     private static final Pattern NAME = Pattern.compile("(\\w[\\w.-]{0,95}/)?\\w[\\w.-]{0,95}");
     private static final Pattern FILE = Pattern.compile("(\\w[\\w.-]{0,127}/){0,3}\\w[\\w.-]{0,127}");
     private static final Map<String, Long> MAX_BYTES =
-            Map.of(CONFIG, 1L << 20, TOKENIZER, 32L << 20, WEIGHTS, 2L << 30);
+            Map.of(CONFIG, 1L << 20, TOKENIZER, 48L << 20, WEIGHTS, 4L << 30);
     private static final int MAX_HEADER_BYTES = 8 << 20;
     private static final ThreadLocal<Boolean> DRY_RUN = ThreadLocal.withInitial(() -> false);
 

@@ -13,6 +13,7 @@ import computer.autonet.ml.model.llama.DecoderMemory;
 import computer.autonet.ml.model.llama.DecoderShape;
 import computer.autonet.ml.model.llama.LlamaConfig;
 import computer.autonet.port.file.PathNames;
+import computer.autonet.port.training.Quantization;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.CharacterCodingException;
@@ -34,7 +35,7 @@ public record PretrainedDecoder(Path folder, String hubName, DecoderShape shape,
     private static final String GENERATION_CONFIG = "generation_config.json";
     private static final String TEMPLATE = "chat_template.jinja";
     private static final long MAX_SMALL_FILE_BYTES = 4 << 20;
-    private static final long MAX_WEIGHT_BYTES = 7L << 30;
+    private static final long MAX_WEIGHT_BYTES = 12L << 30;
 
     public PretrainedDecoder(Path folder, String hubName, DecoderShape shape) {
         this(folder, hubName, shape, true);
@@ -55,11 +56,22 @@ public record PretrainedDecoder(Path folder, String hubName, DecoderShape shape,
         return model;
     }
 
+    /** Like {@link #fetch}, for a model that must only fit for generation. */
+    public static PretrainedDecoder fetchForGeneration(String name, Quantization planned, ModelHub hub) {
+        PretrainedDecoder model = withoutWeights(name, hub, config -> DecoderMemory.requireRoom(config, planned));
+        model.fetchWeights(hub);
+        return model;
+    }
+
     /** Fetches what reading a corpus needs. {@link #fetchForTraining} completes the folder. */
     public static PretrainedDecoder withoutWeights(String name, ModelHub hub) {
-        Path file = hub.file(name, ModelHub.CONFIG);
+        return withoutWeights(name, hub, DecoderMemory::requireRoom);
+ }
+
+ private static PretrainedDecoder withoutWeights(String name, ModelHub hub, Consumer<LlamaConfig> memoryCheck) {
+ Path file = hub.file(name, ModelHub.CONFIG);
         LlamaConfig config = LlamaConfig.read(file);
-        DecoderMemory.requireRoom(config);
+        memoryCheck.accept(config);
         hub.file(name, ModelHub.TOKENIZER);
         for (String optional : List.of(ChatTokenizer.CONFIG, GENERATION_CONFIG, TEMPLATE)) {
             hub.optionalFile(name, optional, MAX_SMALL_FILE_BYTES);

@@ -1,17 +1,26 @@
 package computer.autonet.ml.model.llama;
 
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
+import computer.autonet.ml.tensor.ParallelLoop;
 import computer.autonet.ml.weights.Safetensors;
+import computer.autonet.port.file.DerivedFile;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.LazyBlobs;
 import computer.autonet.port.training.TrainingException;
-import computer.autonet.support.ProgressMeter;
+import computer.autonet.support.Cores;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
 
 /**
  * A decoder's frozen tensors as safetensors blobs that keep the checkpoint's encoding (LLAMA-02). A large matrix is stored in parts of
@@ -21,32 +30,84 @@ import java.util.function.Supplier;
  */
 record DecoderBlobs(Map<String, BlobRef> references, Map<String, byte[]> contents) {
     /** A manifest has room for about 140 blobs. */
-    static final long MAX_BYTES = 6_500_000_000L;
+    static final long MAX_BYTES = 10_000_000_000L;
 
     static final int BYTES_PER_BLOB = 32_000_000;
 
     private static final int VALUES_PER_PART = 4_000_000;
     private static final long MAX_BYTES_IN_SMALL_BLOBS = 3_200_000_000L;
+    private static final long MAX_BYTES_IN_MEDIUM_BLOBS = 6_500_000_000L;
+    private static final int MAX_HASHING_THREADS = 4;
 
     /** The rows of a tensor that start at its value {@code first}. */
     record Part(String name, int[] shape, int first) {}
 
-    private record Piece(String tensor, int[] shape, Part part) {}
+    record Piece(String tensor, int[] shape, Part part) {}
 
-    /** Hashes the blobs, with one of them in memory at a time. */
+    /** The checksum tells whether the source still gives the same blob, many times faster than the hash. */
+    private record Digest(BlobRef reference, int checksum) {
+        static final int BYTES = Hash.SIZE + 2 * Integer.BYTES;
+
+        static Digest read(ByteBuffer in) {
+            byte[] hash = new byte[Hash.SIZE];
+            in.get(hash);
+            return new Digest(new BlobRef(new BlobId(Hash.of(hash)), in.getInt()), in.getInt());
+        }
+
+        DerivedFile.Content content() {
+            return DerivedFile.Content.of(ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN)
+                    .put(reference.id().hash().toArray()).putInt(reference.size()).putInt(checksum).flip());
+        }
+    }
+
+    /** Hashes the blobs, with few of them in memory at a time. */
     static DecoderBlobs encode(DecoderShape decoder, TensorSource source) {
+        return encode(decoder, source, Optional.empty());
+    }
+
+    /** The same, unless {@code cache} has the hashes. */
+    static DecoderBlobs encode(DecoderShape decoder, TensorSource source, Optional<DerivedFile> cache) {
+        List<List<Piece>> plan = plan(decoder, source);
+        List<Digest> digests = cache.flatMap(file -> readDigests(file, plan.size())).orElseGet(() -> {
+            List<Digest> computed = hash(plan, source);
+            cache.ifPresent(file -> file.write(computed.stream().map(Digest::content).toList()));
+            return computed;
+        });
         Map<String, BlobRef> references = new TreeMap<>();
         Map<String, Supplier<byte[]>> suppliers = new TreeMap<>();
-        ProgressMeter.forEach("hashing the weights", plan(decoder, source), "parts", pieces -> {
+        for (List<Piece> pieces : plan) {
+            Digest digest = digests.get(references.size());
             String name = String.format(Locale.ROOT, "%03d.safetensors", references.size() + 1);
-            BlobRef reference = BlobRef.of(write(pieces, source));
-            references.put(name, reference);
-            suppliers.put(name, () -> unchanged(write(pieces, source), reference));
-        });
+            references.put(name, digest.reference);
+            suppliers.put(name, () -> unchanged(write(pieces, source), digest, cache));
+        }
         return new DecoderBlobs(references, LazyBlobs.keptIfSmall(suppliers, references));
     }
 
-    private static List<List<Piece>> plan(DecoderShape decoder, TensorSource source) {
+    private static Optional<List<Digest>> readDigests(DerivedFile file, int count) {
+        return file.read(count, sections -> IntStream.range(0, count)
+                .mapToObj(i -> sections.parse(i, next -> Digest.read(next.apply(Digest.BYTES))))
+                .toList());
+    }
+
+    /** Each thread holds a blob twice, and together they hold at most half as much as the weights will. */
+    private static List<Digest> hash(List<List<Piece>> plan, TensorSource source) {
+        int threads = Math.min(Math.min(MAX_HASHING_THREADS, Cores.DEFAULT_THREADS), Math.max(1, plan.size() / 4));
+        var digests = new Digest[plan.size()];
+        ParallelPhase.run("hashing the weights", plan.size(), "parts", new ParallelLoop(threads), i -> {
+            byte[] blob = write(plan.get(i), source);
+            digests[i] = new Digest(BlobRef.of(blob), checksum(blob));
+        });
+        return List.of(digests);
+    }
+
+    private static int checksum(byte[] blob) {
+        var checksum = new CRC32C();
+        checksum.update(blob);
+        return (int) checksum.getValue();
+    }
+
+    static List<List<Piece>> plan(DecoderShape decoder, TensorSource source) {
         int limit = bytesPerBlob(matrixBytes(decoder, source));
         List<List<Piece>> blobs = new ArrayList<>();
         long filled = limit;
@@ -75,7 +136,10 @@ record DecoderBlobs(Map<String, BlobRef> references, Map<String, byte[]> content
     }
 
     static int bytesPerBlob(long totalBytes) {
-        return totalBytes > MAX_BYTES_IN_SMALL_BLOBS ? 2 * BYTES_PER_BLOB : BYTES_PER_BLOB;
+        if (totalBytes > MAX_BYTES_IN_MEDIUM_BLOBS) {
+ return 3 * BYTES_PER_BLOB;
+ }
+ return totalBytes > MAX_BYTES_IN_SMALL_BLOBS ? 2 * BYTES_PER_BLOB : BYTES_PER_BLOB;
     }
 
     private static byte[] write(List<Piece> pieces, TensorSource source) {
@@ -89,8 +153,9 @@ record DecoderBlobs(Map<String, BlobRef> references, Map<String, byte[]> content
                 Map.of());
     }
 
-    private static byte[] unchanged(byte[] blob, BlobRef reference) {
-        if (!BlobRef.of(blob).equals(reference)) {
+    private static byte[] unchanged(byte[] blob, Digest digest, Optional<DerivedFile> cache) {
+ if (checksum(blob) != digest.checksum) {
+ cache.ifPresent(DerivedFile::remove);
             throw new TrainingException(
                     TrainingException.Reason.PARAMETERS_MISMATCH,
                     "the pretrained model's weights changed while they were in use",

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.ml.model.ConfigFile;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.ml.weights.StoredTensor;
+import computer.autonet.port.file.FileStamp;
 import computer.autonet.port.file.IoFailure;
 import computer.autonet.port.training.ModelManifest;
 import java.io.IOException;
@@ -21,14 +22,18 @@ public final class DecoderCheckpoint implements TensorSource {
     private static final String GPT2_PREFIX = "transformer.";
     private static final int MAX_SHARDS = 64;
 
-    private final LlamaConfig config;
+    private final Path configFile;
+ private final LlamaConfig config;
     private final List<Safetensors> files = new ArrayList<>();
+    private final List<Path> paths = new ArrayList<>();
 
     DecoderCheckpoint(Path folder) {
-        this.config = LlamaConfig.read(folder.resolve("config.json"));
+        this.configFile = folder.resolve("config.json");
+ this.config = LlamaConfig.read(configFile);
         for (String name : Files.exists(folder.resolve(SINGLE)) ? List.of(SINGLE) : shards(folder.resolve(INDEX))) {
             try {
                 files.add(Safetensors.open(folder.resolve(name)));
+ paths.add(folder.resolve(name));
             } catch (IOException e) {
                 throw ConfigFile.invalid(folder.resolve(name), "cannot be read: " + IoFailure.reason(e));
             }
@@ -65,6 +70,19 @@ public final class DecoderCheckpoint implements TensorSource {
                 && DecoderBlobs.encode(checkpoint.shape(), checkpoint)
                         .references()
                         .equals(manifest.frozen());
+    }
+
+    /** A text that changes with the tensors, and takes no time to compute. */
+    String stamp() {
+        var stamp = new StringBuilder(ConfigFile.read(configFile).toString());
+        for (Path file : paths) {
+            try {
+                stamp.append(FileStamp.of(file));
+            } catch (IOException e) {
+                throw ConfigFile.invalid(file, "cannot be read: " + IoFailure.reason(e));
+            }
+        }
+        return stamp.toString();
     }
 
     DecoderShape shape() {

@@ -1,9 +1,12 @@
 package computer.autonet.ml.model.llama;
 
+import computer.autonet.ml.model.ModelSettings;
 import computer.autonet.ml.tensor.DecoderOps;
 import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.Int8Matrix;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.TrainingException;
 import java.util.List;
 import java.util.function.ToLongFunction;
@@ -38,9 +41,14 @@ public final class DecoderMemory {
         this.adapterBytes = (long) Float.BYTES * ADAPTER_COPIES * lora.layout().size();
     }
 
-    /** Checks the weights, and a pass over one token. */
+    /** Checks the weights, and a pass over a micro-batch. */
     public static void requireRoom(LlamaConfig config) {
-        DecoderMemory.of(config, 1, List.of()).requireHeap(1);
+        DecoderMemory.of(config, 1, List.of()).requireTraining(1);
+    }
+
+    /** Checks generation. */
+    public static void requireRoom(LlamaConfig config, Quantization quantization) {
+        DecoderMemory.of(config, 1, List.of()).requireGeneration(quantization, Runtime.getRuntime().maxMemory());
     }
 
     /**
@@ -92,19 +100,30 @@ public final class DecoderMemory {
     }
 
     void requireTraining(int maxTokens) {
-        requireHeap(Math.max(LlamaModel.MICRO_BATCH_TOKENS, maxTokens));
+        long needed = minimumHeap(Math.max(LlamaModel.MICRO_BATCH_TOKENS, maxTokens));
+        requireHeap(needed, Runtime.getRuntime().maxMemory(), "a smaller model or --max-tokens");
     }
 
-    private void requireHeap(int rows) {
-        long needed = minimumHeap(rows);
-        long heap = Runtime.getRuntime().maxMemory();
+    /** Quantized weights lie outside the heap, but count against its size, which is the user's limit on memory. */
+    void requireGeneration(Quantization quantization, long heap) {
+        long quantizedBytes = sumOverMatrices(shape, matrix -> Int8Matrix.byteSize(matrix[0], matrix[1]));
+        long quantized = minimumHeap(quantizedBytes, LlamaModel.MICRO_BATCH_TOKENS);
+        // Quantized matrices are allocated before they are read, and markets admit a model by the size of its blobs.
+        if (quantization == Quantization.INT8 && storedBytes < Short.BYTES * sumOverMatrices(shape, DecoderBlobs::size)) {
+            throw ModelSettings.invalid("frozen weights are too small for its dimensions");
+        }
+        requireHeap(quantization == Quantization.NONE ? minimumHeap(LlamaModel.MICRO_BATCH_TOKENS) : quantized, heap,
+                quantized <= heap ? "--quantize int8, which needs " + (quantized >> 20) + " MiB" : "a smaller model");
+    }
+
+    private static void requireHeap(long needed, long heap, String alternative) {
         if (needed > heap) {
             throw new TrainingException(
                     TrainingException.Reason.ENGINE_UNAVAILABLE,
                     "this language model needs a heap of at least " + (needed >> 20) + " MiB, and there are "
                             + (heap >> 20),
                     "set AUTONET_HEAP=" + (((needed + needed / 8) >> 30) + 1)
-                            + "g if the machine has that much memory, or use a smaller model or --max-tokens");
+                            + "g if the machine has that much memory, or use " + alternative);
         }
     }
 
@@ -113,7 +132,11 @@ public final class DecoderMemory {
      * the logits: free space may be divided between two generations, and an array must fit into one.
      */
     long minimumHeap(int rows) {
-        long live = minimumBytes(rows);
+        return minimumHeap(weightBytes, rows);
+ }
+
+ private long minimumHeap(long weights, int rows) {
+ long live = weights + workingBytes(rows);
         return live + Math.max(live / 5, logitBytes(rows));
     }
 
@@ -123,13 +146,12 @@ public final class DecoderMemory {
         return (int) Math.max(0, shape.layers() - spare / layerBytes(rows));
     }
 
-    private long minimumBytes(int rows) {
+    private long workingBytes(int rows) {
         long blobs = BLOBS_IN_FLIGHT * Math.min(storedBytes, DecoderBlobs.bytesPerBlob(storedBytes));
         long layerInputs = (long) shape.layers() * rows * shape.width();
         // Each thread has the weights and the score gradients of a block of queries.
         long attention = 2L * DecoderOps.MAX_KEPT_ATTENTION * rows * shape.keyValueHeads();
-        return weightBytes
-                + adapterBytes
+        return adapterBytes
                 + blobs
                 + WORKING_LAYERS * layerBytes(rows)
                 + logitBytes(rows)

@@ -2,16 +2,15 @@ package computer.autonet.ml.model.llama;
 
 import computer.autonet.ml.model.ModelSettings;
 import computer.autonet.ml.tensor.FrozenMatrix;
+import computer.autonet.ml.tensor.ParallelLoop;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.ml.weights.StoredTensor;
 import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.TrainingException;
-import computer.autonet.support.ProgressMeter;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -19,60 +18,30 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** A decoder's frozen tensors in memory. They are packed as their {@link DecoderBlobs} are read, and no blob is kept. */
+/** A decoder's frozen tensors in memory. */
 final class DecoderWeights {
-    private record Key(DecoderShape shape, Map<String, BlobRef> blobs) {}
+    /** Everything that the weights depend on. */
+    record Key(DecoderShape shape, Map<String, BlobRef> blobs, Quantization quantization) {}
 
     /** A process may train, check and evaluate one model at once, each with a model that it opened itself. */
     private static final SharedValues<Key, DecoderWeights> OPEN = new SharedValues<>();
 
-    private final Map<String, FrozenMatrix> matrices = new HashMap<>();
-    private final Map<String, float[]> vectors = new HashMap<>();
+    private final Map<String, FrozenMatrix> matrices;
+    private final Map<String, float[]> vectors;
 
-    private DecoderWeights(DecoderShape decoder, Map<String, byte[]> blobs) {
-        var stream = new PartStream(blobs);
-        DecoderTensors tensors = decoder.tensors();
-        long size = tensors.shapes().values().stream()
-                .mapToLong(DecoderWeights::rows)
-                .sum();
-        try (var meter = ProgressMeter.start("loading the weights", size, "rows")) {
-            tensors.shapes()
-                    .forEach((name, shape) -> meter.run(rows(shape), () -> {
-                        List<DecoderBlobs.Part> parts = DecoderBlobs.parts(name, shape);
-                        if (shape.length == 1) {
-                            vectors.put(name, stream.take(parts.get(0)).values());
-                            return;
-                        }
-                        var rows = new PartRows(stream, parts);
-                        matrices.put(
-                                name,
-                                tensors.isTransposed(name)
-                                        ? transposed(shape[0], shape[1], rows)
-                                        : new FrozenMatrix(shape[0], shape[1], rows));
-                    }));
-        }
-        stream.requireEnd();
-    }
-
-    private static int rows(int[] shape) {
-        return shape.length == 1 ? 1 : shape[0];
+    DecoderWeights(Map<String, FrozenMatrix> matrices, Map<String, float[]> vectors) {
+        this.matrices = matrices;
+        this.vectors = vectors;
     }
 
     /** Reads no blob if these weights are already in memory. The contents must have been checked against their references. */
     static DecoderWeights open(DecoderShape decoder, Map<String, BlobRef> references, Map<String, byte[]> contents) {
-        return OPEN.get(new Key(decoder, references), () -> new DecoderWeights(decoder, contents));
+        return open(new Key(decoder, references, Quantization.NONE), contents, WeightCache.NONE, 1);
     }
 
-    private static FrozenMatrix transposed(int inputs, int outputs, FrozenMatrix.RowReader reader) {
-        float[] values = new float[inputs * outputs];
-        for (int input = 0; input < inputs; input++) {
-            reader.read(input, values, input * outputs);
-        }
-        return new FrozenMatrix(outputs, inputs, (output, target, offset) -> {
-            for (int input = 0; input < inputs; input++) {
-                target[offset + input] = values[input * outputs + output];
-            }
-        });
+    /** The same, and reads no blob either if the cache has them. */
+    static DecoderWeights open(Key key, Map<String, byte[]> contents, WeightCache cache, int threads) {
+        return OPEN.get(key, () -> cache.weights(key, contents, new ParallelLoop(threads)));
     }
 
     /** A matrix as [outputs, inputs]. */
@@ -86,29 +55,6 @@ final class DecoderWeights {
 
     float @Nullable [] optionalVector(String name) {
         return vectors.get(name);
-    }
-
-    /** The rows of a matrix, which must be read in ascending order. */
-    private static final class PartRows implements FrozenMatrix.RowReader {
-        private final PartStream stream;
-        private final List<DecoderBlobs.Part> parts;
-        private StoredTensor current;
-
-        PartRows(PartStream stream, List<DecoderBlobs.Part> parts) {
-            this.stream = stream;
-            this.parts = parts;
-            this.current = stream.take(parts.get(0));
-        }
-
-        @Override
-        public void read(int row, float[] target, int offset) {
-            int each = parts.get(0).shape()[0];
-            int columns = parts.get(0).shape()[1];
-            if (row > 0 && row % each == 0) {
-                current = stream.take(parts.get(row / each));
-            }
-            current.decode(row % each * columns, columns, target, offset);
-        }
     }
 
     /** Reads blobs in the order of their names, only as far as needed, and drops each with its last part. */

@@ -6,12 +6,15 @@ import computer.autonet.ml.model.ParameterLayout;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.model.ReproducibleFamily;
 import computer.autonet.ml.tensor.Backend;
+import computer.autonet.port.file.ModelCache;
 import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.DeviceFootprint;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelFamily.Hyperparameters;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.Quantization;
+import computer.autonet.port.training.SavedModel;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingException;
 import java.util.List;
@@ -54,10 +57,23 @@ public final class LlamaFamily extends ReproducibleFamily {
     /** Refuses a model that does not fit before it reads any weight. */
     Design design(Request request, DecoderShape shape, TensorSource weights) {
         LoraAdapter lora = LoraAdapter.choose(shape, request.loraRank(), request.loraTargets());
+        int maxLength = maxLength(request.sample().schema(), shape);
+        new DecoderMemory(shape, lora, DecoderBlobs.matrixBytes(shape, weights)).requireTraining(maxLength);
+        return describe(request, shape, lora, DecoderBlobs.encode(shape, weights));
+    }
+
+    /** The same design for {@link #openForGeneration}: it needs only the memory of generation, and takes the hashes from the user's cache. */
+    public Design designForGeneration(Request request, Quantization planned) {
+        var checkpoint = new DecoderCheckpoint(request.pretrained().orElseThrow());
+        DecoderShape shape = checkpoint.shape();
+        LoraAdapter lora = LoraAdapter.choose(shape, request.loraRank(), request.loraTargets());
+        new DecoderMemory(shape, lora, DecoderBlobs.matrixBytes(shape, checkpoint)).requireGeneration(planned, Runtime.getRuntime().maxMemory());
+        return describe(request, shape, lora, new WeightCache(ModelCache.ofUser()).blobs(checkpoint));
+    }
+
+    private static Design describe(Request request, DecoderShape shape, LoraAdapter lora, DecoderBlobs blobs) {
         EncodedExamples sample = request.sample();
         int parameters = lora.layout().size();
-        int maxLength = maxLength(sample.schema(), shape);
-        new DecoderMemory(shape, lora, DecoderBlobs.matrixBytes(shape, weights)).requireTraining(maxLength);
         int typical = IntStream.range(0, sample.count())
                         .map(i -> sample.tokens(i).length)
                         .sum()
@@ -65,7 +81,6 @@ public final class LlamaFamily extends ReproducibleFamily {
         Map<String, String> settings = new TreeMap<>(shape.toSettings());
         settings.putAll(lora.toSettings());
         settings.put(TYPICAL_TOKENS, Integer.toString(typical));
-        DecoderBlobs blobs = DecoderBlobs.encode(shape, weights);
         return new Design(
                 new ModelManifest(
                         NAME,
@@ -123,9 +138,24 @@ public final class LlamaFamily extends ReproducibleFamily {
         DecoderShape shape = outline.shape();
         var memory = new DecoderMemory(shape, outline.lora(), BlobRef.totalSize(manifest.frozen()));
         memory.requireTraining(maxLength(manifest.schema(), shape));
-        DecoderWeights weights = outline.frozen();
+        return loaded(outline, outline.frozen(), memory, threads);
+    }
+
+    /** Like {@link SavedModel#open}, with weights that may be quantized and cached. The result is not for training. */
+    public TrainableModel openForGeneration(SavedModel model, Quantization quantization, ModelCache cache, int threads) {
+        KnownAnswer.requireOnce(this);
+        ModelManifest manifest = model.manifest();
+        LlamaModel outline = unloaded(manifest, model.frozen());
+        outline.validate(model.parameters());
+        var key = new DecoderWeights.Key(outline.shape(), manifest.frozen(), quantization);
+        var memory = new DecoderMemory(outline.shape(), outline.lora(), BlobRef.totalSize(manifest.frozen()));
+        memory.requireGeneration(quantization, Runtime.getRuntime().maxMemory());
+        return loaded(outline, DecoderWeights.open(key, model.frozen(), new WeightCache(cache), threads), memory, threads);
+    }
+
+    private static LlamaModel loaded(LlamaModel outline, DecoderWeights weights, DecoderMemory memory, int threads) {
         return new LlamaModel(
-                shape,
+                outline.shape(),
                 () -> weights,
                 outline.lora(),
                 outline.layout(),

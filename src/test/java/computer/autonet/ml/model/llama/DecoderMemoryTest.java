@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import computer.autonet.ml.model.RandomExamples;
 import computer.autonet.ml.weights.Safetensors;
 import computer.autonet.ml.weights.StoredTensor;
+import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.EncodedExamples;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.LazyBlobs;
 import computer.autonet.port.training.ModelFamily;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.port.training.TrainableModel;
 import computer.autonet.port.training.TrainingPlan;
 import computer.autonet.port.training.TrainingPoint;
+import computer.autonet.protocol.project.DeclaredModel;
 import computer.autonet.testkit.Subprocess;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -27,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** LLAMA-02 */
 class DecoderMemoryTest {
@@ -54,6 +58,25 @@ class DecoderMemoryTest {
         assertThat(DecoderMemory.of(config, 0, List.of()).minimumHeap(512)).isGreaterThan(6L << 30);
         assertThatThrownBy(() -> DecoderMemory.requireRoom(config, 512, 0, List.of()))
                 .hasMessageContaining("AUTONET_HEAP=8g");
+    }
+
+    @Test
+    void llama10AModelThatFitsOnlyWhenQuantizedIsRefusedWithThatAdvice() {
+        DecoderMemory memory = memory(LLAMA_1B, List.of());
+        memory.requireGeneration(Quantization.INT8, 5L << 29);
+        assertThatThrownBy(() -> memory.requireGeneration(Quantization.NONE, 5L << 29)).hasMessageContainingAll("AUTONET_HEAP=4g", "--quantize int8");
+        assertThatThrownBy(() -> memory.requireGeneration(Quantization.INT8, 1L << 30)).hasMessageEndingWith("a smaller model");
+    }
+
+    /** With 36 layers it is Qwen3-4B, and with 45 just under the limit. */
+    @ParameterizedTest
+    @ValueSource(ints = {36, 45})
+    void theBlobsOfFourBillionParametersFitInAManifest(int layers) {
+        var shape = new DecoderShape(layers, 2_560, 32, 8, 128, 9_728, 151_936, 8_192, 1e-6f, true, false, Architecture.QWEN3, 0);
+        memory(shape, List.of()).requireGeneration(Quantization.INT8, 8L << 30);
+        Map<String, BlobRef> blobs = new TreeMap<>();
+        DecoderBlobs.plan(shape, new RandomTensors(shape)).forEach(blob -> blobs.put(100 + blobs.size() + ".safetensors", BlobRef.of(new byte[0])));
+        assertThat(SampleDecoder.DESIGN.manifest().withFiles(blobs, Map.of()).toBytes()).hasSizeLessThan(DeclaredModel.MAX_BYTES - 1_000);
     }
 
     /** The embeddings have five parts, in two blobs. */

@@ -1,0 +1,116 @@
+package computer.autonet.service.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.api.Model;
+import computer.autonet.api.PredictOptions;
+import computer.autonet.ml.inference.BaseFunctions;
+import computer.autonet.ml.language.LanguageModels;
+import computer.autonet.ml.model.llama.LlamaFamily;
+import computer.autonet.port.language.GeneratedText;
+import computer.autonet.port.language.GeneratedToken;
+import computer.autonet.port.language.GenerationSettings;
+import computer.autonet.port.language.TextGenerator;
+import computer.autonet.port.market.MarketFunction;
+import computer.autonet.port.training.Quantization;
+import computer.autonet.testkit.LanguageReference;
+import computer.autonet.testkit.LocalModels;
+import computer.autonet.testkit.TinyLlama;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** LLAMA-10 */
+class QuantizeOptionTest {
+    @TempDir
+    Path folder;
+
+    private static GeneratedText generate(Path model, Quantization quantization, long seed) {
+        try (TextGenerator generator = LanguageModels.open(quantization.apply(LanguageModels.load(model.toString(), note -> {})), 1)) {
+            return generator.generate(generator.encode("Hi"), new GenerationSettings(40, 1, 0.9, seed, List.of(), 0));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void everyFrontEndGivesTheSameQuantizedTextAndOnlyWhenAsked(boolean adapted) throws IOException {
+        Path base = TinyLlama.write(folder.resolve("base"));
+        Path model = adapted ? LanguageReference.randomAdapter(base, List.of(), 0.5, folder.resolve("tuned")) : base;
+        String exact = generate(model, Quantization.NONE, 1).text();
+        String rounded = generate(model, Quantization.INT8, 1).text();
+        assertThat(rounded).isNotEqualTo(exact);
+
+        assertThat(predict(model, "--prompt=Hi").get("text").asText()).isEqualTo(rounded);
+        JsonNode file = predict(model, Files.writeString(folder.resolve("prompts.txt"), "Hi\nHi\n"));
+        assertThat(file.findValuesAsText("text")).containsExactly(rounded, generate(model, Quantization.INT8, 2).text());
+        assertThat(file.get("quantize").asText()).isEqualTo("int8");
+
+        PredictOptions options = PredictOptions.defaults().maxTokens(40).temperature(1);
+        try (Model loaded = Model.loadLanguageModel(model.toString(), event -> {})) {
+            assertThat(loaded.generate("Hi", options.quantize("int8")).text()).isEqualTo(rounded);
+            assertThat(loaded.generate("Hi", options).text()).isEqualTo(exact);
+        }
+        try (var server = ServerUnderTest.start(model, "--quantize=int8", "--threads=3")) {
+            JsonNode answer = server.answer("/completions", "{'prompt':'Hi','max_tokens':40,'top_p':0.9,'seed':1}");
+            assertThat(answer.at("/choices/0/text").asText()).isEqualTo(rounded);
+        }
+    }
+
+    private static JsonNode predict(Path model, Object input) throws IOException {
+        return LocalModels.predict(model, input, "--quantize=int8", "--max-tokens=40", "--temperature=1");
+    }
+
+    @Test
+    void anAdapterActsOnQuantizedWeightsAsOnExactOnes() throws IOException {
+        Path base = TinyLlama.write(folder.resolve("base"));
+        Path tuned = LanguageReference.randomAdapter(base, List.of(), 0.3, folder.resolve("tuned"));
+        double[] exact = scores(tuned, Quantization.NONE);
+        ToDoubleFunction<double[]> distance = other -> IntStream.range(0, exact.length).mapToDouble(i -> Math.abs(exact[i] - other[i])).sum();
+        assertThat(distance.applyAsDouble(scores(tuned, Quantization.INT8)))
+                .isPositive()
+                .isLessThan(distance.applyAsDouble(scores(base, Quantization.INT8)) / 10);
+    }
+
+    private static double[] scores(Path model, Quantization quantization) {
+        try (TextGenerator generator = LanguageModels.open(quantization.apply(LanguageModels.load(model.toString(), note -> {})), 1)) {
+            return generator.score(generator.encode("To be, or not to be"), 0, () -> false).stream().mapToDouble(GeneratedToken::logprob).toArray();
+        }
+    }
+
+    @Test
+    void aQuantizedModelIsAnotherFunctionOnTheSameBlobsAndCannotBeTrained() throws IOException {
+        String base = TinyLlama.write(folder).toString();
+        MarketFunction exact = BaseFunctions.of(base, note -> {}).function();
+        var rounded = (MarketFunction.Model) BaseFunctions.of(base, Quantization.INT8, note -> {}).function();
+
+        assertThat(rounded.id()).isNotEqualTo(exact.id());
+        assertThat(rounded.blobs()).isEqualTo(exact.blobs());
+        assertThat(rounded.heapBytes()).isLessThan(exact.heapBytes());
+        assertThat(MarketFunction.parse(rounded.toBytes())).isEqualTo(rounded);
+        assertThatThrownBy(() -> new LlamaFamily().open(rounded.manifest(), Map.of(), 1)).hasMessageContaining("quantize");
+        byte[] later = new MarketFunction.Model(rounded.manifest().withSetting("quantize", "int4")).toBytes();
+        assertThatThrownBy(() -> MarketFunction.parse(later)).hasMessageContaining("MODEL_UNSUPPORTED");
+    }
+
+    @Test
+    void theOptionsAreRefusedWhereTheyWouldDoNothing() throws IOException {
+        Path encoder = LocalModels.tinyEncoder(folder.resolve("encoder"));
+        Path texts = Files.writeString(folder.resolve("texts.txt"), "good");
+        assertThatThrownBy(() -> LocalModels.predict(encoder, texts, "--quantize=int8")).hasMessageContaining("generates text");
+        assertThatThrownBy(() -> ServerUnderTest.start(encoder, "--quantize=int8")).hasMessageContaining("generates text");
+        assertThatThrownBy(() -> ServerUnderTest.start("--market=abcd", "--quantize=int8")).hasMessageContaining("no effect");
+        assertThatThrownBy(() -> ServerUnderTest.start(encoder, "--threads=0")).hasMessageContaining("1 to 64");
+        assertThatThrownBy(() -> PredictOptions.defaults().quantize("int4")).hasMessageContaining("[none, int8]");
+        assertThatThrownBy(() -> PredictOptions.defaults().quantize("int8").engine("djl")).hasMessageContaining("OPTIONS_INVALID");
+    }
+}
