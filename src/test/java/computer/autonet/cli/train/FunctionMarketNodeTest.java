@@ -2,6 +2,7 @@ package computer.autonet.cli.train;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.app.Main;
 import computer.autonet.base.Amount;
@@ -13,6 +14,7 @@ import computer.autonet.client.NetworkClient;
 import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.client.market.MarketClient;
+import computer.autonet.client.market.MarketDirectory;
 import computer.autonet.client.market.MarketPayload;
 import computer.autonet.client.market.RequestOutcome;
 import computer.autonet.codec.KnownVersions;
@@ -20,18 +22,24 @@ import computer.autonet.codec.LawCodec;
 import computer.autonet.engine.market.InferenceProvider;
 import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.engine.work.Town;
+import computer.autonet.ml.inference.BaseFunctions;
+import computer.autonet.ml.inference.MarketModelLoader;
 import computer.autonet.ml.model.bert.ByteLevelBert;
 import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.MarketModel;
+import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.port.training.Quantization;
 import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.market.MarketEvent;
 import computer.autonet.protocol.market.MarketTerms;
 import computer.autonet.protocol.market.SoldFunction;
+import computer.autonet.testkit.LocalModels;
 import computer.autonet.testkit.Patience;
 import computer.autonet.testkit.Printed;
+import computer.autonet.testkit.TinyLlama;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -119,6 +127,37 @@ class FunctionMarketNodeTest {
                             .flatMap(MarketEvent.Answered::outputBlob)
                             .orElseThrow());
         }
+    }
+
+    @Test
+    void llama10AQuantizedJobIsBoughtAtItsOwnMarketAndOnlyWhenAsked() throws Exception {
+        Path base = TinyLlama.write(folder.resolve("llama"));
+        Path prompts = Files.writeString(folder.resolve("prompts.txt"), "Hi\nHo\n");
+        JsonNode expected = LocalModels.predict(base, prompts, "--max-tokens=20", "--quantize=int8");
+        new StaffedNode(folder, "", Optional.empty()).run(KnownVersions.latest(), node -> {
+            List<Object> owner = List.of(StaffedNode.gateway(node), TrainRuns.identity(folder, "keys", "p" + StaffedNode.OWNER));
+            String published = json("model", "publish", base, owner).get("function").asText();
+            MarketClient market = market(node.client(), BaseFunctions.of(base.toString(), Quantization.INT8, note -> {}).function());
+            var listing = new InferenceProvider.Listing(Amount.parseTokens("0.001"), Amount.ofTokens(200), 1, 0);
+            List<Object> job = List.of("infer", "--input", prompts, "--max-tokens=20", "--budget=1", "--journal", folder.resolve("jobs"), owner);
+            try (var models = new PublishedModels(new MarketModelLoader(node.trainer(), 1));
+                    var provider = new InferenceProvider(market, SELLER, listing, models, ForkJoinPool.commonPool(), line -> {}).start()) {
+                for (String source : List.of("--model=" + base, "--model=" + published, "--market=" + market.id())) {
+                    assertThat(json(job, source, "--quantize=int8").get("predictions")).hasSize(2).isEqualTo(expected.get("predictions"));
+                }
+                assertThat(refusal(TrainRuns.words(job, "--market=" + market.id()))).contains("sold with --quantize int8");
+            }
+        });
+    }
+
+    private static JsonNode json(Object... words) throws Exception {
+        return new ObjectMapper().readTree(Printed.by(TrainRuns.words(List.of(words), "--json")));
+    }
+
+    private static MarketClient market(NetworkClient client, MarketFunction function) {
+        var sold = SoldFunction.of(Town.get(client.putBlob(BUYER, function.toBytes())), function.blobs().stream().map(BlobRef::id).toList());
+        var directory = new MarketDirectory(client, NetworkCourt.id(Town.get(client.network()).id()));
+        return MarketClient.create(client, BUYER, directory.defaultTerms(sold, BUYER.identity().address()));
     }
 
     @Test
