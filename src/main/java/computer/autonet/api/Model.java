@@ -66,7 +66,8 @@ public final class Model implements AutoCloseable {
     /** Also admits a model that fits in memory only with {@link PredictOptions#quantize}. Pass the same options to {@link #generate}. */
     public static Model loadLanguageModel(String nameOrFolder, PredictOptions options, Consumer<Progress> progress) {
         try (var scope = phases(progress)) {
-            return guard(() -> new Model(LanguageModels.load(nameOrFolder, options.quantization(), lines(progress)), Optional.empty()));
+            return guard(() -> new Model(
+                    LanguageModels.load(nameOrFolder, options.quantization(), lines(progress)), Optional.empty()));
         }
     }
 
@@ -126,7 +127,7 @@ public final class Model implements AutoCloseable {
     public void predict(Path input, PredictOptions options, Consumer<Progress> progress, Consumer<Prediction> results) {
         guard(Executors.callable(() -> {
             options.quantization().requireSupport(task == LearningTask.GENERATION);
- ModelFiles.InputFile file = options.file(input);
+            ModelFiles.InputFile file = options.file(input);
             Predictor.requireKeepable(file.keep(), readsImages());
             try (var scope = phases(progress)) {
                 shared.predict(

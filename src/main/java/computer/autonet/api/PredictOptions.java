@@ -34,7 +34,7 @@ public final class PredictOptions {
         Optional<String> sheet = Optional.empty();
         List<String> keep = List.of();
         ComputeEngine engine = ComputeEngine.CPU;
- Quantization quantization = Quantization.NONE;
+        Quantization quantization = Quantization.NONE;
         boolean explain = false;
         Optional<Double> interval = Optional.empty();
         Optional<DecisionThreshold> threshold = Optional.empty();
@@ -55,7 +55,7 @@ public final class PredictOptions {
             copy.sheet = sheet;
             copy.keep = keep;
             copy.engine = engine;
- copy.quantization = quantization;
+            copy.quantization = quantization;
             copy.explain = explain;
             copy.interval = interval;
             copy.threshold = threshold;
@@ -76,7 +76,7 @@ public final class PredictOptions {
 
     private PredictOptions(Values values) {
         LanguageModels.requireCompatible(values.quantization, values.engine);
- this.values = values;
+        this.values = values;
         details = new DetailRequest(values.explain, values.interval, values.threshold);
         generation =
                 new GenerationSettings(values.maxTokens, values.temperature, values.topP, values.seed, values.stop, 0);
@@ -223,10 +223,10 @@ public final class PredictOptions {
     }
 
     Quantization quantization() {
- return values.quantization;
- }
+        return values.quantization;
+    }
 
- GenerationSettings generation() {
+    GenerationSettings generation() {
         return generation;
     }
 

@@ -32,9 +32,9 @@ public final class ModelDownloads {
     private static final int MAX_DOWNLOADS = 2;
 
     /** Of one frozen blob. */
- private static final int MAX_BLOB_BYTES = 96 << 20;
+    private static final int MAX_BLOB_BYTES = 96 << 20;
 
- private static final int MAX_PREPROCESSING_BYTES = 64 << 20;
+    private static final int MAX_PREPROCESSING_BYTES = 64 << 20;
 
     /** The weights that are held to write a model's files: see {@link #openedBytes}. */
     private static final long MAX_OPENED_BYTES = 128L << 20;

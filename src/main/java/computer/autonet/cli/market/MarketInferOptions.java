@@ -137,8 +137,8 @@ public final class MarketInferOptions implements InferenceSource {
         try (Session session = call.gateway().open(context.connector())) {
             var purchase = new BatchPurchase(
                     session, order, caller.isPresent() ? caller.get()::progress : call.output()::progress);
-            JobModel found =
-                    new JobModels(purchase, threads, context.trainer()).find(Optional.ofNullable(model), call.round(), text.quantization());
+            JobModel found = new JobModels(purchase, threads, context.trainer())
+                    .find(Optional.ofNullable(model), call.round(), text.quantization());
             request.ifPresentOrElse(
                     new SinglePurchase(purchase, found, call.output(), prompt != null)::run,
                     () -> runFile(call, purchase, found));
@@ -156,7 +156,8 @@ public final class MarketInferOptions implements InferenceSource {
                         "--provider",
                         "--check",
                         "--for",
-                        "--mandate", "--quantize",
+                        "--mandate",
+                        "--quantize",
                         "--threads")
                 .onlyWith("--market", "--prompt", "--request")
                 .onlyWith("--model", "--court")

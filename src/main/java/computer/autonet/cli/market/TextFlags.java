@@ -52,7 +52,11 @@ public final class TextFlags {
     @Option(names = "--stop", paramLabel = "TEXT", description = "End before this text. May be repeated.")
     List<String> stop = new ArrayList<>();
 
-    @Option(names = "--quantize", paramLabel = "TYPE", description = "int8 rounds a language model's weights: half the memory, more speed, and slightly different text (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--quantize",
+            paramLabel = "TYPE",
+            description =
+                    "int8 rounds a language model's weights: half the memory, more speed, and slightly different text (default: ${DEFAULT-VALUE}).")
     Quantization quantization = Quantization.NONE;
 
     @Option(names = "--embed", description = "Write each text's embedding, also if the model classifies.")
@@ -63,16 +67,17 @@ public final class TextFlags {
     }
 
     public Quantization quantization() {
- return quantization;
- }
+        return quantization;
+    }
 
- public boolean embeds() {
+    public boolean embeds() {
         return embed;
     }
 
     public PredictOptions options() {
         PredictOptions options = PredictOptions.defaults()
-                .quantize(quantization.name()).chat(chat)
+                .quantize(quantization.name())
+                .chat(chat)
                 .maxTokens(maxTokens)
                 .temperature(temperature)
                 .topP(topP)

@@ -81,10 +81,17 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
             description = "Let a model without tool calls answer chats that offer tools, as Open WebUI's do.")
     boolean ignoreOptionalTools;
 
-    @Option(names = "--quantize", paramLabel = "TYPE", description = "int8 rounds a language model's weights: half the memory, more speed, and slightly different text (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--quantize",
+            paramLabel = "TYPE",
+            description =
+                    "int8 rounds a language model's weights: half the memory, more speed, and slightly different text (default: ${DEFAULT-VALUE}).")
     Quantization quantization = Quantization.NONE;
 
-    @Option(names = "--threads", paramLabel = "N", description = "Threads for each model; answers do not depend on them (default: the cores, up to 8).")
+    @Option(
+            names = "--threads",
+            paramLabel = "N",
+            description = "Threads for each model; answers do not depend on them (default: the cores, up to 8).")
     int threads = Cores.DEFAULT_THREADS;
 
     private final List<ServedModel> models = new ArrayList<>();
@@ -142,8 +149,7 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
     }
 
     private List<ServedModel> load() {
-        var loader = new ServedModelLoader(
-                threads, quantization, output::progress);
+        var loader = new ServedModelLoader(threads, quantization, output::progress);
         sources.forEach(source -> models.add(loader.local(nameOf(source), source)));
         if (project != null) {
             try (Session session = gateway.openPatiently(new GrpcConnector())) {
@@ -158,8 +164,9 @@ public final class ServeCommand implements Callable<Integer>, LocalByDefault {
                     () -> gateway.open(new GrpcConnector()),
                     output::progress));
         }
-        quantization.requireSupport(models.stream().anyMatch(model -> model.generator().isPresent()));
- if (ignoreOptionalTools) {
+        quantization.requireSupport(
+                models.stream().anyMatch(model -> model.generator().isPresent()));
+        if (ignoreOptionalTools) {
             models.replaceAll(ServedModel::ignoringOptionalTools);
         }
         return models;

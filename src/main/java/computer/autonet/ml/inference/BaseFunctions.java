@@ -63,11 +63,12 @@ public final class BaseFunctions {
                     "name its project, or a Hugging Face model");
         }
         var hub = new ModelHub(System.getenv(), progress);
- Path config = hub.file(nameOrFolder, ModelHub.CONFIG);
+        Path config = hub.file(nameOrFolder, ModelHub.CONFIG);
         if (!BertConfig.isEncoder(ConfigFile.read(config).path("model_type").asText())) {
             PretrainedDecoder base = PretrainedDecoder.fetchForGeneration(nameOrFolder, quantization, hub);
             // The name has several spellings, and stays out of the description.
-            SavedModel decoder = LanguageModels.of(new PretrainedDecoder(base.folder(), "", base.shape()), quantization);
+            SavedModel decoder =
+                    LanguageModels.of(new PretrainedDecoder(base.folder(), "", base.shape()), quantization);
             return local(quantization.apply(decoder.manifest()), decoder.frozen(), decoder.preprocessing());
         }
         quantization.requireSupport(false);

@@ -28,7 +28,9 @@ public record MarketModelLoader(ModelPredictor builtIn, int threads) implements 
 
     /** Opens a model of any family, which needs no other engine. */
     public static MarketModel open(ModelManifest manifest, Parameters parameters, BlobSource blobs, int threads) {
-        return LanguageModels.generatesText(manifest) ? languageModel(manifest, parameters, blobs, threads) : new MarketPredictor(download(manifest, parameters, blobs), threads);
+        return LanguageModels.generatesText(manifest)
+                ? languageModel(manifest, parameters, blobs, threads)
+                : new MarketPredictor(download(manifest, parameters, blobs), threads);
     }
 
     /** The same for a model on this machine. */
@@ -42,7 +44,8 @@ public record MarketModelLoader(ModelPredictor builtIn, int threads) implements 
     public static MarketModel languageModel(
             ModelManifest manifest, Parameters parameters, BlobSource blobs, int threads) {
         ModelCache cache = blobs.isCacheable() ? ModelCache.ofUser() : ModelCache.NONE;
- return new MarketGenerator(LanguageModels.open(download(manifest, parameters, blobs), threads, ComputeEngine.CPU, cache));
+        return new MarketGenerator(
+                LanguageModels.open(download(manifest, parameters, blobs), threads, ComputeEngine.CPU, cache));
     }
 
     private static SavedModel download(ModelManifest manifest, Parameters parameters, BlobSource blobs) {

@@ -12,7 +12,7 @@ import java.util.WeakHashMap;
  */
 final class HeapShare implements AutoCloseable {
     /** A model's frozen weights. */
- record Weights(Map<String,BlobRef> blobs, Quantization quantization) {}
+    record Weights(Map<String, BlobRef> blobs, Quantization quantization) {}
 
     private static final Map<HeapShare, Weights> OPEN = new WeakHashMap<>();
 
@@ -35,7 +35,10 @@ final class HeapShare implements AutoCloseable {
 
     /** Models on the same base, such as two rounds of a project, hold its weights once. */
     static long cacheBytes(long heap, Collection<Weights> models) {
-        long weights = models.stream().distinct().mapToLong(each -> each.quantization.heldBytes(each.blobs)).sum();
+        long weights = models.stream()
+                .distinct()
+                .mapToLong(each -> each.quantization.heldBytes(each.blobs))
+                .sum();
         return Math.max(0, heap - weights) / 2 / Math.max(1, models.size());
     }
 

@@ -55,7 +55,9 @@ public final class LanguageModels {
                     "there is no folder " + nameOrFolder,
                     "give the folder that train wrote, or OWNER/NAME on Hugging Face");
         }
-        return of(PretrainedDecoder.fetchForGeneration(nameOrFolder, planned, new ModelHub(System.getenv(), progress)), planned);
+        return of(
+                PretrainedDecoder.fetchForGeneration(nameOrFolder, planned, new ModelHub(System.getenv(), progress)),
+                planned);
     }
 
     /** The same for a model that has been fetched. */
@@ -64,8 +66,8 @@ public final class LanguageModels {
         Map<String, BlobRef> blobs = new TreeMap<>();
         files.forEach((name, content) -> blobs.put(name, BlobRef.of(content)));
         EncodedExamples sample = RandomExamples.of(Preprocessing.from(files).schema(), 1, 1);
-        ModelFamily.Design design =
-                new LlamaFamily().designForGeneration(new ModelFamily.Request(blobs, sample, 1, Optional.of(base.folder()), 1), planned);
+        ModelFamily.Design design = new LlamaFamily()
+                .designForGeneration(new ModelFamily.Request(blobs, sample, 1, Optional.of(base.folder()), 1), planned);
         return new SavedModel(
                 design.manifest(),
                 design.frozen(),
@@ -96,18 +98,22 @@ public final class LanguageModels {
         Quantization quantization = Quantization.of(trained.manifest());
         requireCompatible(quantization, engine);
         var decoder = new LlamaDecoder(
-                engine.apply(new LlamaFamily().openForGeneration(model, quantization, cache, threads), threads), model.parameters().toArray(), threads);
+                engine.apply(new LlamaFamily().openForGeneration(model, quantization, cache, threads), threads),
+                model.parameters().toArray(),
+                threads);
         var tokenizer = new ChatTokenizer(model.preprocessing(), decoder.shape().vocabulary());
         Set<Integer> endTokens = new HashSet<>(input.endTokens());
         tokenizer.endToken().ifPresent(endTokens::add);
-        var batch = new BatchRunner(decoder, threads, new HeapShare.Weights(model.manifest().frozen(), quantization));
+        var batch = new BatchRunner(
+                decoder, threads, new HeapShare.Weights(model.manifest().frozen(), quantization));
         return LlamaGenerator.of(batch, tokenizer, endTokens);
     }
 
     /** Throws OPTIONS_INVALID unless the engine computes with such weights. */
     public static void requireCompatible(Quantization quantization, ComputeEngine engine) {
         if (quantization != Quantization.NONE && engine != ComputeEngine.CPU) {
-            throw new UserError("OPTIONS_INVALID", "--quantize does not work with --engine " + engine, "leave out one of them");
+            throw new UserError(
+                    "OPTIONS_INVALID", "--quantize does not work with --engine " + engine, "leave out one of them");
         }
     }
 }

@@ -26,7 +26,8 @@ public record FrozenBlocks(FrozenMatrix matrix) {
     public ByteBuffer piece(int index) {
         ByteBuffer bytes = ByteBuffer.allocate(pieceBytes(index)).order(ByteOrder.LITTLE_ENDIAN);
         if (index == 0) {
-            IntStream.range(0, matrix.blocks()).forEach(i -> bytes.put(i, (byte) matrix.block(i).format().code()));
+            IntStream.range(0, matrix.blocks())
+                    .forEach(i -> bytes.put(i, (byte) matrix.block(i).format().code()));
         } else {
             bytes.asIntBuffer().put(matrix.block(index - 1).words());
         }
@@ -39,7 +40,9 @@ public record FrozenBlocks(FrozenMatrix matrix) {
     }
 
     private int pieceBytes(int index) {
-        return index == 0 ? matrix.blocks() : Integer.BYTES * matrix.block(index - 1).words().length;
+        return index == 0
+                ? matrix.blocks()
+                : Integer.BYTES * matrix.block(index - 1).words().length;
     }
 
     /** Reads the pieces from {@code next}, which gives the next n bytes. Any bytes give some matrix of this shape. */
@@ -51,7 +54,10 @@ public record FrozenBlocks(FrozenMatrix matrix) {
         for (int i = 0; i < blocks.length; i++) {
             FrozenBlock.Format format = formats[Math.floorMod(codes[i], formats.length)];
             int[] words = new int[columns * (format == FrozenBlock.Format.F32 ? FrozenBlock.ROWS : FrozenBlock.PAIRS)];
-            next.apply(Integer.BYTES * words.length).order(ByteOrder.LITTLE_ENDIAN).asIntBuffer().get(words);
+            next.apply(Integer.BYTES * words.length)
+                    .order(ByteOrder.LITTLE_ENDIAN)
+                    .asIntBuffer()
+                    .get(words);
             blocks[i] = new FrozenBlock(format, words);
         }
         return new FrozenMatrix(rows, columns, blocks);

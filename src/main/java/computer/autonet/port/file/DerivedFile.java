@@ -63,7 +63,9 @@ public record DerivedFile(ModelCache cache, Hash key) {
     /** Does nothing if the cache has no room or cannot be written. */
     public void write(List<Content> sections) {
         long size = aligned((long) ENTRY_BYTES * sections.size())
-                + sections.stream().mapToLong(section -> aligned(section.length)).sum();
+                + sections.stream()
+                        .mapToLong(section -> aligned(section.length))
+                        .sum();
         try {
             if (size > cache.maxBytes() || !cache.makeRoom(size)) {
                 return;
@@ -81,11 +83,13 @@ public record DerivedFile(ModelCache cache, Hash key) {
     }
 
     private void writeDraft(Path draft, List<Content> sections, long size) throws IOException {
-        try (var out = FileChannel.open(draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.SPARSE);
+        try (var out = FileChannel.open(
+                        draft, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE, StandardOpenOption.SPARSE);
                 var meter = ProgressMeter.start("caching the weights", size, ProgressMeter.BYTES)) {
             // Other writers must count the whole size from now on.
             writeFully(out.position(size - 1), ByteBuffer.allocate(1));
-            ByteBuffer table = ByteBuffer.allocate(ENTRY_BYTES * sections.size()).order(ByteOrder.LITTLE_ENDIAN);
+            ByteBuffer table =
+                    ByteBuffer.allocate(ENTRY_BYTES * sections.size()).order(ByteOrder.LITTLE_ENDIAN);
             out.position(table.capacity());
             for (Content section : sections) {
                 out.position(aligned(out.position()));
@@ -200,7 +204,8 @@ public record DerivedFile(ModelCache cache, Hash key) {
         private final class Cursor {
             private final Entry entry;
             private final CRC32C checksum = newChecksum();
-            private ByteBuffer buffer = Objects.requireNonNullElseGet(idleBuffers.poll(), () -> ByteBuffer.allocateDirect(PIECE_BYTES));
+            private ByteBuffer buffer =
+                    Objects.requireNonNullElseGet(idleBuffers.poll(), () -> ByteBuffer.allocateDirect(PIECE_BYTES));
             private long done;
 
             Cursor(Entry entry) {

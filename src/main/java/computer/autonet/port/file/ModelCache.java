@@ -97,7 +97,7 @@ public record ModelCache(Path folder, long maxBytes) {
 
     /** Drafts that a crash has left count and age like blobs. */
     boolean makeRoom(long size) throws IOException {
- Folders.createPrivate(folder);
+        Folders.createPrivate(folder);
         List<Entry> entries;
         try (Stream<Path> files = Files.list(folder)) {
             entries = files.map(file -> new Entry(

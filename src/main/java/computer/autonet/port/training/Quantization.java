@@ -24,7 +24,7 @@ public enum Quantization {
     /** The manifest with this quantization in place of its own. */
     public ModelManifest apply(ModelManifest manifest) {
         ExampleSchema schema = manifest.schema();
- requireSupport(schema.hasRewards() || (schema.input() instanceof ExampleSchema.Tokens && !schema.hasLabels()));
+        requireSupport(schema.hasRewards() || (schema.input() instanceof ExampleSchema.Tokens && !schema.hasLabels()));
         return this == NONE ? manifest.withoutSetting(SETTING) : manifest.withSetting(SETTING, toString());
     }
 

@@ -164,6 +164,8 @@ public record JobModel(
         Report report = new Report()
                 .with("round", Optional.of(round).filter(number -> number > 0))
                 .with("model", id);
-        return quantization() == Quantization.NONE ? report : report.with("quantize", quantization().toString());
+        return quantization() == Quantization.NONE
+                ? report
+                : report.with("quantize", quantization().toString());
     }
 }

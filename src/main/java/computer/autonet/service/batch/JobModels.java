@@ -42,7 +42,9 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
                         JobMarkets.find(session(), purchase.order().market().orElseThrow()), round));
         FileRequest.refuseIf(round != 0 && model.round() == 0, "--round needs a project", "leave it out");
         quantization.requireSupport(model.generates());
-        FileRequest.refuseIf(model.quantization() != quantization, "this model is sold with --quantize " + model.quantization(),
+        FileRequest.refuseIf(
+                model.quantization() != quantization,
+                "this model is sold with --quantize " + model.quantization(),
                 "give that, or choose the model with --model");
         return model;
     }
@@ -71,12 +73,14 @@ public record JobModels(BatchPurchase purchase, int threads, Supplier<? extends 
                     "use --market or --project");
         }
         return onNetwork(
-                new MarketFunction.Model(quantization.apply(manifest), Optional.of(new BlobId(Ids.hash(published.getId())))),
+                new MarketFunction.Model(
+                        quantization.apply(manifest), Optional.of(new BlobId(Ids.hash(published.getId())))),
                 published.getRound());
     }
 
     private JobModel described(BlobId description, Quantization added) {
-        MarketFunction function = MarketFunction.parse(session().await(session().client().getBlob(description, MarketFunction.MAX_BYTES)));
+        MarketFunction function = MarketFunction.parse(
+                session().await(session().client().getBlob(description, MarketFunction.MAX_BYTES)));
         if (added != Quantization.NONE && function instanceof MarketFunction.Model model) {
             function = new MarketFunction.Model(added.apply(model.manifest()), model.trained());
         }

@@ -44,7 +44,7 @@ final class ModelFormats {
         return pieces
                 ? new FramedPieces(
                         new PieceFormat.Sizes(
-                                2, PROMPT_BATCH, Pieces.MAX_PROMPTS, Integer.MAX_VALUE, FramedPieces.MAX_BYTES),
+                                1, PROMPT_BATCH, Pieces.MAX_PROMPTS, Integer.MAX_VALUE, FramedPieces.MAX_BYTES),
                         ModelFormats::isGeneration)
                 : new OnePrompt(new PieceFormat.Sizes(1, PROMPT_BATCH, 1, Integer.MAX_VALUE, MAX_JSON_BYTES));
     }

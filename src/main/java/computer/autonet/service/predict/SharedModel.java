@@ -28,7 +28,7 @@ public final class SharedModel implements AutoCloseable {
 
     private record Arithmetic(ComputeEngine engine, Quantization quantization) {}
 
- private final SavedModel saved;
+    private final SavedModel saved;
     private final PredictionAnnotator annotator;
 
     /** Guards the fields below, and each batch, because a {@link TrainableModel} serves one thread at a time. */
@@ -85,7 +85,9 @@ public final class SharedModel implements AutoCloseable {
     public <T> T withGenerator(ComputeEngine engine, Quantization quantization, Function<TextGenerator, T> work) {
         TextGenerator generator = Cancellation.locked(lock, () -> {
             requireOpen();
-            TextGenerator opened = generators.computeIfAbsent(new Arithmetic(engine, quantization), key -> LanguageModels.open(quantization.apply(saved), THREADS, engine));
+            TextGenerator opened = generators.computeIfAbsent(
+                    new Arithmetic(engine, quantization),
+                    key -> LanguageModels.open(quantization.apply(saved), THREADS, engine));
             generations++;
             return opened;
         });

@@ -182,7 +182,10 @@ public final class RemoteModel {
     }
 
     private Map<String, byte[]> frozen(ModelManifest manifest) {
-        return fetch(manifest.frozen(), Quantization.of(manifest).heldBytes(manifest.frozen()), Runtime.getRuntime().maxMemory() / 4 * 3);
+        return fetch(
+                manifest.frozen(),
+                Quantization.of(manifest).heldBytes(manifest.frozen()),
+                Runtime.getRuntime().maxMemory() / 4 * 3);
     }
 
     public Map<String, byte[]> preprocessing(ModelManifest manifest) {

@@ -62,7 +62,8 @@ public record ServedModelLoader(int threads, Quantization quantization, Consumer
         progress.accept("downloading the model of round " + remote.model().getRound());
         ModelDefinition definition = RemoteModel.definition(remote.model());
         if (definition instanceof ModelManifest manifest) {
-            return open(name, remote.download(quantization.apply(manifest), remote.parameters(manifest.parameterCount())));
+            return open(
+                    name, remote.download(quantization.apply(manifest), remote.parameters(manifest.parameterCount())));
         }
         var spec = (ModelSpec) definition;
         ModelPredictor predictor = DispatchingTrainer.withThreads(1);
@@ -80,7 +81,8 @@ public record ServedModelLoader(int threads, Quantization quantization, Consumer
 
     ServedModel open(String name, SavedModel saved) {
         if (LanguageModels.generatesText(saved.manifest())) {
-            return ServedModel.of(name, new LocalCompletionModel(LanguageModels.open(quantization.apply(saved), threads)));
+            return ServedModel.of(
+                    name, new LocalCompletionModel(LanguageModels.open(quantization.apply(saved), threads)));
         }
         TrainableModel model = saved.open(threads);
         float[] parameters = saved.parameters().toArray();

@@ -135,17 +135,35 @@ class FunctionMarketNodeTest {
         Path prompts = Files.writeString(folder.resolve("prompts.txt"), "Hi\nHo\n");
         JsonNode expected = LocalModels.predict(base, prompts, "--max-tokens=20", "--quantize=int8");
         new StaffedNode(folder, "", Optional.empty()).run(KnownVersions.latest(), node -> {
-            List<Object> owner = List.of(StaffedNode.gateway(node), TrainRuns.identity(folder, "keys", "p" + StaffedNode.OWNER));
-            String published = json("model", "publish", base, owner).get("function").asText();
-            MarketClient market = market(node.client(), BaseFunctions.of(base.toString(), Quantization.INT8, note -> {}).function());
+            List<Object> owner =
+                    List.of(StaffedNode.gateway(node), TrainRuns.identity(folder, "keys", "p" + StaffedNode.OWNER));
+            String published =
+                    json("model", "publish", base, owner).get("function").asText();
+            MarketClient market = market(
+                    node.client(),
+                    BaseFunctions.of(base.toString(), Quantization.INT8, note -> {})
+                            .function());
             var listing = new InferenceProvider.Listing(Amount.parseTokens("0.001"), Amount.ofTokens(200), 1, 0);
-            List<Object> job = List.of("infer", "--input", prompts, "--max-tokens=20", "--budget=1", "--journal", folder.resolve("jobs"), owner);
+            List<Object> job = List.of(
+                    "infer",
+                    "--input",
+                    prompts,
+                    "--max-tokens=20",
+                    "--budget=1",
+                    "--journal",
+                    folder.resolve("jobs"),
+                    owner);
             try (var models = new PublishedModels(new MarketModelLoader(node.trainer(), 1));
-                    var provider = new InferenceProvider(market, SELLER, listing, models, ForkJoinPool.commonPool(), line -> {}).start()) {
+                    var provider = new InferenceProvider(
+                                    market, SELLER, listing, models, ForkJoinPool.commonPool(), line -> {})
+                            .start()) {
                 for (String source : List.of("--model=" + base, "--model=" + published, "--market=" + market.id())) {
-                    assertThat(json(job, source, "--quantize=int8").get("predictions")).hasSize(2).isEqualTo(expected.get("predictions"));
+                    assertThat(json(job, source, "--quantize=int8").get("predictions"))
+                            .hasSize(2)
+                            .isEqualTo(expected.get("predictions"));
                 }
-                assertThat(refusal(TrainRuns.words(job, "--market=" + market.id()))).contains("sold with --quantize int8");
+                assertThat(refusal(TrainRuns.words(job, "--market=" + market.id())))
+                        .contains("sold with --quantize int8");
             }
         });
     }
@@ -155,9 +173,13 @@ class FunctionMarketNodeTest {
     }
 
     private static MarketClient market(NetworkClient client, MarketFunction function) {
-        var sold = SoldFunction.of(Town.get(client.putBlob(BUYER, function.toBytes())), function.blobs().stream().map(BlobRef::id).toList());
-        var directory = new MarketDirectory(client, NetworkCourt.id(Town.get(client.network()).id()));
-        return MarketClient.create(client, BUYER, directory.defaultTerms(sold, BUYER.identity().address()));
+        var sold = SoldFunction.of(
+                Town.get(client.putBlob(BUYER, function.toBytes())),
+                function.blobs().stream().map(BlobRef::id).toList());
+        var directory = new MarketDirectory(
+                client, NetworkCourt.id(Town.get(client.network()).id()));
+        return MarketClient.create(
+                client, BUYER, directory.defaultTerms(sold, BUYER.identity().address()));
     }
 
     @Test

@@ -104,7 +104,7 @@ class ComputeMarketTest {
     private final ProcessId court = NetworkCourt.of(genesis()).orElseThrow();
     private final ProgramLogs logs = new GatewayProgramLogs(client);
     private int sent;
- private ProcessId lastTrial;
+    private ProcessId lastTrial;
     private MarketModel.Loader loader = (definition, parameters, blobs) -> {
         throw new AssertionError("no model is sold");
     };
@@ -124,7 +124,7 @@ class ComputeMarketTest {
     }
 
     private PublishedModels models() {
- return new PublishedModels(loader);
+        return new PublishedModels(loader);
     }
 
     private MarketClient market(LocalFunction local) {
@@ -237,19 +237,25 @@ class ComputeMarketTest {
 
     @ParameterizedTest
     @EnumSource
-    void llama10JurorsOnJavaKernelsConfirmANativeProviderOnlyIfItQuantizes(Quantization used, @TempDir Path folder) throws IOException {
+    void llama10JurorsOnJavaKernelsConfirmANativeProviderOnlyIfItQuantizes(Quantization used, @TempDir Path folder)
+            throws IOException {
         assumeTrue(CpuFeatures.kernelDescription().startsWith("native"), "the native kernels are not in use");
         enlistJurors();
         Path base = TinyLlama.write(folder, 96, 200);
         MarketClient market = market(BaseFunctions.of(base.toString(), Quantization.INT8, note -> {}));
-        loader = (sold, parameters, blobs) -> MarketModelLoader.open(used.apply((ModelManifest) sold), parameters, blobs, 2);
+        loader = (sold, parameters, blobs) ->
+                MarketModelLoader.open(used.apply((ModelManifest) sold), parameters, blobs, 2);
         serve(market, CHEAP, "0.001");
         // The log probabilities reveal any difference in the logits.
         Bytes piece = Pieces.request(Stream.of("To be, or not to be", "Hi")
-                .map(prompt -> MarketJson.write(MarketJson.object().put("prompt", prompt).put("max_tokens", 8).put("logprobs", 3)))
+                .map(prompt -> MarketJson.write(MarketJson.object()
+                        .put("prompt", prompt)
+                        .put("max_tokens", 8)
+                        .put("logprobs", 3)))
                 .toList());
         PaidAnswer answer = MarketBuyer.open(market, BUYER, Amount.ofTokens(1)).ask(piece.toArray(), UNITS);
-        assertThat(Pieces.results(answer.output(), 2).orElseThrow()).allMatch(row -> row.text().contains("completion_tokens"));
+        assertThat(Pieces.results(answer.output(), 2).orElseThrow())
+                .allMatch(row -> row.text().contains("completion_tokens"));
 
         loader = (sold, parameters, blobs) -> new JavaKernelModel(base, Quantization.of((ModelManifest) sold));
         Amount stake = stakeAfterTrial(market, answer.request());
@@ -338,7 +344,8 @@ class ComputeMarketTest {
 
     private Amount stakeAfterTrial(MarketClient market, long request) {
         lastTrial = new ChallengeFiler(client, BUYER)
-                .file(court, market.id(), LoggedRequest.read(market, request).challenge(market, BUYER)).trial();
+                .file(court, market.id(), LoggedRequest.read(market, request).challenge(market, BUYER))
+                .trial();
         var examiner = new AnswerExaminer(client, models(), Duration.ofHours(1));
         List<String> log = new ArrayList<>();
         List<ComputingJuror> jurors = JURORS.stream()

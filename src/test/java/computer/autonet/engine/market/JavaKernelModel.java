@@ -34,11 +34,22 @@ final class JavaKernelModel implements MarketModel {
     public Output answer(Bytes request, int maxUnits, BooleanSupplier cancelled) {
         return answers.computeIfAbsent(request, absent -> {
             try {
-                List<String> lines = Subprocess.output(List.of("env", "AUTONET_KERNELS=java",
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-XX:+UseSerialGC", "--add-exports=java.base/jdk.internal.module=ALL-UNNAMED",
-                        "-cp", System.getProperty("java.class.path"), JavaKernelModel.class.getName(),
-                        folder.toString(), quantization.name(), HexFormat.of().formatHex(request.toArray()), Integer.toString(maxUnits))).lines().toList();
+                List<String> lines = Subprocess.output(List.of(
+                                "env",
+                                "AUTONET_KERNELS=java",
+                                Path.of(System.getProperty("java.home"), "bin", "java")
+                                        .toString(),
+                                "-XX:+UseSerialGC",
+                                "--add-exports=java.base/jdk.internal.module=ALL-UNNAMED",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                JavaKernelModel.class.getName(),
+                                folder.toString(),
+                                quantization.name(),
+                                HexFormat.of().formatHex(request.toArray()),
+                                Integer.toString(maxUnits)))
+                        .lines()
+                        .toList();
                 assertThat(lines.get(0)).startsWith("Java");
                 return new Output(Bytes.of(HexFormat.of().parseHex(lines.get(1))), Integer.parseInt(lines.get(2)));
             } catch (IOException | InterruptedException e) {
@@ -50,7 +61,8 @@ final class JavaKernelModel implements MarketModel {
     public static void main(String[] arguments) {
         SavedModel saved = Quantization.valueOf(arguments[1]).apply(LanguageModels.load(arguments[0], note -> {}));
         try (MarketModel model = MarketModelLoader.open(saved, 1)) {
-            Output output = model.answer(Bytes.of(HexFormat.of().parseHex(arguments[2])), Integer.parseInt(arguments[3]), () -> false);
+            Output output = model.answer(
+                    Bytes.of(HexFormat.of().parseHex(arguments[2])), Integer.parseInt(arguments[3]), () -> false);
             System.out.println(CpuFeatures.kernelDescription());
             System.out.println(HexFormat.of().formatHex(output.bytes().toArray()));
             System.out.println(output.units());

@@ -27,6 +27,7 @@ class HeapShareTest {
     void quantizedWeightsLeaveMoreRoomAndAreHeldBesideTheExactOnes() {
         var quantized = new HeapShare.Weights(weights(640).blobs(), Quantization.INT8);
         assertThat(HeapShare.cacheBytes(1_330, List.of(quantized))).isEqualTo(500);
-        assertThat(HeapShare.cacheBytes(1_330, List.of(quantized, weights(640)))).isEqualTo(90);
+        assertThat(HeapShare.cacheBytes(1_330, List.of(quantized, weights(640))))
+                .isEqualTo(90);
     }
 }

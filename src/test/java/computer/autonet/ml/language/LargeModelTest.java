@@ -75,11 +75,21 @@ class LargeModelTest {
     }
 
     private JsonNode run(String task, String argument) throws IOException, InterruptedException {
-        List<String> options = Subprocess.output(List.of("env", "AUTONET_HEAP=6g", "./autonet", "--jvm-options", "worker")).lines().toList();
-        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        List<String> options = Subprocess.output(
+                        List.of("env", "AUTONET_HEAP=6g", "./autonet", "--jvm-options", "worker"))
+                .lines()
+                .toList();
+        List<String> command = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         options.stream().filter(option -> option.startsWith("-")).forEach(command::add);
-        command.addAll(List.of("-Dautonet.model=" + MODEL, "-cp", System.getProperty("java.class.path"),
-                LargeModelTest.class.getName(), task, argument, LanguageReference.shakespeare().toString()));
+        command.addAll(List.of(
+                "-Dautonet.model=" + MODEL,
+                "-cp",
+                System.getProperty("java.class.path"),
+                LargeModelTest.class.getName(),
+                task,
+                argument,
+                LanguageReference.shakespeare().toString()));
         String result = Subprocess.output(command);
         System.out.print(task + " " + argument + ": " + result);
         return JsonMappers.JSON.readTree(result);
@@ -90,8 +100,10 @@ class LargeModelTest {
         String text = Files.readString(Path.of(arguments[2]));
         List<int[]> windows;
         try (var tokenizer = new ChatTokenizer(base.preprocessing(), Integer.MAX_VALUE)) {
-            windows = IntStream.range(0, WINDOWS).map(i -> i * (text.length() / WINDOWS))
-                    .mapToObj(at -> Arrays.copyOf(tokenizer.encode(text.substring(at, at + 8 * WINDOW_TOKENS), true), WINDOW_TOKENS))
+            windows = IntStream.range(0, WINDOWS)
+                    .map(i -> i * (text.length() / WINDOWS))
+                    .mapToObj(at -> Arrays.copyOf(
+                            tokenizer.encode(text.substring(at, at + 8 * WINDOW_TOKENS), true), WINDOW_TOKENS))
                     .toList();
         }
         ObjectNode result = JsonMappers.JSON.createObjectNode();
@@ -105,29 +117,49 @@ class LargeModelTest {
     }
 
     private static double loss(SavedModel model, List<int[]> windows) {
-        try (TextGenerator generator = LanguageModels.open(model, Cores.DEFAULT_THREADS, ComputeEngine.CPU, ModelCache.NONE)) {
-            return -windows.stream().flatMap(window -> generator.score(window, 0, () -> false).stream())
-                    .mapToDouble(GeneratedToken::logprob).average().orElseThrow();
+        try (TextGenerator generator =
+                LanguageModels.open(model, Cores.DEFAULT_THREADS, ComputeEngine.CPU, ModelCache.NONE)) {
+            return -windows.stream()
+                    .flatMap(window -> generator.score(window, 0, () -> false).stream())
+                    .mapToDouble(GeneratedToken::logprob)
+                    .average()
+                    .orElseThrow();
         }
     }
 
     /** Calls the trainer as a solver or a checker does. */
     private static void step(SavedModel base, int[] tokens, boolean replays, int threads, ObjectNode result) {
         PretrainedDecoder files = PretrainedDecoder.fetch(MODEL, note -> {});
-        var schema = new ExampleSchema(new ExampleSchema.Tokens(files.shape().vocabulary(), STEP_TOKENS), new ExampleSchema.NextToken());
-        EncodedExamples example = EncodedExamples.builder(schema).addTokens(Arrays.copyOf(tokens, STEP_TOKENS), 0).build();
+        var schema = new ExampleSchema(
+                new ExampleSchema.Tokens(files.shape().vocabulary(), STEP_TOKENS), new ExampleSchema.NextToken());
+        EncodedExamples example = EncodedExamples.builder(schema)
+                .addTokens(Arrays.copyOf(tokens, STEP_TOKENS), 0)
+                .build();
         var family = new LlamaFamily();
-        ModelManifest manifest = family.designForGeneration(new ModelFamily.Request(Map.of(), example, 1, Optional.of(files.folder()), 0), Quantization.NONE).manifest();
+        ModelManifest manifest = family.designForGeneration(
+                        new ModelFamily.Request(Map.of(), example, 1, Optional.of(files.folder()), 0),
+                        Quantization.NONE)
+                .manifest();
         Trainer trainer = DispatchingTrainer.withThreads(threads).withBlobs(base.frozenSource());
         float[] start = trainer.initial(manifest, 1);
         var plan = new TrainingPlan(manifest, 1, 1, 1, 4_000);
 
         long began = System.nanoTime();
         float[] end = replays
-                ? trainer.advance(plan, TrainingPoint.start(start), example).toCompletableFuture().join().parameters()
-                : trainer.train(plan, start, example).toCompletableFuture().join().parameters();
+                ? trainer.advance(plan, TrainingPoint.start(start), example)
+                        .toCompletableFuture()
+                        .join()
+                        .parameters()
+                : trainer.train(plan, start, example)
+                        .toCompletableFuture()
+                        .join()
+                        .parameters();
         result.put("stepSeconds", (System.nanoTime() - began) / 1e9)
-                .put("changedParameters", IntStream.range(0, end.length).filter(i -> end[i] != start[i]).count())
+                .put(
+                        "changedParameters",
+                        IntStream.range(0, end.length)
+                                .filter(i -> end[i] != start[i])
+                                .count())
                 .put("end", Hash.digest(Parameters.of(end).encode()).toHex());
     }
 }

@@ -11,12 +11,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class StoredTensorTest {
     @ParameterizedTest
     @CsvSource({"F32, 0x7f80", "BF16, 0x7f80", "F16, 0x7c00"})
-    void infinityAndNanAreFoundAtEveryPositionAmongTheLargestFiniteValues(StoredTensor.Encoding encoding, int infinity) {
+    void infinityAndNanAreFoundAtEveryPositionAmongTheLargestFiniteValues(
+            StoredTensor.Encoding encoding, int infinity) {
         int count = 11;
         byte[] bytes = new byte[count * encoding.width()];
         Arrays.fill(bytes, (byte) -1);
         var tensor = new StoredTensor(encoding, ByteBuffer.wrap(bytes));
-        int[] highHalves = IntStream.rangeClosed(1, count).map(i -> i * encoding.width() - Short.BYTES).toArray();
+        int[] highHalves = IntStream.rangeClosed(1, count)
+                .map(i -> i * encoding.width() - Short.BYTES)
+                .toArray();
         short lowest = (short) (0x8000 | (infinity - 1));
         Arrays.stream(highHalves).forEach(at -> tensor.bytes().putShort(at, lowest));
         for (int at : highHalves) {

@@ -40,13 +40,22 @@ class DerivedFileTest {
     }
 
     private static void write(DerivedFile file) {
-        file.write(TEXTS.stream().map(StandardCharsets.UTF_8::encode).map(DerivedFile.Content::of).toList());
+        file.write(TEXTS.stream()
+                .map(StandardCharsets.UTF_8::encode)
+                .map(DerivedFile.Content::of)
+                .toList());
     }
 
     private static Optional<List<String>> read(DerivedFile file) {
-        return file.read(TEXTS.size(), sections -> IntStream.range(0, TEXTS.size())
-                .mapToObj(i -> sections.parse(i, next -> StandardCharsets.UTF_8.decode(next.apply(TEXTS.get(i).length())).toString()))
-                .toList());
+        return file.read(
+                TEXTS.size(),
+                sections -> IntStream.range(0, TEXTS.size())
+                        .mapToObj(i -> sections.parse(
+                                i,
+                                next -> StandardCharsets.UTF_8
+                                        .decode(next.apply(TEXTS.get(i).length()))
+                                        .toString()))
+                        .toList());
     }
 
     @Test
@@ -84,7 +93,8 @@ class DerivedFileTest {
 
         write(new DerivedFile(cache, Hash.digest("3")));
 
-        assertThat(folder.toFile().listFiles()).containsOnly(busy.toFile(), path("1").toFile(), path("3").toFile());
+        assertThat(folder.toFile().listFiles())
+                .containsOnly(busy.toFile(), path("1").toFile(), path("3").toFile());
     }
 
     @Test
@@ -103,14 +113,16 @@ class DerivedFileTest {
 
     @Test
     void othersMayReadAndWriteAFileWhileItIsWritten() {
-        List<DerivedFile.Content> slow = TEXTS.stream().map(text -> new DerivedFile.Content(text.length(), 1, piece -> {
-            if (text.equals("third")) {
-                assertThat(read(file("a"))).isEmpty();
-                write(file("a"));
-                assertThat(read(file("a"))).contains(TEXTS);
-            }
-            return StandardCharsets.UTF_8.encode(text);
-        })).toList();
+        List<DerivedFile.Content> slow = TEXTS.stream()
+                .map(text -> new DerivedFile.Content(text.length(), 1, piece -> {
+                    if (text.equals("third")) {
+                        assertThat(read(file("a"))).isEmpty();
+                        write(file("a"));
+                        assertThat(read(file("a"))).contains(TEXTS);
+                    }
+                    return StandardCharsets.UTF_8.encode(text);
+                }))
+                .toList();
 
         file("a").write(slow);
 

@@ -36,7 +36,8 @@ class QuantizeOptionTest {
     Path folder;
 
     private static GeneratedText generate(Path model, Quantization quantization, long seed) {
-        try (TextGenerator generator = LanguageModels.open(quantization.apply(LanguageModels.load(model.toString(), note -> {})), 1)) {
+        try (TextGenerator generator =
+                LanguageModels.open(quantization.apply(LanguageModels.load(model.toString(), note -> {})), 1)) {
             return generator.generate(generator.encode("Hi"), new GenerationSettings(40, 1, 0.9, seed, List.of(), 0));
         }
     }
@@ -52,7 +53,8 @@ class QuantizeOptionTest {
 
         assertThat(predict(model, "--prompt=Hi").get("text").asText()).isEqualTo(rounded);
         JsonNode file = predict(model, Files.writeString(folder.resolve("prompts.txt"), "Hi\nHi\n"));
-        assertThat(file.findValuesAsText("text")).containsExactly(rounded, generate(model, Quantization.INT8, 2).text());
+        assertThat(file.findValuesAsText("text"))
+                .containsExactly(rounded, generate(model, Quantization.INT8, 2).text());
         assertThat(file.get("quantize").asText()).isEqualTo("int8");
 
         PredictOptions options = PredictOptions.defaults().maxTokens(40).temperature(1);
@@ -75,15 +77,20 @@ class QuantizeOptionTest {
         Path base = TinyLlama.write(folder.resolve("base"));
         Path tuned = LanguageReference.randomAdapter(base, List.of(), 0.3, folder.resolve("tuned"));
         double[] exact = scores(tuned, Quantization.NONE);
-        ToDoubleFunction<double[]> distance = other -> IntStream.range(0, exact.length).mapToDouble(i -> Math.abs(exact[i] - other[i])).sum();
+        ToDoubleFunction<double[]> distance = other -> IntStream.range(0, exact.length)
+                .mapToDouble(i -> Math.abs(exact[i] - other[i]))
+                .sum();
         assertThat(distance.applyAsDouble(scores(tuned, Quantization.INT8)))
                 .isPositive()
                 .isLessThan(distance.applyAsDouble(scores(base, Quantization.INT8)) / 10);
     }
 
     private static double[] scores(Path model, Quantization quantization) {
-        try (TextGenerator generator = LanguageModels.open(quantization.apply(LanguageModels.load(model.toString(), note -> {})), 1)) {
-            return generator.score(generator.encode("To be, or not to be"), 0, () -> false).stream().mapToDouble(GeneratedToken::logprob).toArray();
+        try (TextGenerator generator =
+                LanguageModels.open(quantization.apply(LanguageModels.load(model.toString(), note -> {})), 1)) {
+            return generator.score(generator.encode("To be, or not to be"), 0, () -> false).stream()
+                    .mapToDouble(GeneratedToken::logprob)
+                    .toArray();
         }
     }
 
@@ -91,13 +98,15 @@ class QuantizeOptionTest {
     void aQuantizedModelIsAnotherFunctionOnTheSameBlobsAndCannotBeTrained() throws IOException {
         String base = TinyLlama.write(folder).toString();
         MarketFunction exact = BaseFunctions.of(base, note -> {}).function();
-        var rounded = (MarketFunction.Model) BaseFunctions.of(base, Quantization.INT8, note -> {}).function();
+        var rounded = (MarketFunction.Model)
+                BaseFunctions.of(base, Quantization.INT8, note -> {}).function();
 
         assertThat(rounded.id()).isNotEqualTo(exact.id());
         assertThat(rounded.blobs()).isEqualTo(exact.blobs());
         assertThat(rounded.heapBytes()).isLessThan(exact.heapBytes());
         assertThat(MarketFunction.parse(rounded.toBytes())).isEqualTo(rounded);
-        assertThatThrownBy(() -> new LlamaFamily().open(rounded.manifest(), Map.of(), 1)).hasMessageContaining("quantize");
+        assertThatThrownBy(() -> new LlamaFamily().open(rounded.manifest(), Map.of(), 1))
+                .hasMessageContaining("quantize");
         byte[] later = new MarketFunction.Model(rounded.manifest().withSetting("quantize", "int4")).toBytes();
         assertThatThrownBy(() -> MarketFunction.parse(later)).hasMessageContaining("MODEL_UNSUPPORTED");
     }
@@ -106,11 +115,15 @@ class QuantizeOptionTest {
     void theOptionsAreRefusedWhereTheyWouldDoNothing() throws IOException {
         Path encoder = LocalModels.tinyEncoder(folder.resolve("encoder"));
         Path texts = Files.writeString(folder.resolve("texts.txt"), "good");
-        assertThatThrownBy(() -> LocalModels.predict(encoder, texts, "--quantize=int8")).hasMessageContaining("generates text");
-        assertThatThrownBy(() -> ServerUnderTest.start(encoder, "--quantize=int8")).hasMessageContaining("generates text");
-        assertThatThrownBy(() -> ServerUnderTest.start("--market=abcd", "--quantize=int8")).hasMessageContaining("no effect");
+        assertThatThrownBy(() -> LocalModels.predict(encoder, texts, "--quantize=int8"))
+                .hasMessageContaining("generates text");
+        assertThatThrownBy(() -> ServerUnderTest.start(encoder, "--quantize=int8"))
+                .hasMessageContaining("generates text");
+        assertThatThrownBy(() -> ServerUnderTest.start("--market=abcd", "--quantize=int8"))
+                .hasMessageContaining("no effect");
         assertThatThrownBy(() -> ServerUnderTest.start(encoder, "--threads=0")).hasMessageContaining("1 to 64");
         assertThatThrownBy(() -> PredictOptions.defaults().quantize("int4")).hasMessageContaining("[none, int8]");
-        assertThatThrownBy(() -> PredictOptions.defaults().quantize("int8").engine("djl")).hasMessageContaining("OPTIONS_INVALID");
+        assertThatThrownBy(() -> PredictOptions.defaults().quantize("int8").engine("djl"))
+                .hasMessageContaining("OPTIONS_INVALID");
     }
 }

@@ -66,10 +66,10 @@ public record PretrainedDecoder(Path folder, String hubName, DecoderShape shape,
     /** Fetches what reading a corpus needs. {@link #fetchForTraining} completes the folder. */
     public static PretrainedDecoder withoutWeights(String name, ModelHub hub) {
         return withoutWeights(name, hub, DecoderMemory::requireRoom);
- }
+    }
 
- private static PretrainedDecoder withoutWeights(String name, ModelHub hub, Consumer<LlamaConfig> memoryCheck) {
- Path file = hub.file(name, ModelHub.CONFIG);
+    private static PretrainedDecoder withoutWeights(String name, ModelHub hub, Consumer<LlamaConfig> memoryCheck) {
+        Path file = hub.file(name, ModelHub.CONFIG);
         LlamaConfig config = LlamaConfig.read(file);
         memoryCheck.accept(config);
         hub.file(name, ModelHub.TOKENIZER);

@@ -55,8 +55,12 @@ record DecoderBlobs(Map<String, BlobRef> references, Map<String, byte[]> content
         }
 
         DerivedFile.Content content() {
-            return DerivedFile.Content.of(ByteBuffer.allocate(BYTES).order(ByteOrder.LITTLE_ENDIAN)
-                    .put(reference.id().hash().toArray()).putInt(reference.size()).putInt(checksum).flip());
+            return DerivedFile.Content.of(ByteBuffer.allocate(BYTES)
+                    .order(ByteOrder.LITTLE_ENDIAN)
+                    .put(reference.id().hash().toArray())
+                    .putInt(reference.size())
+                    .putInt(checksum)
+                    .flip());
         }
     }
 
@@ -68,11 +72,13 @@ record DecoderBlobs(Map<String, BlobRef> references, Map<String, byte[]> content
     /** The same, unless {@code cache} has the hashes. */
     static DecoderBlobs encode(DecoderShape decoder, TensorSource source, Optional<DerivedFile> cache) {
         List<List<Piece>> plan = plan(decoder, source);
-        List<Digest> digests = cache.flatMap(file -> readDigests(file, plan.size())).orElseGet(() -> {
-            List<Digest> computed = hash(plan, source);
-            cache.ifPresent(file -> file.write(computed.stream().map(Digest::content).toList()));
-            return computed;
-        });
+        List<Digest> digests = cache.flatMap(file -> readDigests(file, plan.size()))
+                .orElseGet(() -> {
+                    List<Digest> computed = hash(plan, source);
+                    cache.ifPresent(file ->
+                            file.write(computed.stream().map(Digest::content).toList()));
+                    return computed;
+                });
         Map<String, BlobRef> references = new TreeMap<>();
         Map<String, Supplier<byte[]>> suppliers = new TreeMap<>();
         for (List<Piece> pieces : plan) {
@@ -85,9 +91,11 @@ record DecoderBlobs(Map<String, BlobRef> references, Map<String, byte[]> content
     }
 
     private static Optional<List<Digest>> readDigests(DerivedFile file, int count) {
-        return file.read(count, sections -> IntStream.range(0, count)
-                .mapToObj(i -> sections.parse(i, next -> Digest.read(next.apply(Digest.BYTES))))
-                .toList());
+        return file.read(
+                count,
+                sections -> IntStream.range(0, count)
+                        .mapToObj(i -> sections.parse(i, next -> Digest.read(next.apply(Digest.BYTES))))
+                        .toList());
     }
 
     /** Each thread holds a blob twice, and together they hold at most half as much as the weights will. */
@@ -137,9 +145,9 @@ record DecoderBlobs(Map<String, BlobRef> references, Map<String, byte[]> content
 
     static int bytesPerBlob(long totalBytes) {
         if (totalBytes > MAX_BYTES_IN_MEDIUM_BLOBS) {
- return 3 * BYTES_PER_BLOB;
- }
- return totalBytes > MAX_BYTES_IN_SMALL_BLOBS ? 2 * BYTES_PER_BLOB : BYTES_PER_BLOB;
+            return 3 * BYTES_PER_BLOB;
+        }
+        return totalBytes > MAX_BYTES_IN_SMALL_BLOBS ? 2 * BYTES_PER_BLOB : BYTES_PER_BLOB;
     }
 
     private static byte[] write(List<Piece> pieces, TensorSource source) {
@@ -154,8 +162,8 @@ record DecoderBlobs(Map<String, BlobRef> references, Map<String, byte[]> content
     }
 
     private static byte[] unchanged(byte[] blob, Digest digest, Optional<DerivedFile> cache) {
- if (checksum(blob) != digest.checksum) {
- cache.ifPresent(DerivedFile::remove);
+        if (checksum(blob) != digest.checksum) {
+            cache.ifPresent(DerivedFile::remove);
             throw new TrainingException(
                     TrainingException.Reason.PARAMETERS_MISMATCH,
                     "the pretrained model's weights changed while they were in use",

@@ -23,17 +23,17 @@ public final class DecoderCheckpoint implements TensorSource {
     private static final int MAX_SHARDS = 64;
 
     private final Path configFile;
- private final LlamaConfig config;
+    private final LlamaConfig config;
     private final List<Safetensors> files = new ArrayList<>();
     private final List<Path> paths = new ArrayList<>();
 
     DecoderCheckpoint(Path folder) {
         this.configFile = folder.resolve("config.json");
- this.config = LlamaConfig.read(configFile);
+        this.config = LlamaConfig.read(configFile);
         for (String name : Files.exists(folder.resolve(SINGLE)) ? List.of(SINGLE) : shards(folder.resolve(INDEX))) {
             try {
                 files.add(Safetensors.open(folder.resolve(name)));
- paths.add(folder.resolve(name));
+                paths.add(folder.resolve(name));
             } catch (IOException e) {
                 throw ConfigFile.invalid(folder.resolve(name), "cannot be read: " + IoFailure.reason(e));
             }

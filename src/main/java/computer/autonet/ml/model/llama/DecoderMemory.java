@@ -48,7 +48,8 @@ public final class DecoderMemory {
 
     /** Checks generation. */
     public static void requireRoom(LlamaConfig config, Quantization quantization) {
-        DecoderMemory.of(config, 1, List.of()).requireGeneration(quantization, Runtime.getRuntime().maxMemory());
+        DecoderMemory.of(config, 1, List.of())
+                .requireGeneration(quantization, Runtime.getRuntime().maxMemory());
     }
 
     /**
@@ -109,10 +110,13 @@ public final class DecoderMemory {
         long quantizedBytes = sumOverMatrices(shape, matrix -> Int8Matrix.byteSize(matrix[0], matrix[1]));
         long quantized = minimumHeap(quantizedBytes, LlamaModel.MICRO_BATCH_TOKENS);
         // Quantized matrices are allocated before they are read, and markets admit a model by the size of its blobs.
-        if (quantization == Quantization.INT8 && storedBytes < Short.BYTES * sumOverMatrices(shape, DecoderBlobs::size)) {
+        if (quantization == Quantization.INT8
+                && storedBytes < Short.BYTES * sumOverMatrices(shape, DecoderBlobs::size)) {
             throw ModelSettings.invalid("frozen weights are too small for its dimensions");
         }
-        requireHeap(quantization == Quantization.NONE ? minimumHeap(LlamaModel.MICRO_BATCH_TOKENS) : quantized, heap,
+        requireHeap(
+                quantization == Quantization.NONE ? minimumHeap(LlamaModel.MICRO_BATCH_TOKENS) : quantized,
+                heap,
                 quantized <= heap ? "--quantize int8, which needs " + (quantized >> 20) + " MiB" : "a smaller model");
     }
 
@@ -133,10 +137,10 @@ public final class DecoderMemory {
      */
     long minimumHeap(int rows) {
         return minimumHeap(weightBytes, rows);
- }
+    }
 
- private long minimumHeap(long weights, int rows) {
- long live = weights + workingBytes(rows);
+    private long minimumHeap(long weights, int rows) {
+        long live = weights + workingBytes(rows);
         return live + Math.max(live / 5, logitBytes(rows));
     }
 

@@ -67,7 +67,8 @@ public final class LlamaFamily extends ReproducibleFamily {
         var checkpoint = new DecoderCheckpoint(request.pretrained().orElseThrow());
         DecoderShape shape = checkpoint.shape();
         LoraAdapter lora = LoraAdapter.choose(shape, request.loraRank(), request.loraTargets());
-        new DecoderMemory(shape, lora, DecoderBlobs.matrixBytes(shape, checkpoint)).requireGeneration(planned, Runtime.getRuntime().maxMemory());
+        new DecoderMemory(shape, lora, DecoderBlobs.matrixBytes(shape, checkpoint))
+                .requireGeneration(planned, Runtime.getRuntime().maxMemory());
         return describe(request, shape, lora, new WeightCache(ModelCache.ofUser()).blobs(checkpoint));
     }
 
@@ -142,7 +143,8 @@ public final class LlamaFamily extends ReproducibleFamily {
     }
 
     /** Like {@link SavedModel#open}, with weights that may be quantized and cached. The result is not for training. */
-    public TrainableModel openForGeneration(SavedModel model, Quantization quantization, ModelCache cache, int threads) {
+    public TrainableModel openForGeneration(
+            SavedModel model, Quantization quantization, ModelCache cache, int threads) {
         KnownAnswer.requireOnce(this);
         ModelManifest manifest = model.manifest();
         LlamaModel outline = unloaded(manifest, model.frozen());
@@ -150,7 +152,8 @@ public final class LlamaFamily extends ReproducibleFamily {
         var key = new DecoderWeights.Key(outline.shape(), manifest.frozen(), quantization);
         var memory = new DecoderMemory(outline.shape(), outline.lora(), BlobRef.totalSize(manifest.frozen()));
         memory.requireGeneration(quantization, Runtime.getRuntime().maxMemory());
-        return loaded(outline, DecoderWeights.open(key, model.frozen(), new WeightCache(cache), threads), memory, threads);
+        return loaded(
+                outline, DecoderWeights.open(key, model.frozen(), new WeightCache(cache), threads), memory, threads);
     }
 
     private static LlamaModel loaded(LlamaModel outline, DecoderWeights weights, DecoderMemory memory, int threads) {

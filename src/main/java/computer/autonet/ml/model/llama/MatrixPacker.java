@@ -39,7 +39,9 @@ final class MatrixPacker {
     private static ByteBuffer allocate(int bytes) {
         int cacheLine = 64;
         try {
-            return ByteBuffer.allocateDirect(bytes + cacheLine).alignedSlice(cacheLine).limit(bytes);
+            return ByteBuffer.allocateDirect(bytes + cacheLine)
+                    .alignedSlice(cacheLine)
+                    .limit(bytes);
         } catch (OutOfMemoryError e) {
             throw new TrainingException(
                     TrainingException.Reason.ENGINE_UNAVAILABLE,
@@ -57,7 +59,9 @@ final class MatrixPacker {
     void packUpTo(int available, FrozenMatrix.RowReader reader) {
         int start = packedRows;
         int end = available == rows ? rows : available - available % BLOCK_ROWS;
-        loop.run((end - start + BLOCK_ROWS - 1) / BLOCK_ROWS, (long) (end - start) * columns,
+        loop.run(
+                (end - start + BLOCK_ROWS - 1) / BLOCK_ROWS,
+                (long) (end - start) * columns,
                 (from, to) -> packStripe(start + from * BLOCK_ROWS, Math.min(end, start + to * BLOCK_ROWS), reader));
         packedRows = end;
     }
@@ -67,7 +71,8 @@ final class MatrixPacker {
         if (quantized == null) {
             stripes.put(from, new FrozenMatrix(to - from, columns, stripe));
         } else {
-            Int8Matrix.quantize(to - from, columns, stripe, quantized.duplicate().position(offset(from)));
+            Int8Matrix.quantize(
+                    to - from, columns, stripe, quantized.duplicate().position(offset(from)));
         }
     }
 

@@ -32,14 +32,14 @@ record WeightCache(ModelCache files, long minBytes) {
     static final WeightCache NONE = new WeightCache(ModelCache.NONE, Long.MAX_VALUE);
 
     WeightCache(ModelCache files) {
- this(files, 128L << 20);
- }
+        this(files, 128L << 20);
+    }
 
     DecoderBlobs blobs(DecoderCheckpoint checkpoint) {
         DecoderShape shape = checkpoint.shape();
         boolean large = DecoderBlobs.matrixBytes(shape, checkpoint) >= minBytes;
-        return DecoderBlobs.encode(shape, checkpoint,
-                large ? Optional.of(file("hashes/1", shape, checkpoint.stamp())) : Optional.empty());
+        return DecoderBlobs.encode(
+                shape, checkpoint, large ? Optional.of(file("hashes/1", shape, checkpoint.stamp())) : Optional.empty());
     }
 
     DecoderWeights weights(DecoderWeights.Key key, Map<String, byte[]> contents, ParallelLoop loop) {
@@ -48,16 +48,18 @@ record WeightCache(ModelCache files, long minBytes) {
         if (BlobRef.totalSize(key.blobs()) < minBytes) {
             return packer.pack(tensors, section -> {});
         }
-        String blobs = new TreeMap<>(key.blobs()).values().stream()
-                .map(blob -> blob.id().hash().toHex() + " " + blob.size())
-                .collect(Collectors.joining(" "));
+        String blobs = new TreeMap<>(key.blobs())
+                .values().stream()
+                        .map(blob -> blob.id().hash().toHex() + " " + blob.size())
+                        .collect(Collectors.joining(" "));
         DerivedFile file = file("packed/1 " + layout(key.quantization()), key.shape(), blobs);
-        return file.read(tensors.shapes().size(), sections -> read(sections, key, loop)).orElseGet(() -> {
-            List<DerivedFile.Content> sections = new ArrayList<>();
-            DecoderWeights weights = packer.pack(tensors, sections::add);
-            file.write(sections);
-            return weights;
-        });
+        return file.read(tensors.shapes().size(), sections -> read(sections, key, loop))
+                .orElseGet(() -> {
+                    List<DerivedFile.Content> sections = new ArrayList<>();
+                    DecoderWeights weights = packer.pack(tensors, sections::add);
+                    file.write(sections);
+                    return weights;
+                });
     }
 
     private DerivedFile file(String kind, DecoderShape shape, String source) {
@@ -112,7 +114,8 @@ record WeightCache(ModelCache files, long minBytes) {
     /** With each matrix as [outputs, inputs]. */
     private static Map<String, int[]> heldShapes(DecoderTensors tensors) {
         Map<String, int[]> shapes = new LinkedHashMap<>(tensors.shapes());
-        shapes.replaceAll((name, shape) -> shape.length == 2 && tensors.isTransposed(name) ? new int[] {shape[1], shape[0]} : shape);
+        shapes.replaceAll((name, shape) ->
+                shape.length == 2 && tensors.isTransposed(name) ? new int[] {shape[1], shape[0]} : shape);
         return shapes;
     }
 }

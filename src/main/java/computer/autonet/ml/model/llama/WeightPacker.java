@@ -17,20 +17,25 @@ record WeightPacker(DecoderWeights.PartStream stream, Quantization quantization,
     DecoderWeights pack(DecoderTensors tensors, Consumer<DerivedFile.Content> sections) {
         Map<String, FrozenMatrix> matrices = new HashMap<>();
         Map<String, float[]> vectors = new HashMap<>();
-        long size = tensors.shapes().values().stream().mapToLong(WeightPacker::rows).sum();
+        long size =
+                tensors.shapes().values().stream().mapToLong(WeightPacker::rows).sum();
         try (var meter = ProgressMeter.start("loading the weights", size, "rows")) {
-            tensors.shapes().forEach((name, shape) -> meter.run(rows(shape), () -> {
-                List<DecoderBlobs.Part> parts = DecoderBlobs.parts(name, shape);
-                if (shape.length == 1) {
-                    float[] values = stream.take(parts.get(0)).values();
-                    vectors.put(name, values);
-                    sections.accept(DerivedFile.Content.of(StoredTensor.of(values).bytes()));
-                    return;
-                }
-                MatrixPacker.Packed packed = tensors.isTransposed(name) ? transposed(shape[0], shape[1], parts) : matrix(shape[0], shape[1], parts);
-                matrices.put(name, packed.matrix());
-                sections.accept(packed.content());
-            }));
+            tensors.shapes()
+                    .forEach((name, shape) -> meter.run(rows(shape), () -> {
+                        List<DecoderBlobs.Part> parts = DecoderBlobs.parts(name, shape);
+                        if (shape.length == 1) {
+                            float[] values = stream.take(parts.get(0)).values();
+                            vectors.put(name, values);
+                            sections.accept(DerivedFile.Content.of(
+                                    StoredTensor.of(values).bytes()));
+                            return;
+                        }
+                        MatrixPacker.Packed packed = tensors.isTransposed(name)
+                                ? transposed(shape[0], shape[1], parts)
+                                : matrix(shape[0], shape[1], parts);
+                        matrices.put(name, packed.matrix());
+                        sections.accept(packed.content());
+                    }));
         }
         stream.requireEnd();
         return new DecoderWeights(matrices, vectors);
@@ -47,8 +52,10 @@ record WeightPacker(DecoderWeights.PartStream stream, Quantization quantization,
         var lastTwo = new StoredTensor[2];
         for (int i = 0; i < parts.size(); i++) {
             lastTwo[i % 2] = stream.take(parts.get(i));
-            packer.packUpTo(Math.min(rows, (i + 1) * each),
-                    (row, target, offset) -> lastTwo[row / each % 2].decode(row % each * columns, columns, target, offset));
+            packer.packUpTo(
+                    Math.min(rows, (i + 1) * each),
+                    (row, target, offset) ->
+                            lastTwo[row / each % 2].decode(row % each * columns, columns, target, offset));
         }
         return packer.finish();
     }

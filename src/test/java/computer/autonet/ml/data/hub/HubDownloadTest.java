@@ -259,7 +259,8 @@ class HubDownloadTest {
                 {"model_type": "llama", "num_hidden_layers": 20, "hidden_size": 2048, "num_attention_heads": 32,
                  "intermediate_size": 8192, "vocab_size": 32000, "max_position_embeddings": 256}""");
         assertThatThrownBy(() -> PretrainedDecoder.fetch(MODEL, hub())).hasMessageContaining("AUTONET_HEAP");
-        assertThatThrownBy(() -> PretrainedDecoder.fetchForGeneration(MODEL, Quantization.NONE, hub())).hasMessageContaining("AUTONET_HEAP");
+        assertThatThrownBy(() -> PretrainedDecoder.fetchForGeneration(MODEL, Quantization.NONE, hub()))
+                .hasMessageContaining("AUTONET_HEAP");
         assertThat(requests).containsExactly("main/config.json");
     }
 

@@ -64,19 +64,24 @@ class DecoderMemoryTest {
     void llama10AModelThatFitsOnlyWhenQuantizedIsRefusedWithThatAdvice() {
         DecoderMemory memory = memory(LLAMA_1B, List.of());
         memory.requireGeneration(Quantization.INT8, 5L << 29);
-        assertThatThrownBy(() -> memory.requireGeneration(Quantization.NONE, 5L << 29)).hasMessageContainingAll("AUTONET_HEAP=4g", "--quantize int8");
-        assertThatThrownBy(() -> memory.requireGeneration(Quantization.INT8, 1L << 30)).hasMessageEndingWith("a smaller model");
+        assertThatThrownBy(() -> memory.requireGeneration(Quantization.NONE, 5L << 29))
+                .hasMessageContainingAll("AUTONET_HEAP=4g", "--quantize int8");
+        assertThatThrownBy(() -> memory.requireGeneration(Quantization.INT8, 1L << 30))
+                .hasMessageEndingWith("a smaller model");
     }
 
     /** With 36 layers it is Qwen3-4B, and with 45 just under the limit. */
     @ParameterizedTest
     @ValueSource(ints = {36, 45})
     void theBlobsOfFourBillionParametersFitInAManifest(int layers) {
-        var shape = new DecoderShape(layers, 2_560, 32, 8, 128, 9_728, 151_936, 8_192, 1e-6f, true, false, Architecture.QWEN3, 0);
+        var shape = new DecoderShape(
+                layers, 2_560, 32, 8, 128, 9_728, 151_936, 8_192, 1e-6f, true, false, Architecture.QWEN3, 0);
         memory(shape, List.of()).requireGeneration(Quantization.INT8, 8L << 30);
         Map<String, BlobRef> blobs = new TreeMap<>();
-        DecoderBlobs.plan(shape, new RandomTensors(shape)).forEach(blob -> blobs.put(100 + blobs.size() + ".safetensors", BlobRef.of(new byte[0])));
-        assertThat(SampleDecoder.DESIGN.manifest().withFiles(blobs, Map.of()).toBytes()).hasSizeLessThan(DeclaredModel.MAX_BYTES - 1_000);
+        DecoderBlobs.plan(shape, new RandomTensors(shape))
+                .forEach(blob -> blobs.put(100 + blobs.size() + ".safetensors", BlobRef.of(new byte[0])));
+        assertThat(SampleDecoder.DESIGN.manifest().withFiles(blobs, Map.of()).toBytes())
+                .hasSizeLessThan(DeclaredModel.MAX_BYTES - 1_000);
     }
 
     /** The embeddings have five parts, in two blobs. */

@@ -51,7 +51,9 @@ class WeightCacheTest {
 
     private static float[][] values(DecoderShape shape, DecoderWeights weights) {
         return shape.tensors().shapes().entrySet().stream()
-                .map(tensor -> tensor.getValue().length == 1 ? weights.vector(tensor.getKey()) : values(weights.matrix(tensor.getKey())))
+                .map(tensor -> tensor.getValue().length == 1
+                        ? weights.vector(tensor.getKey())
+                        : values(weights.matrix(tensor.getKey())))
                 .toArray(float[][]::new);
     }
 
@@ -61,7 +63,8 @@ class WeightCacheTest {
 
     @ParameterizedTest
     @CsvSource({"NONE, LLAMA", "INT8, LLAMA", "NONE, GPT2", "INT8, GPT2"})
-    void aSecondStartReadsNoBlobAndADamagedFileIsRebuilt(Quantization quantization, Architecture architecture) throws IOException {
+    void aSecondStartReadsNoBlobAndADamagedFileIsRebuilt(Quantization quantization, Architecture architecture)
+            throws IOException {
         var shape = new DecoderShape(1, 36, 2, 2, 18, 70, 1_000, 7, 1e-5f, true, true, architecture, 0);
         DecoderBlobs blobs = DecoderBlobs.encode(shape, new RandomTensors(shape));
         var key = new DecoderWeights.Key(shape, blobs.references(), quantization);
@@ -77,7 +80,8 @@ class WeightCacheTest {
         assertThat(values(shape, cache().weights(key, Map.of(), LOOP))).isEqualTo(expected);
 
         var otherBlobs = new DecoderWeights.Key(shape, Map.of("001.safetensors", BlobRef.of(sound)), quantization);
-        var otherRounding = new DecoderWeights.Key(shape, key.blobs(), quantization == Quantization.NONE ? Quantization.INT8 : Quantization.NONE);
+        var otherRounding = new DecoderWeights.Key(
+                shape, key.blobs(), quantization == Quantization.NONE ? Quantization.INT8 : Quantization.NONE);
         for (var other : List.of(otherBlobs, otherRounding)) {
             assertThatThrownBy(() -> cache().weights(other, Map.of(), LOOP)).hasMessageContaining("lack tensor");
         }
@@ -86,7 +90,8 @@ class WeightCacheTest {
     @Test
     void blocksOfEveryFormatAreReadAsTheyWereWritten() {
         float[] shifts = {0, 1_024, 0.1f};
-        var blocks = new FrozenBlocks(new FrozenMatrix(70, 1, (row, target, at) -> target[at] = row + shifts[row / 32]));
+        var blocks =
+                new FrozenBlocks(new FrozenMatrix(70, 1, (row, target, at) -> target[at] = row + shifts[row / 32]));
         var pieces = IntStream.range(0, blocks.pieces()).mapToObj(blocks::piece).iterator();
         assertThat(values(FrozenBlocks.read(70, 1, size -> pieces.next()))).isEqualTo(values(blocks.matrix()));
     }
@@ -98,7 +103,8 @@ class WeightCacheTest {
         var source = new RandomTensors(shape);
         DecoderBlobs blobs = DecoderBlobs.encode(shape, source);
         var key = new DecoderWeights.Key(shape, blobs.references(), Quantization.INT8);
-        FrozenMatrix packed = WeightCache.NONE.weights(key, blobs.contents(), LOOP).matrix(shape.head());
+        FrozenMatrix packed =
+                WeightCache.NONE.weights(key, blobs.contents(), LOOP).matrix(shape.head());
 
         for (int row : new int[] {0, 15_615, 15_616, 31_231, 31_249, 31_250, 31_299}) {
             StoredTensor values = source.read(shape.head(), new int[] {31_300, 128}, row * 128, 128);
@@ -111,7 +117,8 @@ class WeightCacheTest {
     @Test
     void hashesAreKeptUntilTheWeightsOrTheConfigChangeEvenWithTheOldTime() throws IOException {
         Path model = TinyLlama.write(folder.resolve("model"));
-        Supplier<Map<String, BlobRef>> hashes = () -> cache().blobs(new DecoderCheckpoint(model)).references();
+        Supplier<Map<String, BlobRef>> hashes =
+                () -> cache().blobs(new DecoderCheckpoint(model)).references();
         Map<String, BlobRef> original = hashes.get();
         assertThat(hashes.get()).isEqualTo(original);
         assertThat(cached()).hasSize(1);
@@ -136,6 +143,7 @@ class WeightCacheTest {
         DecoderBlobs.encode(shape, new RandomTensors(shape), file);
 
         assertThatThrownBy(() -> DecoderBlobs.encode(shape, checkpoint, file)).hasMessageContaining("changed");
-        assertThat(DecoderBlobs.encode(shape, checkpoint, file).references()).isEqualTo(DecoderBlobs.encode(shape, checkpoint).references());
+        assertThat(DecoderBlobs.encode(shape, checkpoint, file).references())
+                .isEqualTo(DecoderBlobs.encode(shape, checkpoint).references());
     }
 }
