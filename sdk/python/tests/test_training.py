@@ -699,6 +699,21 @@ class Network(InFolder):
         resumed = autonet.train(resume=funded["project"], profile="owner", out="resumed", progress=False)
         self.assertEqual((resumed.hash, resumed.classes), (model.hash, [-2, 10]))
 
+    def test_a_cancelled_project_still_gives_its_model(self):
+        job = {"label": "y", "budget": 500, **QUICK, "model": "mlp", "rounds": 100}
+        project = autonet.train(table(), publish_data=True, detach=True, profile="owner", **job)["project"]
+        lines = []
+
+        def cancel_after_the_first_round(event):
+            lines.append(event.text)
+            if event.kind == "line" and event.text.startswith("    1 "):
+                self.assertEqual(autonet.cancel(project, **self.keys("owner", "owner"))["process"], project)
+
+        autonet.train(resume=project, profile="owner", progress=cancel_after_the_first_round)
+        self.assertRegex("\n".join(lines), r"closed +after \d\d? of 100 rounds")
+        self.assertTrue(autonet.cancel(project, profile="owner")["ended"])
+        self.assertRaisesRegex(AutonetError, "password", autonet.cancel, project, profile="owner", password="wrong")
+
     def test_two_members_train_one_model_in_a_federation(self):
         frame = table(600)[["x", "colour", "y"]].astype({"y": str})
         Path("study.conf").write_text(

@@ -7,7 +7,7 @@ from .errors import AutonetError, AutonetWarning
 from .inference import infer
 from .progress import Progress
 from .trained import TrainedModel, load
-from .training import train
+from .training import cancel, train
 
 # These are imported on first use, because training needs neither gRPC nor cryptography.
 # The estimators are not in __all__, because scikit-learn is optional.
@@ -74,6 +74,7 @@ __all__ = [
     "TrainedModel",
     "VerifiedId",
     "atn",
+    "cancel",
     "format_atn",
     "infer",
     "load",

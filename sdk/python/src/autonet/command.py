@@ -96,7 +96,7 @@ def _word(value: object) -> str:
 def _require_switch(program: str, command: str, name: str) -> None:
     """False leaves a flag out, so the program would not notice a wrong name such as forced_errors."""
     with opened(program, [], lambda event: None) as call:
-        call.ask("run", words=[command, f"{name}=false", "--help"])
+        call.ask("run", words=[*command.split(), f"{name}=false", "--help"])
 
 
 def run(
@@ -109,7 +109,7 @@ def run(
     outputs: bool = False,
 ) -> dict[str, Any]:
     """Runs a command with --json, and returns its result. With outputs, predict returns only vectors and warnings."""
-    words = [command, "--json", *_flags(program, command, options), "--", *map(_word, arguments)]
+    words = [*command.split(), "--json", *_flags(program, command, options), "--", *map(_word, arguments)]
     piped = [value for value in (*arguments, *options.values()) if isinstance(value, Piped)]
     with opened(program, [word for word in map(str.lower, words) if word in ENGINES], progress) as call:
         for argument in piped:

@@ -100,6 +100,29 @@ def train(
     return model
 
 
+def cancel(
+    project: str, *, password: str | None = None, program: PathLike | None = None, **options: Any
+) -> dict[str, Any]:
+    """Runs "autonet project close", which cancels a project for good. A repeated call does no harm.
+
+    The round under way is finished and paid, and the rest of the budget then returns. This call does not wait for that:
+    train(resume=project) does, and returns the best model.
+
+    Args:
+        project: The id that train printed, or returned with detach=True.
+        password: The keystore's password, which is used for this call only.
+        program: The autonet launcher, as for train.
+        **options: Any option of the command, such as profile="owner".
+
+    Returns:
+        The command's JSON result. Its "ended" is False while a round or its checks are unfinished.
+
+    Raises:
+        AutonetError: NOT_YOURS for another's project; WRONG_PHASE during a round before rules version 5.
+    """
+    return run(find_program(program), "project close", [project], options, password=password)
+
+
 def column_list(given: object, data: object) -> list[str]:
     """A string is split at commas as on the command line, unless it is a column of the frame."""
     if isinstance(given, str) and not (is_frame(data) and given in data.columns):

@@ -17,6 +17,7 @@ public final class ProjectStatus {
 
     /** The number of the project's last round. Each round that a check withdraws adds one. */
     public static int lastRound(ProjectState.Founded state) {
+if (state.isClosing()) { return state.stage().hasAttempt() ? state.round() : state.models().size(); }
         return state.terms().rounds() + state.models().size() - state.countedRounds();
     }
 
@@ -29,6 +30,9 @@ public final class ProjectStatus {
 
     /** What the project is doing or waiting for. */
     public static String stage(ProjectState.Founded state, Law law) {
+return state.bannedBy().map(trial -> "banned by " + trial + "; ").orElse("") + (state.isClosing() ? "closing: " : "") + activity(state, law); }
+
+private static String activity(ProjectState.Founded state, Law law) {
         Stage stage = state.stage();
         if (stage instanceof Stage.Proposing proposing) {
             return "waiting for proposer "
@@ -85,7 +89,8 @@ public final class ProjectStatus {
         if (stage instanceof Stage.Funding) {
             return "setting the reward aside";
         }
-        return (state.hasRoundsLeft() ? "closed by its owner" : "complete")
+        String closed = state.bannedBy().isPresent() ? "closed" : "closed by its owner";
+return (state.hasRoundsLeft() ? closed : "complete")
                 + (pending == 0 ? "" : "; waiting for challenges of " + Report.count(pending, "round"));
     }
 

@@ -1,5 +1,7 @@
 package computer.autonet.cli.pipe;
 
+import java.util.List;
+import computer.autonet.cli.project.ProjectCommands;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.api.Model;
 import computer.autonet.api.PredictOptions;
@@ -56,19 +58,22 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
         return switch (name) {
             case "train" -> new TrainCommand();
             case "infer" -> new PipedInfer(call).command();
-            case "verify" -> new VerifyCommand().with(new ModelVerifyFlags());
+            case "project" -> ClientCommands.line(new ProjectCommands(StandardContext.create()), "close");
+case "verify" -> new VerifyCommand().with(new ModelVerifyFlags());
             default -> new PredictCommand();
         };
     }
 
     private int execute(ParseResult parsed) {
-        CommandLine line = parsed.subcommand().commandSpec().commandLine();
+        List<CommandLine> path = parsed.asCommandLineList();
+CommandLine line = path.get(path.size() - 1);
         passPassword(line.getCommandSpec());
         if (!ClientCommands.prepare(parsed)) {
             return 0;
         }
         ProfileOption.sendNotesTo(line.getCommandSpec(), note -> call.report(new Progress.Info(note)));
-        try (var scope = ProgressScope.open(activity -> call.report(new Progress.Status(activity.text())))) {
+        if (line.getParent().getCommand() instanceof ProjectCommands) { return new CommandLine.RunLast().execute(parsed); }
+try (var scope = ProgressScope.open(activity -> call.report(new Progress.Status(activity.text())))) {
             if (line.getCommand() instanceof TrainCommand train) {
                 models.makeRoomForTraining();
                 line.getOut().println(train.run(call::report));

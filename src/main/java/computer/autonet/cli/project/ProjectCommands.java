@@ -1,5 +1,6 @@
 package computer.autonet.cli.project;
 
+import computer.autonet.terminal.ProjectClosing;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -273,10 +274,10 @@ public final class ProjectCommands implements Runnable {
             if (session.await(session.client().live().accept(Risk.RECEIPT).project(id))
                                     .state()
                             instanceof ProjectState.Founded founded
-                    && founded.stage() instanceof Stage.Complete) {
+                    && (founded.stage() instanceof Stage.Complete || founded.isClosing())) {
                 throw CliException.users(
                         "PROJECT_COMPLETE",
-                        "the project has ended and makes no more payments",
+                        "the project has ended, or starts no further round",
                         "fund a project with rounds left; project close refunds the remaining escrow");
             }
             Receipt receipt = session.submit(key, new AccountCommand.Transfer(id.hash(), sum));
@@ -359,7 +360,7 @@ public final class ProjectCommands implements Runnable {
     @Command(
             name = "resume",
             mixinStandardHelpOptions = true,
-            description = "Resume a paused project; only the owner can.",
+            description = {"Resume a paused project; only the owner can.", "A circle does this with proposal create --resume-project."},
             footer = "Example: autonet project resume --as alice HEX")
     int resume(
             @Mixin OutputOptions output,
@@ -372,14 +373,17 @@ public final class ProjectCommands implements Runnable {
     @Command(
             name = "close",
             mixinStandardHelpOptions = true,
-            description = "End the project early; the rest of its escrow returns to the owner.",
+            description = {"Cancel a project for good. The round under way is finished and paid, published models stay, and the rest of the escrow returns to the owner.", "A circle does this with proposal create --close-project."},
             footer = "Example: autonet project close --as alice HEX")
     int close(
             @Mixin OutputOptions output,
             @Mixin GatewayOptions gateway,
             @Mixin SignerOptions signer,
             @Parameters(paramLabel = "ID", description = "The project.") String project) {
-        return act(output, gateway, signer, project, new ProjectCommand.Close());
+        SigningKey key = signer.key(equipment.keyFiles());
+try (Session session = gateway.open(equipment.connector())) { output.print(ProjectClosing.close(session, key, project)); }
+output.progress("train --resume saves the best model, if there is one; repeating the original train command can pay for a new project");
+return 0;
     }
 
     private int act(

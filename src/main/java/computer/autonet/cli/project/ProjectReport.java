@@ -55,7 +55,7 @@ public final class ProjectReport {
                 .with("stage", ProjectStatus.stage(state, law))
                 .with("round", position(state))
                 .with("stopped early", state.hasStoppedEarly())
-                .with("attempt", state.attempt())
+                .with("closing", state.isClosing()).with("banned by", state.bannedBy()).with("attempt", state.attempt())
                 .with("published", state.models().size())
                 .with("result round", Optional.of(state.ranking().best()).filter(round -> round > 0))
                 .with("reward", terms.reward())
@@ -76,7 +76,8 @@ public final class ProjectReport {
     }
 
     static String position(ProjectState.Founded state) {
-        return (state.hasRoundsLeft() ? state.round() : state.models().size()) + " of "
+        boolean ended = !state.stage().hasAttempt() && state.isClosing();
+return (state.hasRoundsLeft() && !ended ? state.round() : state.models().size()) + " of "
                 + ProjectStatus.lastRound(state);
     }
 

@@ -30,7 +30,7 @@ public record Lineup(int round, Hash beacon, long drawnMillis, List<Identity> so
         Stage stage = state.stage();
         ScalingState scaling = state.scalingOrInitial();
         if (stage instanceof Stage.Running || stage instanceof Stage.Averaging) {
-            return scaling.lineup().filter(lineup -> lineup.round > state.round());
+            return scaling.lineup().filter(lineup -> lineup.round > state.round() && !scaling.closing());
         }
         boolean opening = !(stage instanceof Stage.Drawing || stage instanceof Stage.Paused || scaling.closing());
         return current(state).filter(lineup -> opening && state.hasRoundsLeft());

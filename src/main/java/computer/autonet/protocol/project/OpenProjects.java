@@ -31,7 +31,9 @@ public final class OpenProjects {
         if (project.stage() instanceof Stage.Paused) {
             return Optional.of("it is paused");
         }
-        PayPolicy pay = RoundPolicies.pay(terms);
+        // Its last checks may still need newcomers.
+if (project.isClosing() && !project.awaitsChecks()) { return Optional.of("it ends after this round"); }
+PayPolicy pay = RoundPolicies.pay(terms);
         Amount price = pay.workerPay(terms, law);
         if (terms.reward().isZero() || !price.covers(minPay)) {
             return Optional.of("it pays " + price.toTokens(4) + " ATN per update, and --min-pay is " + minPay);

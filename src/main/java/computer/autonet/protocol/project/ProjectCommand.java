@@ -1,5 +1,6 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.process.OwnersAct;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
@@ -144,16 +145,16 @@ public sealed interface ProjectCommand extends Command {
         }
     }
 
-    /** Signed by the owner: try again after a pause. */
-    record Resume() implements ProjectCommand, Act {
+    /** From the owner, which signs or is an organisation: try again after a pause. */
+record Resume() implements ProjectCommand, Act, OwnersAct {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.on(this);
         }
     }
 
-    /** Signed by the owner: end the project early; what the escrow still has returns to the owner. */
-    record Close() implements ProjectCommand, Act {
+    /** From the owner: end the project after the open attempt, if any, and return the rest of the escrow. */
+record Close() implements ProjectCommand, Act, OwnersAct {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.on(this);
@@ -401,7 +402,21 @@ public sealed interface ProjectCommand extends Command {
         }
     }
 
-    /** An answer to each command. */
+    /**
+ * From a court: state the owner and the terms for a trial.
+ *
+ * @param report returned to the court with the answer, and not read by the project
+ */
+record Describe(Command report) implements ProjectCommand {
+@Override public <R> R accept(Visitor<R> visitor) { return visitor.on(this); }
+}
+
+/** From the constitution: this trial has finally ruled against the project. */
+record Ban(ProcessId trial) implements ProjectCommand {
+@Override public <R> R accept(Visitor<R> visitor) { return visitor.on(this); }
+}
+
+/** An answer to each command. */
     interface Visitor<R> {
         R on(Found command);
 
@@ -444,5 +459,9 @@ public sealed interface ProjectCommand extends Command {
         R on(AnswerCheck command);
 
         R on(Late command);
+
+R on(Describe command);
+
+R on(Ban command);
     }
 }

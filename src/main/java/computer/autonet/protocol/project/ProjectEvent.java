@@ -37,7 +37,11 @@ public sealed interface ProjectEvent extends Event {
     }
 
     /** @param funds on their way to the escrow */
-    record Founded(Identity owner, ProjectTerms terms, Amount funds) implements ProjectEvent {
+    record Founded(Identity owner, ProjectTerms terms, Amount funds, boolean reportable) implements ProjectEvent {
+/** A project that cannot be reported. */
+public Founded(Identity owner, ProjectTerms terms, Amount funds) { this(owner, terms, funds, false); }
+
+
         @Override
         public ProjectState evolve(ProjectState state) {
             return new ProjectState.Founded(
@@ -53,7 +57,7 @@ public sealed interface ProjectEvent extends Event {
                     Stage.Gathering.MEMBERS,
                     List.of(),
                     List.of(),
-                    List.of());
+                    List.of(), Optional.empty(), Optional.empty(), Optional.empty(), reportable, Optional.empty());
         }
     }
 
@@ -660,7 +664,7 @@ public sealed interface ProjectEvent extends Event {
         }
     }
 
-    /** The project completes as soon as its pending rounds are settled. */
+    /** No further attempt opens: the project completes once the open attempt and all checks have ended. */
     record CloseRequested() implements ProjectEvent {
         @Override
         public ProjectState evolve(ProjectState state) {
@@ -683,4 +687,14 @@ public sealed interface ProjectEvent extends Event {
             return founded(state, this).withLedger(ledger -> ledger.with(round));
         }
     }
+
+/** Answers a court that has received a report. */
+record Described(Identity owner, ProjectTerms terms) implements ProjectEvent {
+@Override public ProjectState evolve(ProjectState state) { return state; }
+}
+
+/** The constitution's court has finally ruled against the project. */
+record Banned(ProcessId trial) implements ProjectEvent {
+@Override public ProjectState evolve(ProjectState state) { return founded(state, this).banned(trial); }
+}
 }

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -73,7 +74,7 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
                 .filter(fund -> fund.asset().isAtn())
                 .map(Backing::amount)
                 .orElse(Amount.ZERO);
-        acts.event(new ProjectEvent.Founded(command.owner(), command.terms(), funds));
+        acts.event(new ProjectEvent.Founded(command.owner(), command.terms(), funds, RulesFeature.PROJECT_REPORTS.isEnacted(context.law())));
         long joining =
                 command.terms().joiningTime(context.genesis().timeDivisor()).toMillis();
         if (joining > 0) {
@@ -155,6 +156,8 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
             progress.fundFrom(lock);
         } else {
             progress.send(progress.escrow(), new AccountCommand.Release(lock, 0));
+// PROJ-34: the escrow was swept while this money was locked.
+if (progress.state().stage() instanceof Stage.Complete && RulesFeature.CANCELLATION.isEnacted(progress.context().law())) { progress.sweep(); }
         }
     }
 

@@ -40,6 +40,8 @@ public sealed interface ProjectState {
      * @param truths revealed so far, in that order, at most {@link #MAX_TRUTHS}
      * @param finality present from the first round that can be challenged or is checked
      * @param bountyLedger present once a bounty has been locked
+     * @param reportable whether the constitution's court can ban the project (PROJ-35)
+     * @param bannedBy the trial that did so
      */
     record Founded(
             Identity owner,
@@ -57,8 +59,7 @@ public sealed interface ProjectState {
             List<BlobId> truths,
             Optional<RoundFinality> finality,
             Optional<ScalingState> scaling,
-            Optional<BountyLedger> bountyLedger)
-            implements ProjectState {
+            Optional<BountyLedger> bountyLedger, boolean reportable, Optional<ProcessId> bannedBy) implements ProjectState {
         /** PROJ-03: what is kept of the past here; the log has all of it. One has up to 4.5 KB, and a state is sent whole. */
         public static final int MAX_SUMMARIES = 100;
 
@@ -74,8 +75,8 @@ public sealed interface ProjectState {
             truths = List.copyOf(truths);
         }
 
-        /** A project without a bounty. */
-        public Founded(
+        /** A project without a bounty, which cannot be reported. */
+public Founded(
                 Identity owner,
                 ProjectTerms terms,
                 Escrow escrow,
@@ -107,7 +108,7 @@ public sealed interface ProjectState {
                     truths,
                     finality,
                     scaling,
-                    Optional.empty());
+                    Optional.empty(), false, Optional.empty());
         }
 
         /** A project without scaling terms. */
@@ -238,9 +239,14 @@ public sealed interface ProjectState {
             return countedRounds() < terms.rounds() && !ranking().hasStalled();
         }
 
-        /** CHECK-12: the round whose model a market serves by default; 0 if there is none. */
+        /** PROJ-34: whether the project is cancelled or banned, and still finishes an attempt or its checks. */
+public boolean isClosing() { return scalingOrInitial().closing() && !(stage instanceof Stage.Complete); }
+
+Founded banned(ProcessId trial) { return copy(next -> next.bannedBy = Optional.of(trial)); }
+
+/** CHECK-12: the round whose model a market serves by default; 0 if there is none. */
         public int servedRound() {
-            return RoundPolicies.settlement(terms).servedRound(this);
+            return bannedBy.isPresent() ? 0 : RoundPolicies.settlement(terms).servedRound(this);
         }
 
         /** The number of published rounds that count towards the terms' rounds. */

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.project;
 
+import computer.autonet.base.ProcessId;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
 import java.util.List;
@@ -23,6 +24,7 @@ final class ProjectStateBuilder {
     Optional<RoundFinality> finality;
     Optional<ScalingState> scaling;
     Optional<BountyLedger> bountyLedger;
+Optional<ProcessId> bannedBy;
 
     ProjectStateBuilder(ProjectState.Founded from) {
         this.from = from;
@@ -40,6 +42,7 @@ final class ProjectStateBuilder {
         finality = from.finality();
         scaling = from.scaling();
         bountyLedger = from.bountyLedger();
+bannedBy = from.bannedBy();
     }
 
     ProjectState.Founded build() {
@@ -59,6 +62,6 @@ final class ProjectStateBuilder {
                 truths,
                 finality,
                 scaling,
-                bountyLedger);
+                bountyLedger, from.reportable(), bannedBy);
     }
 }

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * @param beacon the reference of the beacon that checks are waiting for
  * @param beaconSlot the log slot in which that beacon was requested
  * @param askMillis when a refused request is repeated; 0 if none was refused
- * @param closing whether the owner has asked to end the project
+ * @param closing whether the project is cancelled or banned; also used without scaling terms
  * @param checkers the records of members that have declined or missed a check, or trained late (AHEAD-08)
  * @param losses one per published round if the result is the best round; summaries cover only the newest attempts
  * @param lineup of the next round once it is drawn, and until then that of the current round

@@ -59,7 +59,7 @@ public abstract sealed class SettlementPolicy
 
     /** Returns whether another attempt may open; if not, records what the project does instead. */
     boolean admitAttempt(ProjectTransition progress) {
-        if (awaitsChecks(progress.state())) {
+        if (progress.state().isClosing()) { progress.complete(); } else if (awaitsChecks(progress.state())) {
             progress.awaitMembers();
         } else if (progress.state().hasStoppedEarly()) {
             progress.complete();
@@ -74,7 +74,7 @@ public abstract sealed class SettlementPolicy
         progress.complete();
     }
 
-    /** Acts on the owner's request to end early. */
+    /** Ends a project early that has no open attempt. */
     void close(ProjectTransition progress) {
         progress.complete();
     }

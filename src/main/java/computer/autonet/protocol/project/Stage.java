@@ -34,7 +34,10 @@ public sealed interface Stage {
         return false;
     }
 
-    /** By how much later the attempt then lapses. */
+    /** Whether an attempt at a round is open. */
+default boolean hasAttempt() { return !(this instanceof Gathering || this instanceof Paused || this instanceof Complete); }
+
+/** By how much later the attempt then lapses. */
     default long patienceMillis() {
         return 0;
     }
@@ -326,7 +329,7 @@ public sealed interface Stage {
         }
     }
 
-    /** All rounds are published. */
+    /** No round follows: all are published, or the project has ended early. */
     record Complete() implements Stage {
         @Override
         public String name() {

@@ -232,7 +232,6 @@ class BountyRulesTest {
                 .as("without its fees")
                 .isFalse();
         sim.start().until(() -> sim.disclosed() > 0);
-        assertThat(code(sim.owner.act(sim.id, new ProjectCommand.Close()))).isEqualTo(Code.WRONG_PHASE);
         sim.owner.act(sim.id, new ProjectCommand.Leave(Role.PROPOSER));
         sim.until(() -> sim.state().round() == 2);
         assertThat(sim.world
