@@ -706,7 +706,7 @@ class Network(InFolder):
 
         def cancel_after_the_first_round(event):
             lines.append(event.text)
-            if event.kind == "line" and event.text.startswith("    1 "):
+            if event.type == "line" and event.text.startswith("    1 "):
                 self.assertEqual(autonet.cancel(project, **self.keys("owner", "owner"))["process"], project)
 
         autonet.train(resume=project, profile="owner", progress=cancel_after_the_first_round)

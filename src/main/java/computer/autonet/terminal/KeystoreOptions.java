@@ -40,6 +40,7 @@ public final class KeystoreOptions {
     private Optional<String> savedIdentity = Optional.empty();
 
     private @Nullable String password;
+private boolean belongsToProfile;
 
     /** Takes the place of {@link #PASSWORD} for this command. Call it before the profile is applied. */
     public void usePassword(String given) {
@@ -57,6 +58,7 @@ public final class KeystoreOptions {
             passwordFile = saved.passwordFile().orElse(null);
         }
         savedIdentity = saved.identity();
+belongsToProfile = isKeystoreOf(saved) || savedIdentity.isPresent();
     }
 
     boolean isKeystoreOf(Profile saved) {
@@ -94,7 +96,7 @@ public final class KeystoreOptions {
             throw CliException.users(
                     "FILE_MISSING",
                     "there is no keystore at " + keystore,
-                    "make one with " + Program.called() + " key create NAME, or name yours with --keystore");
+                    belongsToProfile ? "restore it from a backup, or name it with --keystore; a new key cannot open the old account, so without a backup ask for a new invitation" : "make one with " + Program.called() + " key create NAME, or name yours with --keystore" + "; if yours is lost, restore a backup, because a new key has an empty account");
         }
         if (password != null && passwordFile == null) {
             return files.open(keystore, Password.notEmpty(password, "the caller"));

@@ -1,5 +1,6 @@
 package computer.autonet.app;
 
+import computer.autonet.cli.network.StrikeCommand;
 import computer.autonet.cli.ClientCommands;
 import computer.autonet.cli.network.InvitationsCommand;
 import computer.autonet.cli.network.InviteCommand;
@@ -21,7 +22,7 @@ public final class CommandTree {
         var network = new CommandLine(CommandSpec.create().name(first))
                 .addSubcommand(new InviteCommand(context))
                 .addSubcommand(new InvitationsCommand(context))
-                .addSubcommand(new JoinCommand(context));
+                .addSubcommand(new StrikeCommand(context)).addSubcommand(new JoinCommand(context));
         return ClientCommands.shape(new CommandLine(CommandSpec.create()).addSubcommand(network));
     }
 }

@@ -1,5 +1,7 @@
 package computer.autonet.cli.account;
 
+import computer.autonet.client.UnreachableException;
+import java.util.Objects;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
@@ -46,7 +48,11 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = "Show an account, transfer assets, and stake or withdraw ATN.")
 public final class AccountCommands implements Runnable {
-    private final CliContext equipment;
+    /** Each entry costs up to two more requests. */
+private static final int USUAL_HISTORY = 200;
+private static final int MAX_HISTORY = 100_000;
+
+private final CliContext equipment;
 
     @Spec
     CommandSpec spec;
@@ -96,7 +102,7 @@ public final class AccountCommands implements Runnable {
     @Command(
             name = "show",
             mixinStandardHelpOptions = true,
-            description = "Show balances and locks of an identity, or the escrow of a project.",
+            description = "Show balances, locks, earnings and penalties of an identity, or the escrow of a project.",
             footer = {
                 "Example: autonet account show alice",
                 "         autonet account show project:HEX",
@@ -107,13 +113,16 @@ public final class AccountCommands implements Runnable {
             @Mixin GatewayOptions gateway,
             @Mixin KeystoreOptions keystore,
             @Mixin ProofOptions proof,
+@Option(names = "--history", paramLabel = "N", description = "Sum earnings and penalties, unverified, over the newest N log entries. Default: " + USUAL_HISTORY + "; with --json, 0.") @Nullable Integer history,
             @Parameters(
                             paramLabel = "OWNER",
                             arity = "0..1",
                             description = "A name in the keystore, an address, or project:HEX.")
                     @Nullable
                     String owner) {
-        Hash hash = keystore.owner(equipment, gateway, owner == null ? keystore.onlyName(equipment.keyFiles()) : owner);
+        int entries = Objects.requireNonNullElse(history, output.json() ? 0 : USUAL_HISTORY);
+if (entries < 0 || entries > MAX_HISTORY) { throw CliException.users("LIMIT_INVALID", "--history is " + entries, "give 0 to " + MAX_HISTORY); }
+Hash hash = keystore.owner(equipment, gateway, owner == null ? keystore.onlyName(equipment.keyFiles()) : owner);
         try (Session session = gateway.open(equipment.connector())) {
             AccountState account = session.await(session.client().account(hash)).state();
             Report report = new Report()
@@ -123,10 +132,11 @@ public final class AccountCommands implements Runnable {
                     .with("total", account.total())
                     .with("assets", assets(account))
                     .with("locks", locks(account));
-            if (output.json()) {
+            if (entries > 0) { addEarnings(report, session, hash, entries, output); }
+if (output.json()) {
                 report.with("stakes", stakes(account));
             } else {
-                report.with("console", ConsolePaths.identity(hash));
+                report.with("console", ConsolePaths.directions(session.address(), ConsolePaths.identity(hash)));
             }
             proof.write(session, session.account(hash), report);
             output.print(report);
@@ -134,7 +144,12 @@ public final class AccountCommands implements Runnable {
         return 0;
     }
 
-    public static List<Report> assets(AccountState account) {
+    /** A gateway that does not serve the history must not hide the balance. */
+private static void addEarnings(Report report, Session session, Hash owner, int entries, OutputOptions output) {
+try { new RecentEarnings(session).addTo(report, owner, entries); }
+catch (CliException | RefusedException | UnreachableException e) { output.progress("warning: the earnings could not be read: " + e.getMessage()); } }
+
+public static List<Report> assets(AccountState account) {
         List<Report> assets = new ArrayList<>();
         account.assets()
                 .forEach((asset, amount) -> assets.add(

@@ -1,5 +1,7 @@
 package computer.autonet.cli.account;
 
+import computer.autonet.protocol.process.Code;
+import computer.autonet.client.RefusedException;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -255,7 +257,7 @@ public final class MandateCommands implements Runnable {
     @Command(
             name = "revoke",
             mixinStandardHelpOptions = true,
-            description = "Revoke a mandate and all mandates delegated from it.",
+            description = {"Revoke a mandate and all mandates delegated from it.", "To remove somebody who has claimed an invitation, use network strike."},
             footer = "Example: autonet mandate revoke --as alice 1")
     int revoke(
             @Mixin OutputOptions output,
@@ -268,7 +270,8 @@ public final class MandateCommands implements Runnable {
             Hash owner = principal.owner(signer, equipment.keyFiles());
             Receipt receipt = session.submit(key, session.account(owner), new AccountCommand.RevokeMandate(mandate));
             output.print(Reports.applied(receipt).with("revoked", mandate));
-        }
+        } catch (RefusedException e) {
+throw e.is(Code.NO_SUCH_MANDATE) ? new RefusedException(e.code(), e.detail(), "see mandate list; to remove somebody who has claimed an invitation, use network strike") : e; }
         return 0;
     }
 }

@@ -21,8 +21,9 @@ import java.util.concurrent.atomic.AtomicLong;
  *
  * @param claimant the receiver of the first payment
  * @param revoked whether that happened before the expiry
+ * @param struck whether the inviter has removed its claimant from the member list
  */
-record InvitationGrant(long number, Mandate mandate, Optional<Identity> claimant, boolean revoked) {
+record InvitationGrant(long number, Mandate mandate, Optional<Identity> claimant, boolean revoked, boolean struck) {
     enum Status {
         OPEN,
         CLAIMED,
@@ -61,7 +62,10 @@ record InvitationGrant(long number, Mandate mandate, Optional<Identity> claimant
             if (event instanceof AccountEvent.MandateGranted granted && NetworkInvitation.isGrant(granted.mandate())) {
                 grants.put(
                         granted.number(),
-                        new InvitationGrant(granted.number(), granted.mandate(), Optional.empty(), false));
+                        new InvitationGrant(granted.number(), granted.mandate(), Optional.empty(), false, false));
+} else if (event instanceof AccountEvent.MandateGranted granted && granted.under() == 0) {
+// Only the inviter's own marks count, and not those that the holder of a mandate passes on.
+StrikeMark.in(granted.mandate()).ifPresent(mark -> grants.replaceAll((number, grant) -> grant.marked(mark)));
             } else if (event instanceof AccountEvent.MandateRevoked revoked) {
                 grants.computeIfPresent(revoked.number(), (number, grant) -> grant.revokedAt(entry.timestampMillis()));
             }
@@ -73,11 +77,13 @@ record InvitationGrant(long number, Mandate mandate, Optional<Identity> claimant
     }
 
     private InvitationGrant revokedAt(long millis) {
-        return new InvitationGrant(number, mandate, claimant, millis < mandate.untilMillis());
+        return new InvitationGrant(number, mandate, claimant, millis < mandate.untilMillis(), struck); }
+
+private InvitationGrant marked(StrikeMark mark) { return mark.invitation().equals(mandate.holder()) ? new InvitationGrant(number, mandate, claimant, revoked, mark.struck()) : this;
     }
 
     InvitationGrant paidTo(Identity receiver) {
-        return new InvitationGrant(number, mandate, Optional.of(claimant.orElse(receiver)), revoked);
+        return new InvitationGrant(number, mandate, Optional.of(claimant.orElse(receiver)), revoked, struck);
     }
 
     /** Empty if the network has no mandate for this invitation's key. */

@@ -1,5 +1,6 @@
 package computer.autonet.cli.node;
 
+import computer.autonet.cli.network.StrikeCommand;
 import computer.autonet.adapter.keystore.TlsAuthority;
 import computer.autonet.cli.network.InvitationsCommand;
 import computer.autonet.cli.network.InviteCommand;
@@ -32,7 +33,7 @@ import picocli.CommandLine.Option;
         subcommands = {
             NetworkCreateCommand.class,
             InviteCommand.class,
-            InvitationsCommand.class,
+            InvitationsCommand.class, StrikeCommand.class,
             JoinCommand.class,
             ProfileCommands.class,
             ProxyCommand.class,

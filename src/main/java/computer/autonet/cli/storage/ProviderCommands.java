@@ -1,5 +1,6 @@
 package computer.autonet.cli.storage;
 
+import computer.autonet.terminal.ProviderReadiness;
 import computer.autonet.base.Amount;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Identity;
@@ -140,7 +141,9 @@ public final class ProviderCommands implements Runnable {
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             var network = session.await(session.client().network());
-            long until = network.nowMillis() + time.toMillis();
+            ProviderReadiness.obstacle(session.await(session.live().accept(Risk.DISPLAY).client().committee()).state())
+.ifPresent(why -> output.progress("warning: " + why + "; " + ProviderReadiness.REMEDY));
+long until = network.nowMillis() + time.toMillis();
             Amount locked = stake == null
                     ? session.await(session.client().law()).amount(Parameter.PROVIDER_STAKE)
                     : Parse.amount(stake);

@@ -1,5 +1,6 @@
 package computer.autonet.ml.federation;
 
+import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.folder.ModelCard;
 import computer.autonet.ml.data.table.Cells;
@@ -64,7 +65,7 @@ record StudyReport(
                                                 ? ". They also chose the round, so the figures are slightly optimistic."
                                                 : ""),
                                 recipe(),
-                                history.curve(),
+                                curve(),
                                 history.keptRound(),
                                 Optional.empty()),
                         Stream.concat(warnings().stream(), ownWarnings.stream()).toList(),
@@ -91,7 +92,19 @@ record StudyReport(
                 .render();
     }
 
-    boolean isEvaluation() {
+    /** No sum of boosting judges the last round (FEDT-05), so its point comes from the diagnostics of the same rows. */
+private List<HtmlReport.RoundLoss> curve() {
+TrainingHistory history = fitted.history();
+List<HtmlReport.RoundLoss> curve = new ArrayList<>(history.curve());
+if (findings.isPresent() && !curve.isEmpty() && curve.get(curve.size() - 1).round() < history.keptRound()) {
+double loss = findings.get().loss();
+if (fitted.model().manifest().schema().target() instanceof ExampleSchema.Regression number) {
+double standardizedError = loss / number.scale();
+loss = standardizedError * standardizedError; }
+curve.add(new HtmlReport.RoundLoss(history.keptRound(), loss)); }
+return curve; }
+
+boolean isEvaluation() {
         return study.options().evaluate().isPresent();
     }
 

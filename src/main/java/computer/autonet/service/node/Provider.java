@@ -1,5 +1,6 @@
 package computer.autonet.service.node;
 
+import computer.autonet.terminal.ProviderReadiness;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import computer.autonet.adapter.blob.ShardFolder;
@@ -94,7 +95,7 @@ public final class Provider implements AutoCloseable {
         // out.
         NetworkClient live = client.live().accept(Risk.OMISSION);
         Accounts accounts = owner -> live.account(owner).thenApply(Observed::state);
-        Hash beacon = beacon(accounts, key.identity(), network);
+        Hash beacon = beacon(live, key.identity(), network);
         NodeFiles files = NodeFiles.of(config);
         LogFile log = LogFile.open(files.data(), LogOptions.of(config));
         ActorSystem<Void> system = ActorSystem.create(
@@ -134,11 +135,11 @@ public final class Provider implements AutoCloseable {
     }
 
     /** OVER-15: what gives it its place. It comes soon after the lock, which may have been made a moment ago. */
-    private static Hash beacon(Accounts accounts, Identity own, Hash network) {
+    private static Hash beacon(NetworkClient client, Identity own, Hash network) {
         long deadline = System.nanoTime() + PLACE.toNanos();
         while (true) {
             AccountState account =
-                    accounts.of(own.address()).toCompletableFuture().join();
+                    client.account(own.address()).toCompletableFuture().join().state();
             long now = System.currentTimeMillis();
             Optional<Hash> beacon = ProviderStake.beacon(account, network, now);
             if (beacon.isPresent()) {
@@ -146,6 +147,8 @@ public final class Provider implements AutoCloseable {
             }
             Refusal why = ProviderStake.against(account, network, beacon, now).orElseThrow();
             if (why.code() != Code.WRONG_PHASE || System.nanoTime() > deadline) {
+Optional<String> obstacle = ProviderReadiness.obstacle(client.committee().toCompletableFuture().join().state());
+if (why.code() == Code.WRONG_PHASE && obstacle.isPresent()) { throw new UserError(why.code().name(), obstacle.get(), ProviderReadiness.REMEDY); }
                 throw new UserError(
                         why.code().name(),
                         own.brief() + ": " + RefusalWording.plain(why.detail()),

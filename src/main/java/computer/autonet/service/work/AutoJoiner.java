@@ -152,12 +152,13 @@ public final class AutoJoiner implements AutoCloseable {
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-auto"));
     private final StakeBudget budget;
+private final TroubleLog troubles;
 
     private volatile BooleanSupplier busy = () -> false;
     private boolean prepared;
     private long nextScanMillis;
     private long nextWithdrawalMillis;
-    private String lastTrouble = "";
+    
 
     public AutoJoiner(
             NetworkClient client,
@@ -171,6 +172,7 @@ public final class AutoJoiner implements AutoCloseable {
         this.keys = keys;
         this.policy = policy;
         this.console = console;
+this.troubles = new TroubleLog(console, "auto");
         jobs.forEach(job -> candidates.put(
                 new MemberKey(job.role(), keys.signer(job.identity()).identity()), job));
         candidates.forEach((member, job) -> returns.put(
@@ -208,16 +210,7 @@ public final class AutoJoiner implements AutoCloseable {
         try {
             action.run();
         } catch (RuntimeException | Error e) {
-            String trouble = e instanceof Error
-                    ? e.toString()
-                    : String.valueOf(Causes.of(e).getMessage());
-            if (!trouble.equals(lastTrouble) && !timer.isShutdown()) {
-                console.say(
-                        "trouble",
-                        "auto tries again: " + trouble,
-                        event -> event.with("who", "auto").with("what", trouble));
-            }
-            lastTrouble = trouble;
+            if (!timer.isShutdown()) { troubles.failed(e); }
         }
     }
 
@@ -225,7 +218,8 @@ public final class AutoJoiner implements AutoCloseable {
         if (nowMillis < nextScanMillis) {
             return;
         }
-        StakeBudget stakes = prepared();
+        troubles.beginTurn();
+StakeBudget stakes = prepared();
         boolean readsAccounts = nowMillis >= nextWithdrawalMillis;
         if (readsAccounts) {
             nextWithdrawalMillis = nowMillis + WITHDRAWAL_MILLIS;
@@ -264,6 +258,7 @@ public final class AutoJoiner implements AutoCloseable {
         if (readsAccounts) {
             reporting(() -> candidates.forEach(this::explainIdleness));
         }
+troubles.endTurn(readsAccounts);
     }
 
     /** JOIN-10: says why a participant is in no project, whenever the reason changes. */
@@ -287,7 +282,7 @@ public final class AutoJoiner implements AutoCloseable {
         } else if (!policy.allows(needed)) {
             why = "--max-stake is too low: " + need;
         } else if (engagements.isEmpty()) {
-            why = "no open project supplies its own data";
+            why = "no work at the moment; waiting for a funded project";
         } else {
             why = "no open project has work for it on its terms";
         }

@@ -44,7 +44,7 @@ public record Console(OutputOptions output, boolean showsPay) implements Project
     @Override
     public void ended(ProcessId project, RoundSummary round) {
         String outcome = round.voided().isPresent()
-                ? round.voided().get().outcome() + "; the round is repeated if the project continues"
+                ? round.voided().get().outcome() + "; the round is repeated"
                 : round.accepted().size() + " accepted, " + round.rejected().size() + " rejected, model "
                         + round.model().orElseThrow();
         RoundRemarks remarks = RoundRemarks.in(round);

@@ -1,5 +1,7 @@
 package computer.autonet.service.work;
 
+import java.util.LinkedHashMap;
+import computer.autonet.protocol.project.Earning;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
@@ -485,11 +487,15 @@ public final class ProjectWork implements AutoCloseable {
         } else if (event instanceof CommitteeEvent.Charged charged) {
             count(holder, new MemberKey(Role.COORDINATOR, charged.member()), Flow.CHARGED, charged.amount());
         } else if (event instanceof ProjectEvent.AttemptEnded attempt) {
-            attempt.earnings().forEach(earning -> count(holder, earning.member(), Flow.EARNED, earning.amount()));
+            count(holder, attempt.earnings());
         } else if (event instanceof ProjectEvent.RoundSettled settled) {
-            settled.earnings().forEach(earning -> count(holder, earning.member(), Flow.EARNED, earning.amount()));
-        }
-    }
+            count(holder, settled.earnings()); } }
+
+/** One sum for each member, which may have both trained and checked in a round. */
+private void count(ProcessId holder, List<Earning> earnings) {
+Map<MemberKey, Amount> sums = new LinkedHashMap<>();
+earnings.forEach(earning -> sums.merge(earning.member(), earning.amount(), Amount::plus));
+sums.forEach((member, amount) -> count(holder, member, Flow.EARNED, amount)); }
 
     private void count(ProcessId holder, MemberKey member, Flow flow, Amount amount) {
         if (participants.contains(member)) {

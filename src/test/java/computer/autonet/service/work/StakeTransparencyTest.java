@@ -262,7 +262,7 @@ class StakeTransparencyTest {
             joiner.scan(120_000);
         }
 
-        assertThat(printed.toString()).contains("no open project supplies its own data");
+        assertThat(printed.toString()).contains("no work at the moment; waiting for a funded project");
         assertThat(Town.get(town.client.solver(Town.key(newcomer).identity()))
                         .state()
                         .owner())
