@@ -45,9 +45,9 @@ final class Failover extends Channel implements AutoCloseable {
     private static final int MOST_GRACE_TICKS = 32;
 
     /** With failing calls, between two attempts to connect. The backoff of gRPC alone grows to two minutes. */
-private static final int REDIAL_TICKS = 4;
+    private static final int REDIAL_TICKS = 4;
 
-private final Supplier<ManagedChannel> dial;
+    private final Supplier<ManagedChannel> dial;
     private final Function<Channel, CompletionStage<Optional<String>>> serves;
     private final Executor nextTick;
 
@@ -109,7 +109,7 @@ private final Supplier<ManagedChannel> dial;
         private volatile int graceTicks;
         private boolean ticking;
         private int silentTicks;
-private int failedTicks;
+        private int failedTicks;
         private int overtakenTicks;
         private @Nullable Spare spare;
 
@@ -138,7 +138,10 @@ private int failedTicks;
         private void tick() {
             synchronized (Failover.this) {
                 ticking = !closed && !waiting.isEmpty() && !channel.isShutdown();
-if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE && ++failedTicks % REDIAL_TICKS == 0) { channel.resetConnectBackoff(); }
+                if (channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE
+                        && ++failedTicks % REDIAL_TICKS == 0) {
+                    channel.resetConnectBackoff();
+                }
                 if (heard.getAndSet(false) || !ticking || channel.getState(false) != ConnectivityState.READY) {
                     silentTicks = 0;
                     dropSpare();

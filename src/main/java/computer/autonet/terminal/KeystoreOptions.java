@@ -40,7 +40,7 @@ public final class KeystoreOptions {
     private Optional<String> savedIdentity = Optional.empty();
 
     private @Nullable String password;
-private boolean belongsToProfile;
+    private boolean belongsToProfile;
 
     /** Takes the place of {@link #PASSWORD} for this command. Call it before the profile is applied. */
     public void usePassword(String given) {
@@ -58,7 +58,7 @@ private boolean belongsToProfile;
             passwordFile = saved.passwordFile().orElse(null);
         }
         savedIdentity = saved.identity();
-belongsToProfile = isKeystoreOf(saved) || savedIdentity.isPresent();
+        belongsToProfile = isKeystoreOf(saved) || savedIdentity.isPresent();
     }
 
     boolean isKeystoreOf(Profile saved) {
@@ -96,7 +96,10 @@ belongsToProfile = isKeystoreOf(saved) || savedIdentity.isPresent();
             throw CliException.users(
                     "FILE_MISSING",
                     "there is no keystore at " + keystore,
-                    belongsToProfile ? "restore it from a backup, or name it with --keystore; a new key cannot open the old account, so without a backup ask for a new invitation" : "make one with " + Program.called() + " key create NAME, or name yours with --keystore" + "; if yours is lost, restore a backup, because a new key has an empty account");
+                    belongsToProfile
+                            ? "restore it from a backup, or name it with --keystore; a new key cannot open the old account, so without a backup ask for a new invitation"
+                            : "make one with " + Program.called() + " key create NAME, or name yours with --keystore"
+                                    + "; if yours is lost, restore a backup, because a new key has an empty account");
         }
         if (password != null && passwordFile == null) {
             return files.open(keystore, Password.notEmpty(password, "the caller"));

@@ -17,7 +17,9 @@ public final class ProjectStatus {
 
     /** The number of the project's last round. Each round that a check withdraws adds one. */
     public static int lastRound(ProjectState.Founded state) {
-if (state.isClosing()) { return state.stage().hasAttempt() ? state.round() : state.models().size(); }
+        if (state.isClosing()) {
+            return state.stage().hasAttempt() ? state.round() : state.models().size();
+        }
         return state.terms().rounds() + state.models().size() - state.countedRounds();
     }
 
@@ -30,9 +32,12 @@ if (state.isClosing()) { return state.stage().hasAttempt() ? state.round() : sta
 
     /** What the project is doing or waiting for. */
     public static String stage(ProjectState.Founded state, Law law) {
-return state.bannedBy().map(trial -> "banned by " + trial + "; ").orElse("") + (state.isClosing() ? "closing: " : "") + activity(state, law); }
+        return state.bannedBy().map(trial -> "banned by " + trial + "; ").orElse("")
+                + (state.isClosing() ? "closing: " : "")
+                + activity(state, law);
+    }
 
-private static String activity(ProjectState.Founded state, Law law) {
+    private static String activity(ProjectState.Founded state, Law law) {
         Stage stage = state.stage();
         if (stage instanceof Stage.Proposing proposing) {
             return "waiting for proposer "
@@ -90,7 +95,7 @@ private static String activity(ProjectState.Founded state, Law law) {
             return "setting the reward aside";
         }
         String closed = state.bannedBy().isPresent() ? "closed" : "closed by its owner";
-return (state.hasRoundsLeft() ? closed : "complete")
+        return (state.hasRoundsLeft() ? closed : "complete")
                 + (pending == 0 ? "" : "; waiting for challenges of " + Report.count(pending, "round"));
     }
 

@@ -5,11 +5,14 @@ import java.util.Optional;
 
 /** Explains why a storage provider cannot start on a network without validators (OVER-15). */
 public final class ProviderReadiness {
-public static final String REMEDY = "coordinators become validators when they join a project, so train once, and then use provider run";
+    public static final String REMEDY =
+            "coordinators become validators when they join a project, so train once, and then use provider run";
 
-private ProviderReadiness() {}
+    private ProviderReadiness() {}
 
-public static Optional<String> obstacle(CommitteeState committee) {
-return committee.members().values().stream().anyMatch(CommitteeState.Member::present) ? Optional.empty()
-: Optional.of("the network has no active validators, and a provider needs their beacon to start"); }
+    public static Optional<String> obstacle(CommitteeState committee) {
+        return committee.members().values().stream().anyMatch(CommitteeState.Member::present)
+                ? Optional.empty()
+                : Optional.of("the network has no active validators, and a provider needs their beacon to start");
+    }
 }

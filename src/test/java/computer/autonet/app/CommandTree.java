@@ -1,10 +1,10 @@
 package computer.autonet.app;
 
-import computer.autonet.cli.network.StrikeCommand;
 import computer.autonet.cli.ClientCommands;
 import computer.autonet.cli.network.InvitationsCommand;
 import computer.autonet.cli.network.InviteCommand;
 import computer.autonet.cli.network.JoinCommand;
+import computer.autonet.cli.network.StrikeCommand;
 import computer.autonet.terminal.CliContext;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -22,7 +22,8 @@ public final class CommandTree {
         var network = new CommandLine(CommandSpec.create().name(first))
                 .addSubcommand(new InviteCommand(context))
                 .addSubcommand(new InvitationsCommand(context))
-                .addSubcommand(new StrikeCommand(context)).addSubcommand(new JoinCommand(context));
+                .addSubcommand(new StrikeCommand(context))
+                .addSubcommand(new JoinCommand(context));
         return ClientCommands.shape(new CommandLine(CommandSpec.create()).addSubcommand(network));
     }
 }

@@ -88,7 +88,8 @@ final class AccountStories {
     static Story invitations() {
         return new Story("invitations")
                 .commands("network invite --out ~/guest.invite", "network join ~/guest.invite")
-                .download("network invitations --profile user --out ~/out").commands("network strike guest --profile user");
+                .download("network invitations --profile user --out ~/out")
+                .commands("network strike guest --profile user");
     }
 
     static Story identities() {

@@ -281,7 +281,10 @@ public final class Pkcs12Keys implements KeyFiles.Store {
     private KeysException inaccessible(IOException cause) {
         if (cause instanceof NoSuchFileException) {
             return new KeysException(
-                    Reason.FILE_MISSING, "there is no keystore at " + file, "correct the path or restore a backup; a new keystore has new, empty accounts", cause);
+                    Reason.FILE_MISSING,
+                    "there is no keystore at " + file,
+                    "correct the path or restore a backup; a new keystore has new, empty accounts",
+                    cause);
         }
         IoFailure failure = IoFailure.of(cause, file);
         return new KeysException(Reason.FILE_INACCESSIBLE, "the keystore " + failure.cause(), failure.remedy(), cause);

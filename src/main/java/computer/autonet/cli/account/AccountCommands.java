@@ -1,13 +1,12 @@
 package computer.autonet.cli.account;
 
-import computer.autonet.client.UnreachableException;
-import java.util.Objects;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Freshness;
 import computer.autonet.client.RefusedException;
+import computer.autonet.client.UnreachableException;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.Lock;
@@ -32,6 +31,7 @@ import computer.autonet.terminal.SignerOptions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -49,10 +49,11 @@ import picocli.CommandLine.Spec;
         description = "Show an account, transfer assets, and stake or withdraw ATN.")
 public final class AccountCommands implements Runnable {
     /** Each entry costs up to two more requests. */
-private static final int USUAL_HISTORY = 200;
-private static final int MAX_HISTORY = 100_000;
+    private static final int USUAL_HISTORY = 200;
 
-private final CliContext equipment;
+    private static final int MAX_HISTORY = 100_000;
+
+    private final CliContext equipment;
 
     @Spec
     CommandSpec spec;
@@ -113,7 +114,14 @@ private final CliContext equipment;
             @Mixin GatewayOptions gateway,
             @Mixin KeystoreOptions keystore,
             @Mixin ProofOptions proof,
-@Option(names = "--history", paramLabel = "N", description = "Sum earnings and penalties, unverified, over the newest N log entries. Default: " + USUAL_HISTORY + "; with --json, 0.") @Nullable Integer history,
+            @Option(
+                            names = "--history",
+                            paramLabel = "N",
+                            description =
+                                    "Sum earnings and penalties, unverified, over the newest N log entries. Default: "
+                                            + USUAL_HISTORY + "; with --json, 0.")
+                    @Nullable
+                    Integer history,
             @Parameters(
                             paramLabel = "OWNER",
                             arity = "0..1",
@@ -121,8 +129,10 @@ private final CliContext equipment;
                     @Nullable
                     String owner) {
         int entries = Objects.requireNonNullElse(history, output.json() ? 0 : USUAL_HISTORY);
-if (entries < 0 || entries > MAX_HISTORY) { throw CliException.users("LIMIT_INVALID", "--history is " + entries, "give 0 to " + MAX_HISTORY); }
-Hash hash = keystore.owner(equipment, gateway, owner == null ? keystore.onlyName(equipment.keyFiles()) : owner);
+        if (entries < 0 || entries > MAX_HISTORY) {
+            throw CliException.users("LIMIT_INVALID", "--history is " + entries, "give 0 to " + MAX_HISTORY);
+        }
+        Hash hash = keystore.owner(equipment, gateway, owner == null ? keystore.onlyName(equipment.keyFiles()) : owner);
         try (Session session = gateway.open(equipment.connector())) {
             AccountState account = session.await(session.client().account(hash)).state();
             Report report = new Report()
@@ -132,8 +142,10 @@ Hash hash = keystore.owner(equipment, gateway, owner == null ? keystore.onlyName
                     .with("total", account.total())
                     .with("assets", assets(account))
                     .with("locks", locks(account));
-            if (entries > 0) { addEarnings(report, session, hash, entries, output); }
-if (output.json()) {
+            if (entries > 0) {
+                addEarnings(report, session, hash, entries, output);
+            }
+            if (output.json()) {
                 report.with("stakes", stakes(account));
             } else {
                 report.with("console", ConsolePaths.directions(session.address(), ConsolePaths.identity(hash)));
@@ -145,11 +157,15 @@ if (output.json()) {
     }
 
     /** A gateway that does not serve the history must not hide the balance. */
-private static void addEarnings(Report report, Session session, Hash owner, int entries, OutputOptions output) {
-try { new RecentEarnings(session).addTo(report, owner, entries); }
-catch (CliException | RefusedException | UnreachableException e) { output.progress("warning: the earnings could not be read: " + e.getMessage()); } }
+    private static void addEarnings(Report report, Session session, Hash owner, int entries, OutputOptions output) {
+        try {
+            new RecentEarnings(session).addTo(report, owner, entries);
+        } catch (CliException | RefusedException | UnreachableException e) {
+            output.progress("warning: the earnings could not be read: " + e.getMessage());
+        }
+    }
 
-public static List<Report> assets(AccountState account) {
+    public static List<Report> assets(AccountState account) {
         List<Report> assets = new ArrayList<>();
         account.assets()
                 .forEach((asset, amount) -> assets.add(

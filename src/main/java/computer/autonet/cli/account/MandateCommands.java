@@ -1,15 +1,15 @@
 package computer.autonet.cli.account;
 
-import computer.autonet.protocol.process.Code;
-import computer.autonet.client.RefusedException;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.client.RefusedException;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.account.Mandate;
 import computer.autonet.protocol.account.Right;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Receipt;
 import computer.autonet.terminal.AssetOptions;
 import computer.autonet.terminal.CliContext;
@@ -257,7 +257,10 @@ public final class MandateCommands implements Runnable {
     @Command(
             name = "revoke",
             mixinStandardHelpOptions = true,
-            description = {"Revoke a mandate and all mandates delegated from it.", "To remove somebody who has claimed an invitation, use network strike."},
+            description = {
+                "Revoke a mandate and all mandates delegated from it.",
+                "To remove somebody who has claimed an invitation, use network strike."
+            },
             footer = "Example: autonet mandate revoke --as alice 1")
     int revoke(
             @Mixin OutputOptions output,
@@ -271,7 +274,13 @@ public final class MandateCommands implements Runnable {
             Receipt receipt = session.submit(key, session.account(owner), new AccountCommand.RevokeMandate(mandate));
             output.print(Reports.applied(receipt).with("revoked", mandate));
         } catch (RefusedException e) {
-throw e.is(Code.NO_SUCH_MANDATE) ? new RefusedException(e.code(), e.detail(), "see mandate list; to remove somebody who has claimed an invitation, use network strike") : e; }
+            throw e.is(Code.NO_SUCH_MANDATE)
+                    ? new RefusedException(
+                            e.code(),
+                            e.detail(),
+                            "see mandate list; to remove somebody who has claimed an invitation, use network strike")
+                    : e;
+        }
         return 0;
     }
 }

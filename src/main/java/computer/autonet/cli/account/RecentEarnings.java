@@ -1,10 +1,10 @@
 package computer.autonet.cli.account;
 
 import computer.autonet.base.Amount;
-import computer.autonet.base.ProcessId;
 import computer.autonet.base.Hash;
-import computer.autonet.client.Risk;
+import computer.autonet.base.ProcessId;
 import computer.autonet.client.Folded;
+import computer.autonet.client.Risk;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.Ids;
 import computer.autonet.protocol.account.AccountCommand;
@@ -14,68 +14,120 @@ import computer.autonet.protocol.earnings.PayOrder;
 import computer.autonet.protocol.earnings.Reason;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.process.Draft;
+import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Payload;
-import computer.autonet.protocol.process.Event;
+import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
-import computer.autonet.terminal.CliException;
 import computer.autonet.v1.ReadEntriesRequest;
-import java.util.List;
 import java.util.ArrayList;
-import java.util.Map;
 import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /** Sums the earnings and penalties in the newest entries of an account, by following each to the order that caused it (HTTP-20). */
 public final class RecentEarnings {
-private static final int PARALLEL_READS = 16;
+    private static final int PARALLEL_READS = 16;
 
-private record Posting(Reason reason, Amount amount) {}
+    private record Posting(Reason reason, Amount amount) {}
 
-private final Session session;
-private final Genesis genesis;
+    private final Session session;
+    private final Genesis genesis;
 
-public RecentEarnings(Session session) {
-this.session = session.live().accept(Risk.DISPLAY);
-this.genesis = session.await(session.client().genesis()); }
+    public RecentEarnings(Session session) {
+        this.session = session.live().accept(Risk.DISPLAY);
+        this.genesis = session.await(session.client().genesis());
+    }
 
-public Report addTo(Report report, Hash owner, int maxEntries) {
-long from = Math.max(0, session.await(session.client().account(owner)).nextSlot() - maxEntries);
-List<Draft> entries = session.await(read(session.account(owner), from, maxEntries));
-Map<Reason, Amount> sums = new EnumMap<>(Reason.class);
-for (int first = 0; first < entries.size(); first += PARALLEL_READS) {
-var batch = entries.subList(first, Math.min(entries.size(), first + PARALLEL_READS)).stream().map(this::posting).toList();
-batch.forEach(read -> session.await(read).ifPresent(posting -> sums.merge(posting.reason(), posting.amount(), Amount::plus))); }
-List<Report> reasons = new ArrayList<>();
-sums.forEach((reason, amount) -> reasons.add(new Report().with("amount", amount).with("penalty", reason.isPenalty()).with("reason", reason.description())));
-return report.with("earned", total(sums, false)).with("penalties", total(sums, true))
-.with("history", from == 0 ? "complete" : "the newest " + maxEntries + " of " + (from + maxEntries) + " entries; --history counts more")
-.with("by reason", reasons); }
+    public Report addTo(Report report, Hash owner, int maxEntries) {
+        long from = Math.max(0, session.await(session.client().account(owner)).nextSlot() - maxEntries);
+        List<Draft> entries = session.await(read(session.account(owner), from, maxEntries));
+        Map<Reason, Amount> sums = new EnumMap<>(Reason.class);
+        for (int first = 0; first < entries.size(); first += PARALLEL_READS) {
+            var batch = entries.subList(first, Math.min(entries.size(), first + PARALLEL_READS)).stream()
+                    .map(this::posting)
+                    .toList();
+            batch.forEach(read -> session.await(read)
+                    .ifPresent(posting -> sums.merge(posting.reason(), posting.amount(), Amount::plus)));
+        }
+        List<Report> reasons = new ArrayList<>();
+        sums.forEach((reason, amount) -> reasons.add(new Report()
+                .with("amount", amount)
+                .with("penalty", reason.isPenalty())
+                .with("reason", reason.description())));
+        return report.with("earned", total(sums, false))
+                .with("penalties", total(sums, true))
+                .with(
+                        "history",
+                        from == 0
+                                ? "complete"
+                                : "the newest " + maxEntries + " of " + (from + maxEntries)
+                                        + " entries; --history counts more")
+                .with("by reason", reasons);
+    }
 
-private static Amount total(Map<Reason, Amount> sums, boolean penalties) {
-return sums.entrySet().stream().filter(sum -> sum.getKey().isPenalty() == penalties).map(Map.Entry::getValue).reduce(Amount.ZERO, Amount::plus); }
+    private static Amount total(Map<Reason, Amount> sums, boolean penalties) {
+        return sums.entrySet().stream()
+                .filter(sum -> sum.getKey().isPenalty() == penalties)
+                .map(Map.Entry::getValue)
+                .reduce(Amount.ZERO, Amount::plus);
+    }
 
-private CompletionStage<Optional<Posting>> posting(Draft entry) {
-if (entry.input() instanceof Input.FromProcess message && message.payload() instanceof Payload.Ask) {
-for (Event event : entry.events()) {
-if (event instanceof AccountEvent.Paid paid && !paid.amount().isZero()) { return explain(paid.amount(), message, PayOrder::penalty); }
-if (event instanceof AccountEvent.Credited credited && credited.asset().isAtn()) {
-return origin(message).thenCompose(payer -> explain(credited.amount(), payer.input(), order -> order.earning(message.index()))); } } }
-return CompletableFuture.completedFuture(Optional.empty()); }
+    private CompletionStage<Optional<Posting>> posting(Draft entry) {
+        if (entry.input() instanceof Input.FromProcess message && message.payload() instanceof Payload.Ask) {
+            for (Event event : entry.events()) {
+                if (event instanceof AccountEvent.Paid paid && !paid.amount().isZero()) {
+                    return explain(paid.amount(), message, PayOrder::penalty);
+                }
+                if (event instanceof AccountEvent.Credited credited
+                        && credited.asset().isAtn()) {
+                    return origin(message)
+                            .thenCompose(payer ->
+                                    explain(credited.amount(), payer.input(), order -> order.earning(message.index())));
+                }
+            }
+        }
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
 
-private CompletionStage<Optional<Posting>> explain(Amount amount, Input input, Function<PayOrder, Optional<Cause>> meaning) {
-if (input instanceof Input.FromProcess order && order.payload() instanceof Payload.Ask ask && ask.command() instanceof AccountCommand.Pay) {
-return origin(order).thenApply(entry -> meaning.apply(new PayOrder(genesis, order.source(), entry, order.index())).map(cause -> new Posting(cause.reason(), amount))); }
-return CompletableFuture.completedFuture(Optional.empty()); }
+    private CompletionStage<Optional<Posting>> explain(
+            Amount amount, Input input, Function<PayOrder, Optional<Cause>> meaning) {
+        if (input instanceof Input.FromProcess order
+                && order.payload() instanceof Payload.Ask ask
+                && ask.command() instanceof AccountCommand.Pay) {
+            return origin(order)
+                    .thenApply(entry -> meaning.apply(new PayOrder(genesis, order.source(), entry, order.index()))
+                            .map(cause -> new Posting(cause.reason(), amount)));
+        }
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
 
-private CompletionStage<Draft> origin(Input.FromProcess message) {
-return read(message.source(), message.slot(), 1).thenApply(found -> found.stream().findFirst().orElseThrow(() -> CliException.unanswered("UNAVAILABLE", "entry " + message.slot() + " of " + message.source().brief() + " is not readable yet", "repeat the command"))); }
+    private CompletionStage<Draft> origin(Input.FromProcess message) {
+        return read(message.source(), message.slot(), 1)
+                .thenApply(found -> found.stream()
+                        .findFirst()
+                        .orElseThrow(() -> CliException.unanswered(
+                                "UNAVAILABLE",
+                                "entry " + message.slot() + " of "
+                                        + message.source().brief() + " is not readable yet",
+                                "repeat the command")));
+    }
 
-private CompletionStage<List<Draft>> read(ProcessId process, long fromSlot, int maxEntries) {
-var request = ReadEntriesRequest.newBuilder().setProcess(Ids.toProto(process)).setFromSlot(fromSlot).setMaxEntries(maxEntries).build();
-return Folded.list(session.gateway().readEntries(request)).thenApply(all -> all.stream().map(each -> EntryCodec.read(process, Ids.bytes(each.getEntry())).draft()).toList()); }
+    private CompletionStage<List<Draft>> read(ProcessId process, long fromSlot, int maxEntries) {
+        var request = ReadEntriesRequest.newBuilder()
+                .setProcess(Ids.toProto(process))
+                .setFromSlot(fromSlot)
+                .setMaxEntries(maxEntries)
+                .build();
+        return Folded.list(session.gateway().readEntries(request))
+                .thenApply(all -> all.stream()
+                        .map(each -> EntryCodec.read(process, Ids.bytes(each.getEntry()))
+                                .draft())
+                        .toList());
+    }
 }

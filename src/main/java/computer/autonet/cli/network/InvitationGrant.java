@@ -63,9 +63,10 @@ record InvitationGrant(long number, Mandate mandate, Optional<Identity> claimant
                 grants.put(
                         granted.number(),
                         new InvitationGrant(granted.number(), granted.mandate(), Optional.empty(), false, false));
-} else if (event instanceof AccountEvent.MandateGranted granted && granted.under() == 0) {
-// Only the inviter's own marks count, and not those that the holder of a mandate passes on.
-StrikeMark.in(granted.mandate()).ifPresent(mark -> grants.replaceAll((number, grant) -> grant.marked(mark)));
+            } else if (event instanceof AccountEvent.MandateGranted granted && granted.under() == 0) {
+                // Only the inviter's own marks count, and not those that the holder of a mandate passes on.
+                StrikeMark.in(granted.mandate())
+                        .ifPresent(mark -> grants.replaceAll((number, grant) -> grant.marked(mark)));
             } else if (event instanceof AccountEvent.MandateRevoked revoked) {
                 grants.computeIfPresent(revoked.number(), (number, grant) -> grant.revokedAt(entry.timestampMillis()));
             }
@@ -77,9 +78,13 @@ StrikeMark.in(granted.mandate()).ifPresent(mark -> grants.replaceAll((number, gr
     }
 
     private InvitationGrant revokedAt(long millis) {
-        return new InvitationGrant(number, mandate, claimant, millis < mandate.untilMillis(), struck); }
+        return new InvitationGrant(number, mandate, claimant, millis < mandate.untilMillis(), struck);
+    }
 
-private InvitationGrant marked(StrikeMark mark) { return mark.invitation().equals(mandate.holder()) ? new InvitationGrant(number, mandate, claimant, revoked, mark.struck()) : this;
+    private InvitationGrant marked(StrikeMark mark) {
+        return mark.invitation().equals(mandate.holder())
+                ? new InvitationGrant(number, mandate, claimant, revoked, mark.struck())
+                : this;
     }
 
     InvitationGrant paidTo(Identity receiver) {

@@ -20,7 +20,10 @@ import picocli.CommandLine.Option;
         name = "invitations",
         mixinStandardHelpOptions = true,
         description = "List your invitations, and who has claimed them.",
-        footer = {"Example: autonet network invitations --as owner", "To withdraw one, or remove its claimant: autonet network strike NUMBER"})
+        footer = {
+            "Example: autonet network invitations --as owner",
+            "To withdraw one, or remove its claimant: autonet network strike NUMBER"
+        })
 public final class InvitationsCommand implements Callable<Integer> {
     @Mixin
     OutputOptions output = new OutputOptions();

@@ -348,6 +348,7 @@ public final class InviteCommand implements Callable<Integer> {
                 .with("mandate", mandate));
         output.progress(
                 "send the file privately: its holder can claim the grant, which stays in your balance until then");
-        mandate.ifPresent(number -> output.progress("to withdraw it, or later remove its claimant: " + Program.called() + " network strike " + number));
+        mandate.ifPresent(number -> output.progress(
+                "to withdraw it, or later remove its claimant: " + Program.called() + " network strike " + number));
     }
 }

@@ -17,17 +17,29 @@ import java.util.Optional;
  * @param invitation the invitation's one-time key
  */
 record StrikeMark(Identity invitation, boolean struck) {
-/** No key has these addresses. */
-private static final Identity STRIKES = new Identity(Hash.digest("autonet/invitation/struck/1"));
-private static final Identity RESTORES = new Identity(Hash.digest("autonet/invitation/restored/1"));
+    /** No key has these addresses. */
+    private static final Identity STRIKES = new Identity(Hash.digest("autonet/invitation/struck/1"));
 
-/** Outlasts the message that grants it. */
-private static final Duration LIFE = Duration.ofHours(1);
+    private static final Identity RESTORES = new Identity(Hash.digest("autonet/invitation/restored/1"));
 
-static Optional<StrikeMark> in(Mandate mandate) {
-return mandate.receiver().filter(key -> List.of(STRIKES, RESTORES).contains(mandate.holder()))
-.map(key -> new StrikeMark(new Identity(key), mandate.holder().equals(STRIKES))); }
+    /** Outlasts the message that grants it. */
+    private static final Duration LIFE = Duration.ofHours(1);
 
-Mandate mandate(long nowMillis) {
-return new Mandate(struck ? STRIKES : RESTORES, List.of(Right.TRANSFER), Optional.of(invitation.address()), Amount.ZERO, 0, nowMillis + LIFE.toMillis(), 0, Asset.ATN); }
+    static Optional<StrikeMark> in(Mandate mandate) {
+        return mandate.receiver()
+                .filter(key -> List.of(STRIKES, RESTORES).contains(mandate.holder()))
+                .map(key -> new StrikeMark(new Identity(key), mandate.holder().equals(STRIKES)));
+    }
+
+    Mandate mandate(long nowMillis) {
+        return new Mandate(
+                struck ? STRIKES : RESTORES,
+                List.of(Right.TRANSFER),
+                Optional.of(invitation.address()),
+                Amount.ZERO,
+                0,
+                nowMillis + LIFE.toMillis(),
+                0,
+                Asset.ATN);
+    }
 }

@@ -1,12 +1,12 @@
 package computer.autonet.cli.node;
 
-import computer.autonet.cli.network.StrikeCommand;
 import computer.autonet.adapter.keystore.TlsAuthority;
 import computer.autonet.cli.network.InvitationsCommand;
 import computer.autonet.cli.network.InviteCommand;
 import computer.autonet.cli.network.JoinCommand;
 import computer.autonet.cli.network.ProfileCommands;
 import computer.autonet.cli.network.ProxyCommand;
+import computer.autonet.cli.network.StrikeCommand;
 import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.service.migrate.EarlierRelease;
 import computer.autonet.support.UserError;
@@ -33,7 +33,8 @@ import picocli.CommandLine.Option;
         subcommands = {
             NetworkCreateCommand.class,
             InviteCommand.class,
-            InvitationsCommand.class, StrikeCommand.class,
+            InvitationsCommand.class,
+            StrikeCommand.class,
             JoinCommand.class,
             ProfileCommands.class,
             ProxyCommand.class,

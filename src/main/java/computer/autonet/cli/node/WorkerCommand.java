@@ -278,7 +278,10 @@ public final class WorkerCommand implements Callable<Integer> {
                         me + " at " + gateway.address(),
                         event -> event.with("identity", me).with("gateway", gateway.address()));
                 String page = ConsolePaths.identity(key.identity().address());
-                console.say("console", "for your earnings see account show, " + ConsolePaths.directions(gateway.address(), page), event -> event.with("path", page));
+                console.say(
+                        "console",
+                        "for your earnings see account show, " + ConsolePaths.directions(gateway.address(), page),
+                        event -> event.with("path", page));
                 outside.watchKey(
                         key,
                         joiner != null ? () -> start(joiner, markets) : () -> work.project(target.orElseThrow()),

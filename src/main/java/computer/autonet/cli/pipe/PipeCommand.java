@@ -1,7 +1,5 @@
 package computer.autonet.cli.pipe;
 
-import java.util.List;
-import computer.autonet.cli.project.ProjectCommands;
 import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.api.Model;
 import computer.autonet.api.PredictOptions;
@@ -10,6 +8,7 @@ import computer.autonet.api.Progress;
 import computer.autonet.cli.ClientCommands;
 import computer.autonet.cli.audit.VerifyCommand;
 import computer.autonet.cli.project.InferCommand;
+import computer.autonet.cli.project.ProjectCommands;
 import computer.autonet.cli.train.ModelVerifyFlags;
 import computer.autonet.cli.train.PredictCommand;
 import computer.autonet.cli.train.TrainCommand;
@@ -22,6 +21,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
@@ -59,21 +59,23 @@ record PipeCommand(JsonNode request, PipeCall call, LoadedModels models, ToIntBi
             case "train" -> new TrainCommand();
             case "infer" -> new PipedInfer(call).command();
             case "project" -> ClientCommands.line(new ProjectCommands(StandardContext.create()), "close");
-case "verify" -> new VerifyCommand().with(new ModelVerifyFlags());
+            case "verify" -> new VerifyCommand().with(new ModelVerifyFlags());
             default -> new PredictCommand();
         };
     }
 
     private int execute(ParseResult parsed) {
         List<CommandLine> path = parsed.asCommandLineList();
-CommandLine line = path.get(path.size() - 1);
+        CommandLine line = path.get(path.size() - 1);
         passPassword(line.getCommandSpec());
         if (!ClientCommands.prepare(parsed)) {
             return 0;
         }
         ProfileOption.sendNotesTo(line.getCommandSpec(), note -> call.report(new Progress.Info(note)));
-        if (line.getParent().getCommand() instanceof ProjectCommands) { return new CommandLine.RunLast().execute(parsed); }
-try (var scope = ProgressScope.open(activity -> call.report(new Progress.Status(activity.text())))) {
+        if (line.getParent().getCommand() instanceof ProjectCommands) {
+            return new CommandLine.RunLast().execute(parsed);
+        }
+        try (var scope = ProgressScope.open(activity -> call.report(new Progress.Status(activity.text())))) {
             if (line.getCommand() instanceof TrainCommand train) {
                 models.makeRoomForTraining();
                 line.getOut().println(train.run(call::report));

@@ -1,6 +1,5 @@
 package computer.autonet.cli.project;
 
-import computer.autonet.terminal.ProjectClosing;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -35,6 +34,7 @@ import computer.autonet.terminal.MandateOptions;
 import computer.autonet.terminal.MemberArguments;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Parse;
+import computer.autonet.terminal.ProjectClosing;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Reports;
 import computer.autonet.terminal.Session;
@@ -360,7 +360,10 @@ public final class ProjectCommands implements Runnable {
     @Command(
             name = "resume",
             mixinStandardHelpOptions = true,
-            description = {"Resume a paused project; only the owner can.", "A circle does this with proposal create --resume-project."},
+            description = {
+                "Resume a paused project; only the owner can.",
+                "A circle does this with proposal create --resume-project."
+            },
             footer = "Example: autonet project resume --as alice HEX")
     int resume(
             @Mixin OutputOptions output,
@@ -373,7 +376,10 @@ public final class ProjectCommands implements Runnable {
     @Command(
             name = "close",
             mixinStandardHelpOptions = true,
-            description = {"Cancel a project for good. The round under way is finished and paid, published models stay, and the rest of the escrow returns to the owner.", "A circle does this with proposal create --close-project."},
+            description = {
+                "Cancel a project for good. The round under way is finished and paid, published models stay, and the rest of the escrow returns to the owner.",
+                "A circle does this with proposal create --close-project."
+            },
             footer = "Example: autonet project close --as alice HEX")
     int close(
             @Mixin OutputOptions output,
@@ -381,9 +387,12 @@ public final class ProjectCommands implements Runnable {
             @Mixin SignerOptions signer,
             @Parameters(paramLabel = "ID", description = "The project.") String project) {
         SigningKey key = signer.key(equipment.keyFiles());
-try (Session session = gateway.open(equipment.connector())) { output.print(ProjectClosing.close(session, key, project)); }
-output.progress("train --resume saves the best model, if there is one; repeating the original train command can pay for a new project");
-return 0;
+        try (Session session = gateway.open(equipment.connector())) {
+            output.print(ProjectClosing.close(session, key, project));
+        }
+        output.progress(
+                "train --resume saves the best model, if there is one; repeating the original train command can pay for a new project");
+        return 0;
     }
 
     private int act(

@@ -55,7 +55,9 @@ public final class ProjectReport {
                 .with("stage", ProjectStatus.stage(state, law))
                 .with("round", position(state))
                 .with("stopped early", state.hasStoppedEarly())
-                .with("closing", state.isClosing()).with("banned by", state.bannedBy()).with("attempt", state.attempt())
+                .with("closing", state.isClosing())
+                .with("banned by", state.bannedBy())
+                .with("attempt", state.attempt())
                 .with("published", state.models().size())
                 .with("result round", Optional.of(state.ranking().best()).filter(round -> round > 0))
                 .with("reward", terms.reward())
@@ -77,7 +79,7 @@ public final class ProjectReport {
 
     static String position(ProjectState.Founded state) {
         boolean ended = !state.stage().hasAttempt() && state.isClosing();
-return (state.hasRoundsLeft() && !ended ? state.round() : state.models().size()) + " of "
+        return (state.hasRoundsLeft() && !ended ? state.round() : state.models().size()) + " of "
                 + ProjectStatus.lastRound(state);
     }
 

@@ -1,6 +1,5 @@
 package computer.autonet.cli.storage;
 
-import computer.autonet.terminal.ProviderReadiness;
 import computer.autonet.base.Amount;
 import computer.autonet.base.HostPort;
 import computer.autonet.base.Identity;
@@ -26,6 +25,7 @@ import computer.autonet.terminal.OutputFile;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.Program;
+import computer.autonet.terminal.ProviderReadiness;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
 import computer.autonet.terminal.SignerOptions;
@@ -141,9 +141,11 @@ public final class ProviderCommands implements Runnable {
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             var network = session.await(session.client().network());
-            ProviderReadiness.obstacle(session.await(session.live().accept(Risk.DISPLAY).client().committee()).state())
-.ifPresent(why -> output.progress("warning: " + why + "; " + ProviderReadiness.REMEDY));
-long until = network.nowMillis() + time.toMillis();
+            ProviderReadiness.obstacle(session.await(
+                                    session.live().accept(Risk.DISPLAY).client().committee())
+                            .state())
+                    .ifPresent(why -> output.progress("warning: " + why + "; " + ProviderReadiness.REMEDY));
+            long until = network.nowMillis() + time.toMillis();
             Amount locked = stake == null
                     ? session.await(session.client().law()).amount(Parameter.PROVIDER_STAKE)
                     : Parse.amount(stake);

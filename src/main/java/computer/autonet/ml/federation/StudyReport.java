@@ -1,6 +1,5 @@
 package computer.autonet.ml.federation;
 
-import computer.autonet.port.training.ExampleSchema;
 import computer.autonet.ml.data.dataset.Preprocessing;
 import computer.autonet.ml.data.folder.ModelCard;
 import computer.autonet.ml.data.table.Cells;
@@ -8,6 +7,7 @@ import computer.autonet.ml.report.HtmlReport;
 import computer.autonet.ml.report.StudyPage;
 import computer.autonet.port.federation.SecureSums;
 import computer.autonet.port.federation.StudySettings;
+import computer.autonet.port.training.ExampleSchema;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -93,18 +93,23 @@ record StudyReport(
     }
 
     /** No sum of boosting judges the last round (FEDT-05), so its point comes from the diagnostics of the same rows. */
-private List<HtmlReport.RoundLoss> curve() {
-TrainingHistory history = fitted.history();
-List<HtmlReport.RoundLoss> curve = new ArrayList<>(history.curve());
-if (findings.isPresent() && !curve.isEmpty() && curve.get(curve.size() - 1).round() < history.keptRound()) {
-double loss = findings.get().loss();
-if (fitted.model().manifest().schema().target() instanceof ExampleSchema.Regression number) {
-double standardizedError = loss / number.scale();
-loss = standardizedError * standardizedError; }
-curve.add(new HtmlReport.RoundLoss(history.keptRound(), loss)); }
-return curve; }
+    private List<HtmlReport.RoundLoss> curve() {
+        TrainingHistory history = fitted.history();
+        List<HtmlReport.RoundLoss> curve = new ArrayList<>(history.curve());
+        if (findings.isPresent()
+                && !curve.isEmpty()
+                && curve.get(curve.size() - 1).round() < history.keptRound()) {
+            double loss = findings.get().loss();
+            if (fitted.model().manifest().schema().target() instanceof ExampleSchema.Regression number) {
+                double standardizedError = loss / number.scale();
+                loss = standardizedError * standardizedError;
+            }
+            curve.add(new HtmlReport.RoundLoss(history.keptRound(), loss));
+        }
+        return curve;
+    }
 
-boolean isEvaluation() {
+    boolean isEvaluation() {
         return study.options().evaluate().isPresent();
     }
 

@@ -225,7 +225,8 @@ final class Draws {
                 beacon, order, progress.state().terms().coordinators(), aggregators));
         ProjectTerms terms = progress.state().terms();
         if (RoundPolicies.drawsLineups(terms)
-                && running.committees() == 0 && !progress.state().isClosing()
+                && running.committees() == 0
+                && !progress.state().isClosing()
                 && progress.state().scheduledRound() < terms.rounds()) {
             drawLineup(law, beacon);
         }

@@ -32,8 +32,10 @@ public final class OpenProjects {
             return Optional.of("it is paused");
         }
         // Its last checks may still need newcomers.
-if (project.isClosing() && !project.awaitsChecks()) { return Optional.of("it ends after this round"); }
-PayPolicy pay = RoundPolicies.pay(terms);
+        if (project.isClosing() && !project.awaitsChecks()) {
+            return Optional.of("it ends after this round");
+        }
+        PayPolicy pay = RoundPolicies.pay(terms);
         Amount price = pay.workerPay(terms, law);
         if (terms.reward().isZero() || !price.covers(minPay)) {
             return Optional.of("it pays " + price.toTokens(4) + " ATN per update, and --min-pay is " + minPay);

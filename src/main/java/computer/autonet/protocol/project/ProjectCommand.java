@@ -1,6 +1,5 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.process.OwnersAct;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
@@ -22,6 +21,7 @@ import computer.autonet.protocol.process.Act;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
+import computer.autonet.protocol.process.OwnersAct;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.MissedError;
@@ -146,7 +146,7 @@ public sealed interface ProjectCommand extends Command {
     }
 
     /** From the owner, which signs or is an organisation: try again after a pause. */
-record Resume() implements ProjectCommand, Act, OwnersAct {
+    record Resume() implements ProjectCommand, Act, OwnersAct {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.on(this);
@@ -154,7 +154,7 @@ record Resume() implements ProjectCommand, Act, OwnersAct {
     }
 
     /** From the owner: end the project after the open attempt, if any, and return the rest of the escrow. */
-record Close() implements ProjectCommand, Act, OwnersAct {
+    record Close() implements ProjectCommand, Act, OwnersAct {
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.on(this);
@@ -403,20 +403,26 @@ record Close() implements ProjectCommand, Act, OwnersAct {
     }
 
     /**
- * From a court: state the owner and the terms for a trial.
- *
- * @param report returned to the court with the answer, and not read by the project
- */
-record Describe(Command report) implements ProjectCommand {
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.on(this); }
-}
+     * From a court: state the owner and the terms for a trial.
+     *
+     * @param report returned to the court with the answer, and not read by the project
+     */
+    record Describe(Command report) implements ProjectCommand {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
 
-/** From the constitution: this trial has finally ruled against the project. */
-record Ban(ProcessId trial) implements ProjectCommand {
-@Override public <R> R accept(Visitor<R> visitor) { return visitor.on(this); }
-}
+    /** From the constitution: this trial has finally ruled against the project. */
+    record Ban(ProcessId trial) implements ProjectCommand {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
 
-/** An answer to each command. */
+    /** An answer to each command. */
     interface Visitor<R> {
         R on(Found command);
 
@@ -460,8 +466,8 @@ record Ban(ProcessId trial) implements ProjectCommand {
 
         R on(Late command);
 
-R on(Describe command);
+        R on(Describe command);
 
-R on(Ban command);
+        R on(Ban command);
     }
 }

@@ -38,9 +38,10 @@ public sealed interface ProjectEvent extends Event {
 
     /** @param funds on their way to the escrow */
     record Founded(Identity owner, ProjectTerms terms, Amount funds, boolean reportable) implements ProjectEvent {
-/** A project that cannot be reported. */
-public Founded(Identity owner, ProjectTerms terms, Amount funds) { this(owner, terms, funds, false); }
-
+        /** A project that cannot be reported. */
+        public Founded(Identity owner, ProjectTerms terms, Amount funds) {
+            this(owner, terms, funds, false);
+        }
 
         @Override
         public ProjectState evolve(ProjectState state) {
@@ -57,7 +58,12 @@ public Founded(Identity owner, ProjectTerms terms, Amount funds) { this(owner, t
                     Stage.Gathering.MEMBERS,
                     List.of(),
                     List.of(),
-                    List.of(), Optional.empty(), Optional.empty(), Optional.empty(), reportable, Optional.empty());
+                    List.of(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    Optional.empty(),
+                    reportable,
+                    Optional.empty());
         }
     }
 
@@ -688,13 +694,19 @@ public Founded(Identity owner, ProjectTerms terms, Amount funds) { this(owner, t
         }
     }
 
-/** Answers a court that has received a report. */
-record Described(Identity owner, ProjectTerms terms) implements ProjectEvent {
-@Override public ProjectState evolve(ProjectState state) { return state; }
-}
+    /** Answers a court that has received a report. */
+    record Described(Identity owner, ProjectTerms terms) implements ProjectEvent {
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            return state;
+        }
+    }
 
-/** The constitution's court has finally ruled against the project. */
-record Banned(ProcessId trial) implements ProjectEvent {
-@Override public ProjectState evolve(ProjectState state) { return founded(state, this).banned(trial); }
-}
+    /** The constitution's court has finally ruled against the project. */
+    record Banned(ProcessId trial) implements ProjectEvent {
+        @Override
+        public ProjectState evolve(ProjectState state) {
+            return founded(state, this).banned(trial);
+        }
+    }
 }

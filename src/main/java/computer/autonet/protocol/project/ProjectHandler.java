@@ -1,6 +1,5 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
@@ -19,6 +18,7 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Seat;
 import computer.autonet.protocol.task.TruthSeal;
@@ -181,7 +181,8 @@ record ProjectHandler(ProjectState.Founded state, Context context)
 
     /** PROJ-15. */
     @Override
-    public Decision<ProjectEvent> on(ProjectCommand.Resume command) { if (!isFromOwner()) {
+    public Decision<ProjectEvent> on(ProjectCommand.Resume command) {
+        if (!isFromOwner()) {
             return notYours();
         }
         if (!(state.stage() instanceof Stage.Paused)) {
@@ -201,31 +202,61 @@ record ProjectHandler(ProjectState.Founded state, Context context)
 
     /** PROJ-18, PROJ-34: repeating it returns money that reached the escrow after the end. */
     @Override
-    public Decision<ProjectEvent> on(ProjectCommand.Close command) { if (!isFromOwner()) {
+    public Decision<ProjectEvent> on(ProjectCommand.Close command) {
+        if (!isFromOwner()) {
             return notYours();
         }
         Optional<Refusal> tooEarly = RulesFeature.CANCELLATION.unlessEnacted(context.law());
-if (state.stage().hasAttempt() && tooEarly.isPresent()) { return new Decision.Refused<>(tooEarly.get()); }
-var progress = progress(); progress.close(); return progress.accepted(); }
+        if (state.stage().hasAttempt() && tooEarly.isPresent()) {
+            return new Decision.Refused<>(tooEarly.get());
+        }
+        var progress = progress();
+        progress.close();
+        return progress.accepted();
+    }
 
-private boolean isFromOwner() { return context.signedBy(state.owner()) || context.sentBy(new ProcessId(Kind.DAO, state.owner().address())); }
+    private boolean isFromOwner() {
+        return context.signedBy(state.owner())
+                || context.sentBy(new ProcessId(Kind.DAO, state.owner().address()));
+    }
 
-/** PROJ-35: a report changes nothing here, so one cannot block another. */
-@Override public Decision<ProjectEvent> on(ProjectCommand.Describe command) {
-if (!context.sentByKind(Kind.COURT)) { return notAuthorised(context.origin() + " is not a court", "use project report"); }
-return unlessBannable().orElseGet(() -> { var progress = progress();
-progress.record(new ProjectEvent.Described(state.owner(), state.terms())); return progress.accepted(); }); }
+    /** PROJ-35: a report changes nothing here, so one cannot block another. */
+    @Override
+    public Decision<ProjectEvent> on(ProjectCommand.Describe command) {
+        if (!context.sentByKind(Kind.COURT)) {
+            return notAuthorised(context.origin() + " is not a court", "use project report");
+        }
+        return unlessBannable().orElseGet(() -> {
+            var progress = progress();
+            progress.record(new ProjectEvent.Described(state.owner(), state.terms()));
+            return progress.accepted();
+        });
+    }
 
-/** PROJ-36. */
-@Override public Decision<ProjectEvent> on(ProjectCommand.Ban command) {
-if (!context.sentBy(context.owned(Kind.CONSTITUTION, context.genesis().networkId()))) { return notAuthorised(context.origin() + " is not the network's constitution", "use project report"); }
-return unlessBannable().orElseGet(() -> { var progress = progress();
-progress.record(new ProjectEvent.Banned(command.trial())); progress.close(); return progress.accepted(); }); }
+    /** PROJ-36. */
+    @Override
+    public Decision<ProjectEvent> on(ProjectCommand.Ban command) {
+        if (!context.sentBy(context.owned(Kind.CONSTITUTION, context.genesis().networkId()))) {
+            return notAuthorised(context.origin() + " is not the network's constitution", "use project report");
+        }
+        return unlessBannable().orElseGet(() -> {
+            var progress = progress();
+            progress.record(new ProjectEvent.Banned(command.trial()));
+            progress.close();
+            return progress.accepted();
+        });
+    }
 
-private Optional<Decision<ProjectEvent>> unlessBannable() {
-if (!state.reportable()) { return Optional.of(notAuthorised("the project was created before projects could be reported, and keeps its terms", "ask its owner to close it")); }
-return state.bannedBy().map(trial -> Decision.refuse(Code.ALREADY_DONE, "the project is banned by " + trial, "nothing is left to do")); }
-
+    private Optional<Decision<ProjectEvent>> unlessBannable() {
+        if (!state.reportable()) {
+            return Optional.of(notAuthorised(
+                    "the project was created before projects could be reported, and keeps its terms",
+                    "ask its owner to close it"));
+        }
+        return state.bannedBy()
+                .map(trial -> Decision.refuse(
+                        Code.ALREADY_DONE, "the project is banned by " + trial, "nothing is left to do"));
+    }
 
     /** PROJ-28: whoever proposes relies on what the escrow has, until the reward is locked. */
     @Override

@@ -1,6 +1,5 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -21,6 +20,7 @@ import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.Rules;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.solver.SolverCommand;
 import computer.autonet.protocol.task.TaskCommand;
@@ -74,7 +74,8 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
                 .filter(fund -> fund.asset().isAtn())
                 .map(Backing::amount)
                 .orElse(Amount.ZERO);
-        acts.event(new ProjectEvent.Founded(command.owner(), command.terms(), funds, RulesFeature.PROJECT_REPORTS.isEnacted(context.law())));
+        acts.event(new ProjectEvent.Founded(
+                command.owner(), command.terms(), funds, RulesFeature.PROJECT_REPORTS.isEnacted(context.law())));
         long joining =
                 command.terms().joiningTime(context.genesis().timeDivisor()).toMillis();
         if (joining > 0) {
@@ -156,8 +157,11 @@ public final class ProjectRules implements Rules<ProjectState, ProjectCommand, P
             progress.fundFrom(lock);
         } else {
             progress.send(progress.escrow(), new AccountCommand.Release(lock, 0));
-// PROJ-34: the escrow was swept while this money was locked.
-if (progress.state().stage() instanceof Stage.Complete && RulesFeature.CANCELLATION.isEnacted(progress.context().law())) { progress.sweep(); }
+            // PROJ-34: the escrow was swept while this money was locked.
+            if (progress.state().stage() instanceof Stage.Complete
+                    && RulesFeature.CANCELLATION.isEnacted(progress.context().law())) {
+                progress.sweep();
+            }
         }
     }
 

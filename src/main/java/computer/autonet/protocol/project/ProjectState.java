@@ -59,7 +59,10 @@ public sealed interface ProjectState {
             List<BlobId> truths,
             Optional<RoundFinality> finality,
             Optional<ScalingState> scaling,
-            Optional<BountyLedger> bountyLedger, boolean reportable, Optional<ProcessId> bannedBy) implements ProjectState {
+            Optional<BountyLedger> bountyLedger,
+            boolean reportable,
+            Optional<ProcessId> bannedBy)
+            implements ProjectState {
         /** PROJ-03: what is kept of the past here; the log has all of it. One has up to 4.5 KB, and a state is sent whole. */
         public static final int MAX_SUMMARIES = 100;
 
@@ -76,7 +79,7 @@ public sealed interface ProjectState {
         }
 
         /** A project without a bounty, which cannot be reported. */
-public Founded(
+        public Founded(
                 Identity owner,
                 ProjectTerms terms,
                 Escrow escrow,
@@ -108,7 +111,9 @@ public Founded(
                     truths,
                     finality,
                     scaling,
-                    Optional.empty(), false, Optional.empty());
+                    Optional.empty(),
+                    false,
+                    Optional.empty());
         }
 
         /** A project without scaling terms. */
@@ -240,11 +245,15 @@ public Founded(
         }
 
         /** PROJ-34: whether the project is cancelled or banned, and still finishes an attempt or its checks. */
-public boolean isClosing() { return scalingOrInitial().closing() && !(stage instanceof Stage.Complete); }
+        public boolean isClosing() {
+            return scalingOrInitial().closing() && !(stage instanceof Stage.Complete);
+        }
 
-Founded banned(ProcessId trial) { return copy(next -> next.bannedBy = Optional.of(trial)); }
+        Founded banned(ProcessId trial) {
+            return copy(next -> next.bannedBy = Optional.of(trial));
+        }
 
-/** CHECK-12: the round whose model a market serves by default; 0 if there is none. */
+        /** CHECK-12: the round whose model a market serves by default; 0 if there is none. */
         public int servedRound() {
             return bannedBy.isPresent() ? 0 : RoundPolicies.settlement(terms).servedRound(this);
         }

@@ -1,8 +1,8 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.base.ProcessId;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -24,7 +24,7 @@ final class ProjectStateBuilder {
     Optional<RoundFinality> finality;
     Optional<ScalingState> scaling;
     Optional<BountyLedger> bountyLedger;
-Optional<ProcessId> bannedBy;
+    Optional<ProcessId> bannedBy;
 
     ProjectStateBuilder(ProjectState.Founded from) {
         this.from = from;
@@ -42,7 +42,7 @@ Optional<ProcessId> bannedBy;
         finality = from.finality();
         scaling = from.scaling();
         bountyLedger = from.bountyLedger();
-bannedBy = from.bannedBy();
+        bannedBy = from.bannedBy();
     }
 
     ProjectState.Founded build() {
@@ -62,6 +62,8 @@ bannedBy = from.bannedBy();
                 truths,
                 finality,
                 scaling,
-                bountyLedger, from.reportable(), bannedBy);
+                bountyLedger,
+                from.reportable(),
+                bannedBy);
     }
 }

@@ -1,6 +1,5 @@
 package computer.autonet.protocol.project;
 
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
@@ -19,6 +18,7 @@ import computer.autonet.protocol.process.Acts;
 import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.protocol.task.Commitments;
 import computer.autonet.protocol.task.TaskRules;
@@ -283,22 +283,30 @@ final class ProjectTransition {
 
     /** PROJ-15: leaving members are released, because no attempt is in progress. */
     void pause(String why) {
-if (state.isClosing()) {
-// PROJ-34: there is nothing to resume, so the settlement policy ends the project.
-openAttempt(); return; }
+        if (state.isClosing()) {
+            // PROJ-34: there is nothing to resume, so the settlement policy ends the project.
+            openAttempt();
+            return;
+        }
         record(new ProjectEvent.Paused(why));
         releaseLeaving();
     }
 
     /** PROJ-34: an open attempt runs to its usual end, so closing changes nobody's pay or penalty for it. */
-void close() {
-if (state.stage() instanceof Stage.Complete) { sweep(); }
-else if (!state.stage().hasAttempt()) {
-if (state.stage().isJoiningTime() && RulesFeature.CANCELLATION.isEnacted(context.law())) { record(new ProjectEvent.Gathering()); }
-RoundPolicies.settlement(state.terms()).close(this); }
-else if (!state.isClosing()) { record(new ProjectEvent.CloseRequested()); } }
+    void close() {
+        if (state.stage() instanceof Stage.Complete) {
+            sweep();
+        } else if (!state.stage().hasAttempt()) {
+            if (state.stage().isJoiningTime() && RulesFeature.CANCELLATION.isEnacted(context.law())) {
+                record(new ProjectEvent.Gathering());
+            }
+            RoundPolicies.settlement(state.terms()).close(this);
+        } else if (!state.isClosing()) {
+            record(new ProjectEvent.CloseRequested());
+        }
+    }
 
-/** PROJ-18: nothing follows; what the escrow still has returns to the owner. */
+    /** PROJ-18: nothing follows; what the escrow still has returns to the owner. */
     void complete() {
         record(new ProjectEvent.Completed());
         releaseLeaving();

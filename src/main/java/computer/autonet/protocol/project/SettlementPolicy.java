@@ -59,7 +59,9 @@ public abstract sealed class SettlementPolicy
 
     /** Returns whether another attempt may open; if not, records what the project does instead. */
     boolean admitAttempt(ProjectTransition progress) {
-        if (progress.state().isClosing()) { progress.complete(); } else if (awaitsChecks(progress.state())) {
+        if (progress.state().isClosing()) {
+            progress.complete();
+        } else if (awaitsChecks(progress.state())) {
             progress.awaitMembers();
         } else if (progress.state().hasStoppedEarly()) {
             progress.complete();

@@ -35,9 +35,11 @@ public sealed interface Stage {
     }
 
     /** Whether an attempt at a round is open. */
-default boolean hasAttempt() { return !(this instanceof Gathering || this instanceof Paused || this instanceof Complete); }
+    default boolean hasAttempt() {
+        return !(this instanceof Gathering || this instanceof Paused || this instanceof Complete);
+    }
 
-/** By how much later the attempt then lapses. */
+    /** By how much later the attempt then lapses. */
     default long patienceMillis() {
         return 0;
     }

@@ -1,6 +1,5 @@
 package computer.autonet.service.node;
 
-import computer.autonet.terminal.ProviderReadiness;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import computer.autonet.adapter.blob.ShardFolder;
@@ -26,6 +25,7 @@ import computer.autonet.service.log.LogFile;
 import computer.autonet.service.log.LogOptions;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.Program;
+import computer.autonet.terminal.ProviderReadiness;
 import computer.autonet.v1.GetOverlayRequest;
 import java.io.IOException;
 import java.time.Duration;
@@ -147,8 +147,11 @@ public final class Provider implements AutoCloseable {
             }
             Refusal why = ProviderStake.against(account, network, beacon, now).orElseThrow();
             if (why.code() != Code.WRONG_PHASE || System.nanoTime() > deadline) {
-Optional<String> obstacle = ProviderReadiness.obstacle(client.committee().toCompletableFuture().join().state());
-if (why.code() == Code.WRONG_PHASE && obstacle.isPresent()) { throw new UserError(why.code().name(), obstacle.get(), ProviderReadiness.REMEDY); }
+                Optional<String> obstacle = ProviderReadiness.obstacle(
+                        client.committee().toCompletableFuture().join().state());
+                if (why.code() == Code.WRONG_PHASE && obstacle.isPresent()) {
+                    throw new UserError(why.code().name(), obstacle.get(), ProviderReadiness.REMEDY);
+                }
                 throw new UserError(
                         why.code().name(),
                         own.brief() + ": " + RefusalWording.plain(why.detail()),

@@ -1,6 +1,5 @@
 package computer.autonet.service.train;
 
-import computer.autonet.terminal.ProjectClosing;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
@@ -25,6 +24,7 @@ import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.service.work.RoundRemarks;
 import computer.autonet.terminal.BountyText;
 import computer.autonet.terminal.CliException;
+import computer.autonet.terminal.ProjectClosing;
 import computer.autonet.terminal.ProjectStatus;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.Session;
@@ -129,7 +129,10 @@ final class ProjectFollower {
                     terms.reward().share(skipped, 1).twoDecimals(),
                     Report.count(skipped, "unused round"));
         } else if (history.state().hasRoundsLeft()) {
-listener.line("closed     after %d of %d rounds; the unspent budget is returned", history.state().countedRounds(), terms.rounds()); }
+            listener.line(
+                    "closed     after %d of %d rounds; the unspent budget is returned",
+                    history.state().countedRounds(), terms.rounds());
+        }
         // A bounty's rounds are measured on different rows.
         if (run.bounty().isEmpty()) {
             warnIfWorseThanStart(run);
@@ -152,9 +155,13 @@ listener.line("closed     after %d of %d rounds; the unspent budget is returned"
             listener.line(
                     "%5d  dispute: the update of %s is %s",
                     ruled.round(), ruled.solver().brief(), ruled.forged() ? "forged" : "honest");
-        } else if (event instanceof ProjectEvent.CloseRequested) { listener.line("closing    %s", ProjectClosing.effect(history.state()));
-} else if (event instanceof ProjectEvent.Banned ban) { listener.warning("the constitution's court banned this project in %s; nodes and markets no longer offer its model", ban.trial());
-} else if (event instanceof ProjectEvent.ModelsWithdrawn withdrawn) {
+        } else if (event instanceof ProjectEvent.CloseRequested) {
+            listener.line("closing    %s", ProjectClosing.effect(history.state()));
+        } else if (event instanceof ProjectEvent.Banned ban) {
+            listener.warning(
+                    "the constitution's court banned this project in %s; nodes and markets no longer offer its model",
+                    ban.trial());
+        } else if (event instanceof ProjectEvent.ModelsWithdrawn withdrawn) {
             withdrawn
                     .rounds()
                     .forEach(round -> listener.line("%5d  %s", round, ProjectStatus.withdrawal(withdrawn.trial())));

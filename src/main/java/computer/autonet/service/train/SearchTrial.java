@@ -132,7 +132,9 @@ final class SearchTrial {
 
     /** Whether the owner has ended the project. Leftover funds can also let it run past its rung and end by itself. */
     boolean isClosed() {
-        return (history.state().stage() instanceof Stage.Complete || history.state().isClosing()) && history.state().hasRoundsLeft();
+        return (history.state().stage() instanceof Stage.Complete
+                        || history.state().isClosing())
+                && history.state().hasRoundsLeft();
     }
 
     /** Returns the funds of a promotion that arrived after the project had ended. */

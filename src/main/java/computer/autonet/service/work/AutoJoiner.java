@@ -152,13 +152,12 @@ public final class AutoJoiner implements AutoCloseable {
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(DaemonThreads.named("autonet-auto"));
     private final StakeBudget budget;
-private final TroubleLog troubles;
+    private final TroubleLog troubles;
 
     private volatile BooleanSupplier busy = () -> false;
     private boolean prepared;
     private long nextScanMillis;
     private long nextWithdrawalMillis;
-    
 
     public AutoJoiner(
             NetworkClient client,
@@ -172,7 +171,7 @@ private final TroubleLog troubles;
         this.keys = keys;
         this.policy = policy;
         this.console = console;
-this.troubles = new TroubleLog(console, "auto");
+        this.troubles = new TroubleLog(console, "auto");
         jobs.forEach(job -> candidates.put(
                 new MemberKey(job.role(), keys.signer(job.identity()).identity()), job));
         candidates.forEach((member, job) -> returns.put(
@@ -210,7 +209,9 @@ this.troubles = new TroubleLog(console, "auto");
         try {
             action.run();
         } catch (RuntimeException | Error e) {
-            if (!timer.isShutdown()) { troubles.failed(e); }
+            if (!timer.isShutdown()) {
+                troubles.failed(e);
+            }
         }
     }
 
@@ -219,7 +220,7 @@ this.troubles = new TroubleLog(console, "auto");
             return;
         }
         troubles.beginTurn();
-StakeBudget stakes = prepared();
+        StakeBudget stakes = prepared();
         boolean readsAccounts = nowMillis >= nextWithdrawalMillis;
         if (readsAccounts) {
             nextWithdrawalMillis = nowMillis + WITHDRAWAL_MILLIS;
@@ -258,7 +259,7 @@ StakeBudget stakes = prepared();
         if (readsAccounts) {
             reporting(() -> candidates.forEach(this::explainIdleness));
         }
-troubles.endTurn(readsAccounts);
+        troubles.endTurn(readsAccounts);
     }
 
     /** JOIN-10: says why a participant is in no project, whenever the reason changes. */

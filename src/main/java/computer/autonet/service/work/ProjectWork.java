@@ -1,7 +1,5 @@
 package computer.autonet.service.work;
 
-import java.util.LinkedHashMap;
-import computer.autonet.protocol.project.Earning;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
@@ -27,6 +25,7 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.project.BountyRound;
 import computer.autonet.protocol.project.BountyStatus;
+import computer.autonet.protocol.project.Earning;
 import computer.autonet.protocol.project.HolderPay;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.project.ProjectEvent;
@@ -40,6 +39,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -489,13 +489,16 @@ public final class ProjectWork implements AutoCloseable {
         } else if (event instanceof ProjectEvent.AttemptEnded attempt) {
             count(holder, attempt.earnings());
         } else if (event instanceof ProjectEvent.RoundSettled settled) {
-            count(holder, settled.earnings()); } }
+            count(holder, settled.earnings());
+        }
+    }
 
-/** One sum for each member, which may have both trained and checked in a round. */
-private void count(ProcessId holder, List<Earning> earnings) {
-Map<MemberKey, Amount> sums = new LinkedHashMap<>();
-earnings.forEach(earning -> sums.merge(earning.member(), earning.amount(), Amount::plus));
-sums.forEach((member, amount) -> count(holder, member, Flow.EARNED, amount)); }
+    /** One sum for each member, which may have both trained and checked in a round. */
+    private void count(ProcessId holder, List<Earning> earnings) {
+        Map<MemberKey, Amount> sums = new LinkedHashMap<>();
+        earnings.forEach(earning -> sums.merge(earning.member(), earning.amount(), Amount::plus));
+        sums.forEach((member, amount) -> count(holder, member, Flow.EARNED, amount));
+    }
 
     private void count(ProcessId holder, MemberKey member, Flow flow, Amount amount) {
         if (participants.contains(member)) {

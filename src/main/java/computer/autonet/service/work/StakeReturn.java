@@ -184,7 +184,8 @@ public final class StakeReturn {
             boolean reusable =
                     StakeReuse.isProjectStake(lock) && RulesFeature.STAKE_REUSE.isEnacted(await(client.law()));
             advice = (reusable ? " can back another project now, and" : "") + " is free at " + until + ", in "
-                    + Durations.format(remaining) + "; a running worker --auto then withdraws it, and otherwise run: " + withdraw;
+                    + Durations.format(remaining) + "; a running worker --auto then withdraws it, and otherwise run: "
+                    + withdraw;
         } else {
             advice = " stays locked until " + until + "; to get it back earlier, leave if you have not (" + leave
                     + "), and after its lock time run: " + withdraw;

@@ -103,4 +103,15 @@ class AccountCommandsTest extends AtAShell {
         ok("account", "transfer", "--as", "bob", "--to", "alice", "--asset", gold, "400");
         assertThat(assetsOf("bob")).isEmpty();
     }
+
+    @Test
+    void aTransferIsNoEarningAndAPartialHistorySaysSo() {
+        ok("account", "transfer", "--as", "alice", "--to", "bob", "1");
+        ok("account", "transfer", "--as", "alice", "--to", "bob", "2");
+        assertThat(ok("account", "show", "bob").out())
+                .containsPattern("earned +0 ATN")
+                .containsPattern("history +complete");
+        assertThat(ok("account", "show", "bob", "--history=1", "--json").out()).contains("the newest 1 of 2 entries");
+        assertThat(shell.run("account", "show", "bob", "--history=-1").err()).startsWith("LIMIT_INVALID");
+    }
 }

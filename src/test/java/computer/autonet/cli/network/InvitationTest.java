@@ -335,4 +335,88 @@ class InvitationTest {
             assertThat(gateway.serves().toCompletableFuture().join()).isTrue();
         }
     }
+
+    @Test
+    void invite20AStruckPersonIsLeftOutOnEveryMachineUntilTheStrikeIsUndone() throws IOException {
+        Path inviter = folder.resolve("inviter");
+        Path members = folder.resolve("members.txt");
+        Path second = folder.resolve("dave.invite");
+        ok(inviter, "network", "profile", "save", "alice", "--use", network.as("alice"));
+        ok(inviter, "network", "invite", "--out", file);
+        Identity carol = join();
+        ok(inviter, "network", "invite", "--out", second);
+        Identity dave = Identity.ofHex(ok(folder.resolve("dave"), "network", "join", second)
+                .get("address")
+                .asText());
+        String number = invitations().at("/0/mandate").asText();
+        assertThat(refused(inviter, "mandate", "revoke", number)).contains("network strike");
+        assertThat(refused(inviter, "network", "strike", "nobody")).startsWith("NAME_UNKNOWN");
+
+        ok(inviter, "network", "strike", "carol (1)", "--out", members);
+        ok(inviter, "network", "strike", number);
+
+        assertThat(AddressFile.read(members)).containsExactly(dave);
+        assertThat(invitations().findValuesAsText("status")).containsExactly("struck", "claimed");
+        assertThat(network.account(carol).balance()).isEqualTo(GRANT);
+        assertThat(network.account(network.shell.identity("alice")).mandates()).hasSize(1);
+
+        ok(inviter, "network", "strike", carol, "--undo", "--out", members);
+        assertThat(AddressFile.read(members)).containsExactly(carol, dave);
+    }
+
+    @Test
+    void invite20StrikingWithdrawsAnOpenInvitation() {
+        ok(home, "network", "strike", network.invite(file).get("mandate"), network.as("alice"));
+        assertJoinRefused("INVITATION_REVOKED");
+    }
+
+    @Test
+    void invite20TheHolderOfAMandateCannotUndoAStrike() throws IOException {
+        network.invite(file);
+        ok(home, "network", "strike", join(), network.as("alice"));
+        JsonNode parent = ok(home, "mandate", "grant", "--to=bob", "--cap=1", "--depth=1", network.as("alice"))
+                .get("mandate");
+        Identity oneTimeKey = InvitationFile.read(file).mandate().holder();
+        Identity restores = new StrikeMark(oneTimeKey, false).mandate(0).holder();
+
+        ok(
+                home,
+                "mandate",
+                "grant",
+                "--for=alice",
+                "--under",
+                parent,
+                "--cap=1",
+                "--to",
+                restores,
+                "--only-to",
+                oneTimeKey,
+                network.as("bob"));
+
+        assertThat(invitations().findValuesAsText("status")).containsExactly("struck");
+    }
+
+    @Test
+    void aLostKeystoreAdvisesABackupAndNotANewKey() throws IOException {
+        network.invite(file);
+        join();
+        Files.delete(home.resolve("carol-1/keys.p12"));
+        assertThat(refused(home, "account", "show"))
+                .contains("restore it from a backup", "new invitation")
+                .doesNotContain("key create");
+    }
+
+    @Test
+    void aProviderIsWarnedOfANetworkWithoutValidators() {
+        assertThat(ServedNetwork.run(
+                                home,
+                                "provider",
+                                "enrol",
+                                "--capacity=1GiB",
+                                "--out",
+                                folder.resolve("provider.conf"),
+                                network.as("bob"))
+                        .err())
+                .contains("warning: the network has no active validators");
+    }
 }

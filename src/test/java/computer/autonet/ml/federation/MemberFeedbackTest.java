@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.IntFunction;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -260,5 +261,29 @@ class MemberFeedbackTest {
                 .get(0);
         assertThat(result.lines()).contains("unknown    the recall of '1': too few scored rows for this epsilon");
         assertThat(result.saveOwnReport(folder.resolve("own"))).content().contains("AUC: too few");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classes=0,1", "task=regression"})
+    void theCurveOfTreesEndsWithTheLossOfTheSavedRound(String target) throws Exception {
+        Path rows = table("a.csv", "x,y", 600, i -> i + "," + i / 300);
+        List<String> points = new ArrayList<>();
+        for (int rounds : List.of(5, 6)) {
+            Path out = folder.resolve("out" + rounds);
+            new InMemorySums(2, 1)
+                    .train(
+                            Studies.of("label=y", target, "model=trees", "rounds=" + rounds),
+                            List.of(rows, rows),
+                            folder)
+                    .get(0)
+                    .save(out);
+            points.add(Pattern.compile("round 5: [0-9.]+")
+                    .matcher(Files.readString(out.resolve("report.html")))
+                    .results()
+                    .findFirst()
+                    .orElseThrow()
+                    .group());
+        }
+        assertThat(points.get(0)).as("as the sixth round measures it").isEqualTo(points.get(1));
     }
 }

@@ -4,13 +4,16 @@ import static computer.autonet.protocol.sim.OwnerDataWorkshop.identity;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.cli.account.RecentEarnings;
 import computer.autonet.codec.Ids;
 import computer.autonet.engine.adversary.Behaviour;
 import computer.autonet.port.market.MarketModel;
@@ -19,6 +22,8 @@ import computer.autonet.protocol.account.AccountEvent;
 import computer.autonet.protocol.account.AccountState;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.role.Role;
+import computer.autonet.support.JsonMappers;
+import computer.autonet.terminal.Report;
 import computer.autonet.testkit.Collusion;
 import computer.autonet.v1.AccountPosting;
 import computer.autonet.v1.AccountStake;
@@ -71,6 +76,16 @@ class EarningsTest {
         for (int person : people) {
             assertThat(net(served.postings(identity(person))))
                     .as("person %d", person)
+                    .isEqualTo(profit(world, person));
+            var session = served.session();
+            JsonNode shown = assertDoesNotThrow(() -> JsonMappers.JSON.readTree(new RecentEarnings(session)
+                    .addTo(new Report(), identity(person).address(), 10_000)
+                    .json()));
+            assertThat(Amount.parseTokens(shown.get("earned").asText())
+                            .units()
+                            .subtract(Amount.parseTokens(shown.get("penalties").asText())
+                                    .units()))
+                    .as("account show of person %d", person)
                     .isEqualTo(profit(world, person));
         }
     }

@@ -8,6 +8,8 @@ import computer.autonet.base.Changes;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.cli.Shell;
+import computer.autonet.client.NodeGateway;
 import computer.autonet.codec.EntryCodec;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.MessageCodec;
@@ -23,6 +25,7 @@ import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Draft;
 import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.Receipt;
+import computer.autonet.terminal.Session;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.LoneStorage;
 import computer.autonet.testkit.TestSystems;
@@ -48,6 +51,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.stream.Materializer;
 import org.apache.pekko.stream.javadsl.Source;
 
 /** A real, read-only gateway over a simulated network. The simulation must stand still while the gateway is asked. */
@@ -86,6 +90,14 @@ final class ServedWorld implements AutoCloseable {
     String http() {
         HttpBinding binding = Local.await(HttpBinding.bind(system, "127.0.0.1", 0, List.of(), endpoint), 60);
         return "http://127.0.0.1:" + binding.address().getPort();
+    }
+
+    Session session() {
+        return new Session(
+                new NodeGateway(endpoint, Materializer.matFromSystem(system)),
+                Shell.NOWHERE,
+                Duration.ofMinutes(1),
+                () -> {});
     }
 
     /** All postings of an account, read in small pages. */

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -60,6 +61,9 @@ final class World extends SimulatedLedger<Host<?, ?, ?>> {
     static final Asset SILVER = new Asset(Hash.digest("silver"));
 
     final Invariants invariants;
+    /** Is told the process of each new entry. */
+    Consumer<ProcessId> observer = process -> {};
+
     private final Kernels kernels;
     private final long skewMillis;
     private Faults faults;
@@ -192,6 +196,7 @@ final class World extends SimulatedLedger<Host<?, ?, ?>> {
             host.apply(stored);
         }
         invariants.afterEntry(before, dueBefore, stored.draft(), stored.hash(), host.state(), host.deadlineMillis());
+        observer.accept(host.id);
         return !crashes;
     }
 

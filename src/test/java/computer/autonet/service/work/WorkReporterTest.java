@@ -8,10 +8,12 @@ import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.UnreachableException;
 import computer.autonet.engine.work.training.WorkEvent;
 import computer.autonet.protocol.project.MemberKey;
 import computer.autonet.protocol.role.Role;
 import computer.autonet.terminal.OutputOptions;
+import io.grpc.Status;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.Arrays;
@@ -96,5 +98,19 @@ class WorkReporterTest {
                 .last()
                 .asString()
                 .contains("resolved", "solver " + WHO.brief() + " continues");
+    }
+
+    @Test
+    void anOutageIsOneLineAndItsEndAnother() {
+        new CommandLine(printing).setOut(new PrintWriter(text)).parseArgs();
+        var log = new TroubleLog(new Console(printing.output), "auto");
+        for (int turn = 0; turn < 6; turn++) {
+            log.beginTurn();
+            if (turn < 3) {
+                log.failed(new UnreachableException("call " + turn, Status.UNAVAILABLE.asRuntimeException()));
+            }
+            log.endTurn(false);
+        }
+        assertThat(text.toString().lines()).map(line -> line.split(" ", 2)[0]).containsExactly("trouble", "resolved");
     }
 }
