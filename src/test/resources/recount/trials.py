@@ -25,13 +25,18 @@ def ruling(log):
     """That of the last panel of which more than half agreed, with so many different language models; 0 if none did."""
     opened, *later = messages(log)
     models = one(inner(opened.body, 1, 7), 8, 0)
+    named = inner(opened.body, 1, 10).get(3, [])
     found, seats, votes = 0, {}, {}
     for message in later:
         if message.action == 'Summon':
             seats, votes = {one(seat, 1): one(seat, 2) for seat in map(fields, message.body.get(2, []))}, {}
+        elif message.action == 'Appeal' and named:
+            found = 0
         elif message.action == 'Reveal':
+            if message.sender in named and message.sender not in seats:
+                seats, votes, models = dict.fromkeys(named), {}, 0
             choice = votes[message.sender] = one(message.body, 1, 0)
             agreed = [seats[juror] for juror, vote in votes.items() if vote == choice]
             if choice and 2 * len(agreed) > len(seats) and len(set(agreed)) >= models:
-                found = choice
+                found = 0 if named and message.sender not in named and choice != 1 else choice
     return found

@@ -68,7 +68,11 @@ public final class TrialRecount {
         for (Event event : entry.events()) {
             if (event instanceof TrialEvent.Ended ended) {
                 recorded = Optional.of(ended.ruling());
-            }
+            } else if (event instanceof TrialEvent.Summoned summoned && matter.flatMap(Matter::report).filter(report -> report.isLast(summoned.panel())).isPresent()) {
+// REPORT-04: no message summons the named jurors, and no earlier ruling survives them.
+panel = summoned.panel();
+counted = 0;
+}
         }
     }
 
@@ -78,9 +82,6 @@ public final class TrialRecount {
                         ? new JurySeat(juror, seat.model(), Optional.empty(), choice, Optional.empty())
                         : seat)
                 .toList());
-        Matter about = matter.orElseThrow();
-        int found = panel.ruling(about.rulings().size(), about.terms().models());
-        // A panel that comes to nothing leaves the ruling before it.
-        counted = found == 0 ? counted : found;
+        counted = matter.orElseThrow().ruling(panel, counted);
     }
 }

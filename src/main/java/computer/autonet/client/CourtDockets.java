@@ -53,7 +53,9 @@ final class CourtDockets {
     }
 
     private SortedMap<Long, Docket> logged(NetworkClient client, ProcessId court, long endSlot, ReadDeadline deadline) {
-        History history = histories.getOrDefault(court, new History(0, new CourtState.Unfounded()));
+        // The network's own court has no founding entry.
+CourtState initial = new CourtRules().initial(court, deadline.await(client.genesis()));
+History history = histories.getOrDefault(court, new History(0, initial));
         while (history.nextSlot() < endSlot) {
             List<Bytes> entries = deadline.await(client.stored(court, history.nextSlot(), PAGE_ROWS, PAGE_BYTES));
             if (entries.isEmpty()) {

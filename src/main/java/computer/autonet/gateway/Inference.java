@@ -111,7 +111,7 @@ public final class Inference {
     }
 
     private CompletionStage<InferResponse> answer(InferRequest request) {
-        return models.find(request.getProject(), request.getRound())
+        return models.findOffered(request.getProject(), request.getRound())
                 .thenCompose(model -> predict(model, request.getInputsList())
                         .thenApply(predictions -> InferResponse.newBuilder()
                                 .setModel(model)

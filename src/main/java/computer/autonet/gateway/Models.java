@@ -1,5 +1,7 @@
 package computer.autonet.gateway;
 
+import java.util.Optional;
+import computer.autonet.protocol.court.ReportTrial;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.ModelMessages;
@@ -28,7 +30,21 @@ final class Models {
         return queries.state(id, ProjectState.class).thenApply(found -> find(id, found.domain(), round));
     }
 
-    static Model find(ProcessId project, ProjectState state, int round) {
+    /** As {@link #find}, for a model that the node is asked to run. */
+CompletionStage<Model> findOffered(computer.autonet.v1.ProcessId project, int round) {
+ProcessId id = Queries.idOf(Kind.PROJECT, project);
+return queries.state(id, ProjectState.class).thenApply(found -> {
+ban(found.domain()).ifPresent(problem -> { throw problem; });
+return find(id, found.domain(), round);
+});
+}
+
+/** REPORT-07. */
+static Optional<Problem> ban(ProjectState state) {
+return state instanceof ProjectState.Founded project ? project.bannedBy().map(ReportTrial::banned).map(Problem::of) : Optional.empty();
+}
+
+static Model find(ProcessId project, ProjectState state, int round) {
         List<Model> models = ModelMessages.of(project, state);
         if (round < 0 || round > models.size() || models.isEmpty()) {
             throw Problem.of(

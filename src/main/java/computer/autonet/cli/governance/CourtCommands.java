@@ -1,5 +1,7 @@
 package computer.autonet.cli.governance;
 
+import computer.autonet.base.Identity;
+import org.jspecify.annotations.Nullable;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.ProcessId;
@@ -110,7 +112,9 @@ public final class CourtCommands implements Runnable {
                                     "Number of distinct language models required for a ruling, at least 2; 0 for human jurors.")
                     int models,
             @Option(names = "--images", description = "Judges must have vision, and parties may bring images.")
-                    boolean images) {
+                    boolean images,
+@Option(names = "--juror", paramLabel = "OWNER", description = "Decides reported projects if this becomes the constitution's court; repeatable.") @Nullable List<String> jurors) {
+List<Identity> named = jurors == null ? List.of() : jurors.stream().map(juror -> new Identity(signer.owner(equipment.keyFiles(), juror))).toList();
         var terms = new CourtTerms(
                 seats,
                 Parse.amount(fee),
@@ -119,8 +123,7 @@ public final class CourtCommands implements Runnable {
                 millis("--vote", vote),
                 millis("--vote", vote),
                 millis("--appeal", appeal),
-                models,
-                images);
+                models, images, named);
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             Receipt receipt = session.submit(
@@ -132,8 +135,7 @@ public final class CourtCommands implements Runnable {
                     .with("court", court)
                     .with("name", name)
                     .with(
-                            "next",
-                            models == 0
+                            "next", !named.isEmpty() ? Program.called() + " law propose --title Jurors --court " + court.brief() : models == 0
                                     ? Program.called() + " court enlist " + court.brief() + " --as JUROR"
                                     : Program.called() + " judge serve --court " + court.hash()
                                             + " --as JUDGE --endpoint URL --model NAME"));
@@ -155,7 +157,11 @@ public final class CourtCommands implements Runnable {
                 : terms.models() + " language models or more" + (terms.images() ? ", with vision" : "");
     }
 
-    static CourtState.Founded founded(Session session, ProcessId court) {
+    static List<Report> jurorRows(List<Identity> jurors) {
+return jurors.stream().map(juror -> new Report().with("juror", juror.toString())).toList();
+}
+
+static CourtState.Founded founded(Session session, ProcessId court) {
         return session.created(court, CourtState.Founded.class)
                 .orElseThrow(() -> CliException.users("NO_SUCH_PROCESS", "nobody founded " + court, "see court list"));
     }
@@ -223,7 +229,7 @@ public final class CourtCommands implements Runnable {
                     .with("vote", Unit.TIME.write(terms.sealMillis()))
                     .with("appeal", Unit.TIME.write(terms.appealMillis()))
                     .with("judges", judges(terms))
-                    .with("jurors", jurors)
+                    .with("named jurors", jurorRows(terms.jurors())).with("jurors", jurors)
                     .with("trials", trials));
         }
         return 0;

@@ -1,5 +1,6 @@
 package computer.autonet.engine.challenge;
 
+import computer.autonet.client.CourtFiling;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Kind;
@@ -33,8 +34,6 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /** Files a challenge at a court, and waits until it is admitted or refused. Its methods block. */
 public record ChallengeFiler(NetworkClient client, SigningKey key) {
-    private static final long POLL_MILLIS = 200;
-    private static final long PATIENCE_MILLIS = 120_000;
 
     /** An admitted challenge. The fees go to the jurors, whatever they find. */
     public record Filed(ProcessId trial, Amount fees) {}
@@ -67,78 +66,12 @@ public record ChallengeFiler(NetworkClient client, SigningKey key) {
      */
     public Filed file(ProcessId court, ProcessId subject, Challenge challenge) {
         Amount fees = requireBond(court);
-        NetworkInfo network = await(client.network());
-        var next = new AtomicLong(await(live().process(court, 0, 1)).nextSlot());
-        Receipt locked = await(client.submit(
-                key,
-                network.owned(Kind.ACCOUNT, key.identity().address()),
-                CourtCommand.lock(
-                        court,
-                        CourtCommand.Claim.PURPOSE,
-                        fees,
-                        network.nowMillis(),
-                        new CourtCommand.FileChallenge(subject, challenge))));
-        var answer = new Answer(locked);
-        long end = client.timer().millis() + PATIENCE_MILLIS;
-        while (!answer.trial.isDone()) {
-            if (client.timer().millis() > end) {
-                throw new RefusedException(
-                        "CHALLENGE_PENDING",
-                        "the bond is locked, and the court has not answered yet",
-                        "do not file again; look for the trial with court show " + court.brief());
-            }
-            await(CompletableFuture.runAsync(() -> {}, client.timer().after(POLL_MILLIS)));
-            await(live().entries(court, next::get, entry -> {
-                next.set(entry.draft().slot() + 1);
-                answer.take(entry.draft());
-            }));
-        }
-        return new Filed(await(answer.trial), fees);
-    }
+        var request = new CourtCommand.FileChallenge(subject, challenge);
+return new Filed(new CourtFiling(client, key, court).file(request, fees, "CHALLENGE_PENDING"), fees);
+}
 
-    private NetworkClient live() {
+private NetworkClient live() {
         return client.live().accept(Risk.RECEIPT);
-    }
-
-    /** Follows one filing through the court's log. */
-    private static final class Answer {
-        final CompletableFuture<ProcessId> trial = new CompletableFuture<>();
-        private final Receipt locked;
-        private Optional<Backing> bond = Optional.empty();
-
-        Answer(Receipt locked) {
-            this.locked = locked;
-        }
-
-        void take(Draft entry) {
-            if (!(entry.input() instanceof Input.FromProcess from)) {
-                return;
-            }
-            Command command = from.payload().command();
-            if (from.source().equals(locked.process())
-                    && from.slot() == locked.slot()
-                    && command instanceof Backed filing) {
-                bond = filing.backing();
-                entry.bounced().ifPresent(this::refuse);
-            } else if (bond.isPresent()
-                    && command instanceof Challenge challenge
-                    && challenge.fees().equals(bond)) {
-                if (from.payload() instanceof Payload.Bounce bounce) {
-                    refuse(bounce.refusal());
-                }
-                entry.events().stream()
-                        .filter(CourtEvent.Claimed.class::isInstance)
-                        .forEach(claimed -> trial.complete(
-                                ((CourtEvent.Claimed) claimed).docket().trial()));
-            }
-        }
-
-        private void refuse(Refusal refusal) {
-            trial.completeExceptionally(new RefusedException(
-                    refusal.code().name(),
-                    RefusalWording.plain(refusal.detail()),
-                    RefusalWording.plain(refusal.remedy())));
-        }
     }
 
     private <T> T await(CompletionStage<T> answer) {

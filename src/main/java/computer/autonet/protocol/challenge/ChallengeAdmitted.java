@@ -1,5 +1,6 @@
 package computer.autonet.protocol.challenge;
 
+import computer.autonet.base.Identity;
 import computer.autonet.base.Hash;
 import computer.autonet.protocol.process.Event;
 import java.util.List;
@@ -15,6 +16,9 @@ public interface ChallengeAdmitted extends Event {
     /** When the contested result was published. Jurors who enlisted later are not drawn. */
     long raisedMillis();
 
-    /** The command that the court returns with its verdict. */
+    /** The only jurors that may be drawn; empty for all. */
+default List<Identity> jurors() { return List.of(); }
+
+/** The command that the court returns with its verdict. */
     ChallengeRuling reply();
 }

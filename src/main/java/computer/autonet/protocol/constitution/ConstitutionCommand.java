@@ -204,7 +204,19 @@ public sealed interface ConstitutionCommand extends Command {
         }
     }
 
-    /** An answer to each command. */
+    /** From any court, which gets {@code answer}, a {@link Citing} command, back (CONST-12). */
+record Cite(Command answer) implements ConstitutionCommand {
+@Override
+public <R> R accept(Visitor<R> visitor) { return visitor.on(this); }
+}
+
+/** From the court that hears reports: its named jurors have ruled against a project (REPORT-06). */
+record Ban(ProcessId project, ProcessId trial) implements ConstitutionCommand {
+@Override
+public <R> R accept(Visitor<R> visitor) { return visitor.on(this); }
+}
+
+/** An answer to each command. */
     interface Visitor<R> {
         R on(ProposeAmendment command);
 
@@ -217,5 +229,9 @@ public sealed interface ConstitutionCommand extends Command {
         R on(Pronounce command);
 
         R on(Refer command);
+
+R on(Cite command);
+
+R on(Ban command);
     }
 }

@@ -100,15 +100,24 @@ public sealed interface ConstitutionEvent extends Event {
      * The court judges a text; nothing changes here until it has.
      *
      * @param knownMillis whoever enlists later has perhaps come for its sake
+     * @param amendments as in {@link Citation}
      */
-    record Referred(long knownMillis) implements ConstitutionEvent {
+record Referred(long knownMillis, String amendments) implements ConstitutionEvent {
+public Referred(long knownMillis) { this(knownMillis, ""); }
+
         @Override
         public ConstitutionState evolve(ConstitutionState state) {
             return state;
         }
     }
 
-    /** Members have decided, and do so from now on in the guardians' place (CONST-09). */
+    /** REPORT-06. */
+record Banned(ProcessId project) implements ConstitutionEvent {
+@Override
+public ConstitutionState evolve(ConstitutionState state) { return state.banning(project); }
+}
+
+/** Members have decided, and do so from now on in the guardians' place (CONST-09). */
     record Ratified(
             long number,
             ProcessId by,

@@ -1,5 +1,9 @@
 package computer.autonet.protocol.constitution;
 
+import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.base.Kind;
+import computer.autonet.protocol.process.RulesFeature;
+import java.util.stream.Stream;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
@@ -20,6 +24,7 @@ import java.util.SortedMap;
  * @param membersDecide whether its members have taken the guardians' place (CONST-09)
  * @param court whose verdict a text needs (CONST-10)
  * @param courtMillis since when
+ * @param banned the projects that a final ruling has closed, oldest first (REPORT-06)
  */
 public record ConstitutionState(
         List<String> principles,
@@ -29,12 +34,29 @@ public record ConstitutionState(
         Optional<ProcessId> governor,
         boolean membersDecide,
         Optional<ProcessId> court,
-        long courtMillis) {
+        long courtMillis, List<ProcessId> banned) {
     public ConstitutionState {
         principles = List.copyOf(principles);
         amendments = Tables.copyOf(amendments);
         enacted = Tables.copyOf(enacted);
-    }
+banned = List.copyOf(banned);
+}
+
+/** Without banned projects. */
+public ConstitutionState(List<String> principles, SortedMap<Long, Amendment> amendments, Law first, SortedMap<Long, Law> enacted, Optional<ProcessId> governor, boolean membersDecide, Optional<ProcessId> court, long courtMillis) {
+this(principles, amendments, first, enacted, governor, membersDecide, court, courtMillis, List.of());
+}
+
+/** REPORT-01: the appointed court, or else the network's own (COURT-11). */
+Optional<ProcessId> reportCourt(Genesis genesis) {
+return court.isEmpty() && RulesFeature.NETWORK_COURT.isEnacted(genesis.law())
+? Optional.of(ProcessId.owned(Kind.COURT, genesis.networkId(), genesis.networkId())) : court;
+}
+
+ConstitutionState banning(ProcessId project) {
+List<ProcessId> all = Stream.concat(banned.stream(), Stream.of(project)).toList();
+return new ConstitutionState(principles, amendments, first, enacted, governor, membersDecide, court, courtMillis, all);
+}
 
     /** Which law decides when, as far as it is enacted. */
     public LawSchedule laws() {
@@ -50,7 +72,7 @@ public record ConstitutionState(
                 governor,
                 membersDecide,
                 court,
-                courtMillis);
+                courtMillis, banned);
     }
 
     ConstitutionState enacting(long fromMillis, Law law) {
@@ -62,16 +84,16 @@ public record ConstitutionState(
                 governor,
                 membersDecide,
                 court,
-                courtMillis);
+                courtMillis, banned);
     }
 
     ConstitutionState governedBy(Optional<ProcessId> organisation, boolean byMembers) {
         return new ConstitutionState(
-                principles, amendments, first, enacted, organisation, byMembers, court, courtMillis);
+                principles, amendments, first, enacted, organisation, byMembers, court, courtMillis, banned);
     }
 
     ConstitutionState judgedBy(Optional<ProcessId> named, long atMillis) {
-        return new ConstitutionState(principles, amendments, first, enacted, governor, membersDecide, named, atMillis);
+        return new ConstitutionState(principles, amendments, first, enacted, governor, membersDecide, named, atMillis, banned);
     }
 
     /**

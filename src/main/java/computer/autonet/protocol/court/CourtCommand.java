@@ -1,5 +1,7 @@
 package computer.autonet.protocol.court;
 
+import computer.autonet.protocol.constitution.Citation;
+import computer.autonet.protocol.constitution.Citing;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
@@ -311,7 +313,58 @@ public sealed interface CourtCommand extends Command {
         }
     }
 
-    /** An answer to each command. */
+    /** From anybody's account, which has locked a bond and the fees: does this project break the constitution (REPORT-01)? */
+record Report(ProcessId project, String statement, Optional<Backing> backing) implements CourtCommand, Backed {
+/** As a signer writes it. */
+public Report(ProcessId project, String statement) { this(project, statement, Optional.empty()); }
+
+@Override
+public Report with(Backing value) { return new Report(project, statement, Optional.of(value)); }
+
+@Override
+public Optional<Refusal> unfit(Backing value, Context context) {
+if (project.kind() != Kind.PROJECT) { return CourtRules.refuse(project + " is no project", "name a project"); }
+return ReportTrial.unfitStatement(statement, context.law()).or(() -> ReportTrial.unlessLasting(value, context));
+}
+
+@Override
+public <R> R accept(Visitor<R> visitor) { return visitor.on(this); }
+}
+
+/** From the account of a party to a report: a statement. Its lock only proves the sender, and returns at once (REPORT-03). */
+record Answer(long number, String text, Optional<Backing> backing) implements CourtCommand, Backed {
+/** As a proposal holds it. */
+public Answer(long number, String text) { this(number, text, Optional.empty()); }
+
+@Override
+public Answer with(Backing value) { return new Answer(number, text, Optional.of(value)); }
+
+@Override
+public Optional<Refusal> unfit(Backing value, Context context) { return ReportTrial.unfitStatement(text, context.law()); }
+
+@Override
+public <R> R accept(Visitor<R> visitor) { return visitor.on(this); }
+}
+
+/**
+     * From the constitution, which returns the court's own filing with a citation (CONST-12).
+     *
+     * @param statement a reporter's first exhibit; otherwise empty
+     */
+record Hear(Filing filing, List<BlobId> images, String statement, Optional<Citation> citation) implements CourtCommand, Citing {
+public Hear { images = List.copyOf(images); }
+
+@Override
+public Hear with(Citation value) { return new Hear(filing, images, statement, Optional.of(value)); }
+
+@Override
+public Optional<Refusal> unfit(Citation value) { return ReportTrial.unfit(filing, value); }
+
+@Override
+public <R> R accept(Visitor<R> visitor) { return visitor.on(this); }
+}
+
+/** An answer to each command. */
     interface Visitor<R> {
         R on(Found command);
 
@@ -334,5 +387,11 @@ public sealed interface CourtCommand extends Command {
         R on(Empanel command);
 
         R on(Settle command);
+
+R on(Report command);
+
+R on(Answer command);
+
+R on(Hear command);
     }
 }

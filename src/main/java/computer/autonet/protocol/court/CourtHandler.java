@@ -1,5 +1,7 @@
 package computer.autonet.protocol.court;
 
+import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.trial.ReportedProject;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
@@ -148,7 +150,7 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
             return new Decision.Refused<>(excess.get());
         }
         var sitting = new CourtTransition(state, context);
-        sitting.open(filing, command.images());
+        if (TextReview.isOfProject(command)) { sitting.review(filing, command.images()); } else { sitting.open(filing, command.images(), ""); }
         return sitting.accepted();
     }
 
@@ -206,7 +208,45 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
                 .accept();
     }
 
-    /** COURT-06. */
+    /** REPORT-01. */
+@Override
+public Decision<CourtEvent> on(CourtCommand.Report command) {
+Amount deposit = ReportTrial.deposit(context.self(), terms(), context.genesis(), context.law());
+Optional<Refusal> against = unlessLocked(command.backing(), CourtCommand.Claim.PURPOSE, deposit)
+.or(() -> command.unfit(command.backing().orElseThrow(), context));
+return against.isPresent() ? new Decision.Refused<>(against.get())
+: Acts.<CourtEvent>in(context).ask(command.project(), new ProjectCommand.Describe(command)).accept();
+}
+
+/** REPORT-03. */
+@Override
+public Decision<CourtEvent> on(CourtCommand.Answer command) {
+Optional<Backing> lock = command.backing().filter(told -> context.sentBy(context.accountOf(told.owner())));
+@Nullable Docket docket = state.trials().get(command.number());
+if (docket == null || docket.report().isEmpty()) {
+return Decision.refuse(Code.WRONG_PHASE, "number " + command.number() + " is no open report", "see court show");
+}
+if (lock.isEmpty() || !docket.parties().contains(lock.get().owner())) {
+return Decision.refuse(Code.NOT_AUTHORISED, context.origin() + " is not a party's account", "answer as the project's owner");
+}
+var sitting = new CourtTransition(state, context);
+sitting.acts().send(docket.trial(), new TrialCommand.Testify(lock.get().owner(), command.text()));
+sitting.release(Fund.of(lock.get()));
+return sitting.accepted();
+}
+
+/** CONST-12. */
+@Override
+public Decision<CourtEvent> on(CourtCommand.Hear command) {
+if (command.citation().isEmpty() || !context.sentBy(context.owned(Kind.CONSTITUTION, context.genesis().networkId()))) {
+return Decision.refuse(Code.NOT_AUTHORISED, context.origin() + " is not the constitution", "file a claim or a report");
+}
+var sitting = new CourtTransition(state, context);
+sitting.open(command.filing().cited(state.nextTrial(), command.citation().get()), command.images(), command.statement());
+return sitting.accepted();
+}
+
+/** COURT-06. */
     @Override
     public Decision<CourtEvent> on(CourtCommand.Contest command) {
         @Nullable Docket docket = state.trials().get(command.number());
@@ -217,9 +257,12 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
                     "appeal before a ruling stands");
         }
         int round = docket.funds().size();
-        Optional<Refusal> against = round > CourtTerms.MAX_APPEALS
+        Optional<ReportedProject> report = docket.report();
+Amount fees = report.map(reported -> reported.fees(terms())).orElse(fees(round));
+Optional<Refusal> against = round > (report.isPresent() ? 1 : CourtTerms.MAX_APPEALS)
                 ? CourtRules.refuse(round - 1 + " appeals were made", "accept the ruling")
-                : unlessLocked(command.backing(), CourtCommand.Claim.PURPOSE, fees(round));
+                : unlessLocked(command.backing(), CourtCommand.Claim.PURPOSE, fees);
+if (against.isEmpty() && report.isPresent()) { against = ReportTrial.unlessLasting(command.backing().orElseThrow(), context); }
         if (against.isPresent()) {
             return new Decision.Refused<>(against.get());
         }
@@ -292,8 +335,12 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
                 docket.challenge().isPresent() && RulesFeature.EXCUSED_JURORS.isEnacted(context.law())
                         ? ReferredChallenge.withExcusedJurors(command)
                         : command;
-        Dues dues = Dues.of(votes.ruling(), votes.liable());
         var sitting = new CourtTransition(state, context);
+if (docket.report().isPresent()) {
+ReportTrial.settle(docket, command, sitting, context);
+votes = ReportTrial.withoutNamedJurors(docket.report().get(), command);
+}
+Dues dues = Dues.of(votes.ruling(), votes.liable());
         for (int round = 0; round < docket.funds().size(); round++) {
             Fund fund = docket.funds().get(round);
             List<Payment> payments = new ArrayList<>();
@@ -311,7 +358,7 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
                 .forEach(loser -> sitting.pay(
                         loser.address(), Tables.at(state.jurors(), loser).lock(), forfeit));
         Amount lost = forfeit.stream().map(Payment::amount).reduce(Amount.ZERO, Amount::plus);
-        TextReview.tell(docket, command.ruling(), sitting, context);
+        TextReview.tell(docket, command.ruling(), sitting);
         sitting.record(
                 new CourtEvent.Settled(command.number(), dues.losers(), dues.winners(), lost, votes.abstainers()));
         Referral.tell(docket, command.ruling(), sitting);

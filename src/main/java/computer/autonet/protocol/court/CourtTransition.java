@@ -1,5 +1,8 @@
 package computer.autonet.protocol.court;
 
+import computer.autonet.protocol.constitution.ConstitutionCommand;
+import computer.autonet.base.Kind;
+import java.util.Optional;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -61,15 +64,26 @@ final class CourtTransition {
 
     /** Begins a trial. */
     void open(Filing filing) {
-        open(filing, List.of());
+        open(filing, List.of(), "");
     }
 
-    /** Begins a trial with the claimant's images in evidence. */
-    void open(Filing filing, List<BlobId> images) {
+    /** Begins a trial with the claimant's images and statement in evidence. */
+void open(Filing filing, List<BlobId> images, String statement) {
         ProcessId trial = acts.nextChild(TrialRules.KIND);
         record(new CourtEvent.Claimed(filing.matter().number(), filing.docket(trial)));
-        acts.send(trial, new TrialCommand.Open(filing.matter(), images));
-    }
+        acts.send(trial, new TrialCommand.Open(filing.matter(), images, statement));
+}
+
+/** CONST-12: begins a trial about the constitution, once that has added its amendments. */
+void review(Filing filing, List<BlobId> images) {
+if (RulesFeature.CITED_AMENDMENTS.isEnacted(context.law())) {
+tellConstitution(new ConstitutionCommand.Cite(new CourtCommand.Hear(filing, images, "", Optional.empty())));
+} else { open(filing, images, ""); }
+}
+
+void tellConstitution(ConstitutionCommand command) {
+acts.send(context.owned(Kind.CONSTITUTION, context.genesis().networkId()), command);
+}
 
     /** COURT-10. */
     void archive() {
@@ -111,14 +125,15 @@ final class CourtTransition {
         Set<Hash> parted = new HashSet<>(docket.parties());
         docket.seated()
                 .forEach(juror -> parted.add(Tables.at(state.jurors(), juror).owner()));
-        state.jurors().forEach((who, juror) -> {
+        docket.report().ifPresent(report -> report.jurors().forEach(named -> parted.add(named.address())));
+state.jurors().forEach((who, juror) -> {
             boolean free =
                     juror.stake().covers(juror.risked().plus(state.terms().bond()));
             @Nullable Long resigned = state.resigned().get(who);
             if (free
                     && juror.sinceMillis() <= docket.raisedMillis()
                     && (resigned == null || resigned >= docket.askedMillis())
-                    && juror.untilMillis() >= last
+                    && juror.untilMillis() >= last && docket.challenge().map(challenge -> challenge.admits(who)).orElse(true)
                     && !parted.contains(juror.owner())
                     && !parted.contains(who.address())) {
                 places.put(who, new Roster.Place(juror.owner(), juror.stake()));

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.court;
 
+import computer.autonet.protocol.trial.ReportedProject;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -22,6 +23,7 @@ import java.util.Optional;
  * @param proposal what is told how it ended, if jurors decide about that
  * @param confidential whether parties show jurors the evidence (TRIAL-07)
  * @param challenge present while one is being tried (COURT-09)
+ * @param report present while one is being tried (REPORT-01)
  */
 public record Docket(
         ProcessId trial,
@@ -37,7 +39,7 @@ public record Docket(
         long raisedMillis,
         Optional<ProcessId> proposal,
         boolean confidential,
-        Optional<ReferredChallenge> challenge) {
+        Optional<ReferredChallenge> challenge, Optional<ReportedProject> report) {
     public Docket {
         parties = List.copyOf(parties);
         rulings = List.copyOf(rulings);
@@ -45,7 +47,12 @@ public record Docket(
         seated = List.copyOf(seated);
     }
 
-    /** Without an open challenge. */
+    /** Without an open report. */
+public Docket(ProcessId trial, String question, List<Hash> parties, List<Ruling> rulings, Amount sum, List<Fund> funds, List<Identity> seated, long askedMillis, boolean over, Optional<Hash> text, long raisedMillis, Optional<ProcessId> proposal, boolean confidential, Optional<ReferredChallenge> challenge) {
+this(trial, question, parties, rulings, sum, funds, seated, askedMillis, over, text, raisedMillis, proposal, confidential, challenge, Optional.empty());
+}
+
+/** Without an open challenge. */
     public Docket(
             ProcessId trial,
             String question,
@@ -77,7 +84,12 @@ public record Docket(
                 Optional.empty());
     }
 
-    private static <T> List<T> joined(List<T> some, List<T> more) {
+    /** Whether this juror was drawn for the trial, or is named for its last panel. */
+public boolean involves(Identity juror) {
+return seated.contains(juror) || report.filter(reported -> reported.jurors().contains(juror)).isPresent();
+}
+
+private static <T> List<T> joined(List<T> some, List<T> more) {
         var all = new ArrayList<>(some);
         all.addAll(more);
         return all;
@@ -97,8 +109,7 @@ public record Docket(
                 text,
                 raisedMillis,
                 proposal,
-                confidential,
-                challenge);
+                confidential, challenge, report);
     }
 
     Docket asked(long millis) {

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.court;
 
+import computer.autonet.protocol.constitution.Citation;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
@@ -8,14 +9,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a court is to try: a {@link Dispute}, a text ({@link TextReview}), a proposal ({@link Referral}) or a challenge.
+ * What a court is to try: a {@link Dispute}, a text ({@link TextReview}), a proposal ({@link Referral}), a challenge or a report.
  *
  * @param name by which the court lists it
  * @param partial who cannot judge it: the parties, and whoever else has a part in it
  * @param fund of the first panel
  * @param raisedMillis, text, proposal see {@link Docket}
  */
-record Filing(
+public record Filing(
         String name,
         Matter matter,
         List<Hash> partial,
@@ -25,8 +26,7 @@ record Filing(
         Optional<Hash> text,
         Optional<ProcessId> proposal,
         Optional<ReferredChallenge> challenge) {
-    Filing {
-        partial = List.copyOf(partial);
+    public Filing { partial = List.copyOf(partial);
     }
 
     Docket docket(ProcessId trial) {
@@ -44,6 +44,12 @@ record Filing(
                 raisedMillis,
                 proposal,
                 matter.confidential(),
-                challenge);
-    }
+                challenge, matter.report());
+}
+
+/** The same with the adopted amendments, and with a new number because other trials may have opened meanwhile (CONST-12). */
+Filing cited(long number, Citation citation) {
+var cited = new Matter(matter.court(), number, matter.parties(), matter.question() + citation.amendments(), matter.text(), matter.rulings(), matter.terms(), matter.confidential(), matter.recomputed(), ReportTrial.withJurors(this, citation));
+return new Filing(name, cited, partial, sum, fund, raisedMillis, text, proposal, challenge);
+}
 }

@@ -50,13 +50,18 @@ final class Referral {
         return request instanceof ProposalCommand.Refer refer ? Optional.of(refer.fees()) : Optional.empty();
     }
 
-    /** @param about what the proposal has said of itself */
-    static Filing filing(Backing fees, ProposalEvent.Referred about, Founded state, Context context) {
+    static void begin(Backing fees, ProposalEvent.Referred about, CourtTransition sitting, Context context) {
+Filing filing = filing(fees, about, sitting.state(), context);
+if (sitting.state().terms().models() > 0) { sitting.review(filing, List.of()); } else { sitting.open(filing); }
+}
+
+/** @param about what the proposal has said of itself */
+private static Filing filing(Backing fees, ProposalEvent.Referred about, Founded state, Context context) {
         List<Hash> author = Stream.of(fees.owner(), fees.root()).distinct().toList();
         return new Filing(
                 about.title(),
                 state.terms().models() > 0
-                        ? TextReview.matter(about.title(), about.text(), state, context)
+                        ? TextReview.matter(about.title(), about.text(), "", state, context)
                         : new Matter(
                                 context.self(),
                                 state.nextTrial(),

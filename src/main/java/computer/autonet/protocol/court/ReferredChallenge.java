@@ -25,14 +25,22 @@ import java.util.stream.Stream;
  *
  * @param challenge the {@link Challenge}, from which jurors learn what to compute
  * @param reply the {@link ChallengeRuling} that returns to the subject
+ * @param jurors the only ones that may be drawn; empty for all
  */
-public record ReferredChallenge(ProcessId subject, Command challenge, Command reply) {
+public record ReferredChallenge(ProcessId subject, Command challenge, Command reply, List<Identity> jurors) {
     private static final List<Ruling> RULINGS = Stream.of(
                     ChallengeOutcome.STANDS, ChallengeOutcome.FALSE, ChallengeOutcome.UNAVAILABLE)
             .map(outcome -> new Ruling(outcome.label(), Optional.empty()))
             .toList();
 
-    static Filing filing(Challenge challenge, ChallengeAdmitted facts, CourtState.Founded court, Context context) {
+    public ReferredChallenge { jurors = List.copyOf(jurors); }
+
+/** One that any juror may judge. */
+public ReferredChallenge(ProcessId subject, Command challenge, Command reply) { this(subject, challenge, reply, List.of()); }
+
+boolean admits(Identity juror) { return jurors.isEmpty() || jurors.contains(juror); }
+
+static Filing filing(Challenge challenge, ChallengeAdmitted facts, CourtState.Founded court, Context context) {
         Backing fees = challenge.fees().orElseThrow();
         List<Hash> challenger = Stream.of(fees.owner(), fees.root()).distinct().toList();
         return new Filing(
@@ -53,7 +61,7 @@ public record ReferredChallenge(ProcessId subject, Command challenge, Command re
                 facts.raisedMillis(),
                 Optional.empty(),
                 Optional.empty(),
-                Optional.of(new ReferredChallenge(context.sender(), challenge, facts.reply())));
+                Optional.of(new ReferredChallenge(context.sender(), challenge, facts.reply(), facts.jurors())));
     }
 
     /** All evidence is in the challenge itself. */

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.court;
 
+import java.util.regex.Pattern;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
@@ -23,10 +24,16 @@ final class TextReview {
      * A ruling for each principle would divide those who see a violation, and each of them would risk its bond for naming another one
      * than most.
      */
-    private static final List<Ruling> FITS_OR_NOT =
+    static final List<Ruling> FITS_OR_NOT =
             List.of(new Ruling("yes", Optional.empty()), new Ruling("no", Optional.empty()));
 
-    private TextReview() {}
+    /** JOIN-05. */
+private static final Pattern PROJECT_REVIEW = Pattern.compile("Does [0-9a-f]{64} respect all the principles\\?");
+
+private TextReview() {}
+
+/** The owner writes such a claim, so the court adds the amendments. */
+static boolean isOfProject(CourtCommand.Claim claim) { return PROJECT_REVIEW.matcher(claim.question()).matches(); }
 
     static Optional<Refusal> unfit(ConstitutionalText judged, Founded state) {
         int length = judged.title().length() + judged.text().length();
@@ -53,44 +60,41 @@ final class TextReview {
         if (unfit(asked.text(), sitting.state()).isPresent()) {
             sitting.release(Fund.of(asked.fees()));
         } else {
-            sitting.open(filing(asked.text(), asked.fees(), about.knownMillis(), sitting.state(), context));
+            sitting.open(filing(asked.text(), asked.fees(), about, sitting.state(), context));
         }
     }
 
     /** Nobody brings evidence: whoever pays could, and whoever is against it could not. */
     private static Filing filing(
-            ConstitutionalText judged, Backing lock, long knownMillis, Founded state, Context context) {
+            ConstitutionalText judged, Backing lock, ConstitutionEvent.Referred about, Founded state, Context context) {
+String adopted = about.amendments().isEmpty() ? "" : about.amendments() + "\nThe text may change or repeal these amendments, but no principle.";
         return new Filing(
                 "amendment " + judged.amendment(),
-                matter(judged.title(), judged.text(), state, context),
+                matter(judged.title(), judged.text(), adopted, state, context),
                 Stream.of(lock.owner(), lock.root(), judged.author().address())
                         .distinct()
                         .toList(),
                 Amount.ZERO,
-                Fund.of(lock),
-                knownMillis,
+                Fund.of(lock), about.knownMillis(),
                 Optional.of(judged.hash()),
                 Optional.empty(),
                 Optional.empty());
     }
 
-    static Matter matter(String title, String text, Founded state, Context context) {
+    static Matter matter(String title, String text, String amendments, Founded state, Context context) {
         return new Matter(
                 context.self(),
                 state.nextTrial(),
                 List.of(),
-                ConstitutionalText.question(context.genesis().principles()),
+                ConstitutionalText.question(context.genesis().principles()) + amendments,
                 title + "\n\n" + text,
                 FITS_OR_NOT,
                 state.terms());
     }
 
     /** The constitution hears a ruling, and nothing if there is none. */
-    static void tell(Docket docket, int ruling, CourtTransition sitting, Context context) {
-        Optional<Hash> text = ruling > 0 ? docket.text() : Optional.empty();
-        text.ifPresent(judged -> sitting.acts()
-                .send(
-                        context.owned(Kind.CONSTITUTION, context.genesis().networkId()),
+    static void tell(Docket docket, int ruling, CourtTransition sitting) { Optional<Hash> text = ruling > 0 ? docket.text() : Optional.empty();
+        text.ifPresent(judged -> sitting.tellConstitution(
                         new ConstitutionCommand.Pronounce(judged, ruling == 1)));
     }
 }

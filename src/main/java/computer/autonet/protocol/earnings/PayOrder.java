@@ -48,7 +48,7 @@ public record PayOrder(Genesis genesis, ProcessId holder, Draft entry, int index
         } else if (kind == AgreementRules.KIND) {
             return when(has(AgreementEvent.Charged.class), Reason.MISSED_AUDIT);
         } else if (kind == Kind.COURT) {
-            return when(isForfeit(), Reason.OUTVOTED_JUROR);
+            return when(isForfeit(), Reason.OUTVOTED_JUROR).or(() -> when(isReportBond(), Reason.FALSE_REPORT));
         } else if (kind == ProblemRules.KIND) {
             return when(isTreasury(payments().get(0).owner()), Reason.WRONG_ANSWER);
         }
@@ -75,8 +75,8 @@ public record PayOrder(Genesis genesis, ProcessId holder, Draft entry, int index
         } else if (kind == AgreementRules.KIND) {
             return when(has(AgreementEvent.Shown.class), Reason.STORAGE_PAY);
         } else if (kind == Kind.COURT) {
-            boolean isJuror = events(CourtEvent.Settled.class)
-                    .flatMap(settled -> settled.winners().stream())
+            boolean isJuror = Stream.concat(events(CourtEvent.Settled.class)
+                    .flatMap(settled -> settled.winners().stream()), events(CourtEvent.ReportEnded.class).flatMap(ended -> ended.paid().stream()))
                     .anyMatch(juror -> juror.address().equals(payee));
             return when(isJuror, isForfeit() ? Reason.BOUNTY : Reason.JUROR_PAY);
         } else if (kind == ProblemRules.KIND) {
@@ -138,7 +138,11 @@ public record PayOrder(Genesis genesis, ProcessId holder, Draft entry, int index
                 .anyMatch(settled -> later < settled.losers().size());
     }
 
-    List<Payment> payments() {
+    private boolean isReportBond() {
+return index == 0 && events(CourtEvent.ReportEnded.class).anyMatch(CourtEvent.ReportEnded::dismissed);
+}
+
+List<Payment> payments() {
         return ((AccountCommand.Pay) entry.outbox().get(index).payload().command()).payments();
     }
 

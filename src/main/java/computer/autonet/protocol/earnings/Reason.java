@@ -30,7 +30,8 @@ public enum Reason {
     FALSE_OBJECTION(true, "Objected to a checkpoint that the other validators agreed on"),
     OUTVOTED_JUROR(true, "Voted against the final ruling as a juror, or did not vote"),
     WRONG_ANSWER(true, "Gave a wrong answer to a problem, or none"),
-    LOST_BOND(true, "Lost a dispute about a program's result");
+    LOST_BOND(true, "Lost a dispute about a program's result"),
+FALSE_REPORT(true, "Reported a project that respects the constitution");
 
     private final boolean penalty;
     private final String description;

@@ -1,5 +1,7 @@
 package computer.autonet.protocol.trial;
 
+import computer.autonet.base.Identity;
+import java.util.List;
 import computer.autonet.base.Amount;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
@@ -18,6 +20,7 @@ import java.util.Optional;
  * @param models 0: jurors are people. Otherwise they are judges with language models, and a ruling needs the votes of so many
  *     different ones, at least two
  * @param images whether the judges must see, and parties may bring images (TRIAL-12)
+ * @param jurors the people who decide reports while this is the constitution's court; if empty, the guardians (REPORT-02)
  */
 public record CourtTerms(
         int seats,
@@ -28,7 +31,7 @@ public record CourtTerms(
         long openMillis,
         long appealMillis,
         int models,
-        boolean images) {
+        boolean images, List<Identity> jurors) {
     public static final int MAX_APPEALS = 3;
 
     private static final int LEAST_SEATS = 3;
@@ -41,7 +44,17 @@ public record CourtTerms(
     /** One sentence among the evidence can turn a model, so none decides alone. */
     private static final int LEAST_MODELS = 2;
 
-    /** Of a court that admits no images for judges. */
+    /** All of them sit on every report, and the reporter pays each. */
+private static final int MAX_NAMED_JURORS = 15;
+
+public CourtTerms { jurors = List.copyOf(jurors); }
+
+/** Of a court without named jurors. */
+public CourtTerms(int seats, Amount fee, Amount bond, long evidenceMillis, long sealMillis, long openMillis, long appealMillis, int models, boolean images) {
+this(seats, fee, bond, evidenceMillis, sealMillis, openMillis, appealMillis, models, images, List.of());
+}
+
+/** Of a court that admits no images for judges. */
     public CourtTerms(
             int seats,
             Amount fee,
@@ -83,7 +96,10 @@ public record CourtTerms(
         if (images && models == 0) {
             return refuse("images for judges at a court of people", "leave that out: people take any file");
         }
-        for (long millis : new long[] {evidenceMillis, sealMillis, openMillis, appealMillis}) {
+        if (jurors.size() > MAX_NAMED_JURORS || jurors.stream().distinct().count() < jurors.size()) {
+return refuse(jurors.size() + " named jurors", "name at most " + MAX_NAMED_JURORS + ", each once");
+}
+for (long millis : new long[] {evidenceMillis, sealMillis, openMillis, appealMillis}) {
             if (millis < 1 || millis > MOST_MILLIS) {
                 return refuse("a phase of " + millis + " ms", "take 1 ms to 30 days");
             }

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param rulings what jurors choose from
  * @param confidential whether only parties and jurors can read the evidence (TRIAL-07)
  * @param recomputed whether judges recompute the text before they judge it; the last ruling then refuses it (TRIAL-16)
+ * @param report present if a project is reported
  */
 public record Matter(
         ProcessId court,
@@ -26,7 +27,7 @@ public record Matter(
         List<Ruling> rulings,
         CourtTerms terms,
         boolean confidential,
-        boolean recomputed) {
+        boolean recomputed, Optional<ReportedProject> report) {
     /** The most images of one party (TRIAL-12). */
     public static final int MAX_IMAGES = 4;
 
@@ -35,7 +36,12 @@ public record Matter(
         rulings = List.copyOf(rulings);
     }
 
-    /** One that judges need not recompute. */
+    /** One that reports no project. */
+public Matter(ProcessId court, long number, List<Hash> parties, String question, String text, List<Ruling> rulings, CourtTerms terms, boolean confidential, boolean recomputed) {
+this(court, number, parties, question, text, rulings, terms, confidential, recomputed, Optional.empty());
+}
+
+/** One that judges need not recompute. */
     public Matter(
             ProcessId court,
             long number,
@@ -60,7 +66,17 @@ public record Matter(
         this(court, number, parties, question, text, rulings, terms, false);
     }
 
-    /** TRIAL-12: whether parties may bring images. The court's terms decide it, so no evidence can change who is able to vote. */
+    /** The ruling after a panel has voted (TRIAL-06, REPORT-04). */
+public int ruling(Panel panel, int previous) {
+if (report.isPresent()) { return report.get().ruling(panel, terms); }
+int found = panel.ruling(rulings.size(), terms.models());
+return found == 0 ? previous : found;
+}
+
+/** The seats that an appeal to this round must pay for. */
+public int appealSeats(int round) { return report.map(reported -> reported.jurors().size()).orElse(terms.seats(round)); }
+
+/** TRIAL-12: whether parties may bring images. The court's terms decide it, so no evidence can change who is able to vote. */
     public boolean admitsImages() {
         return terms.images() && !parties.isEmpty() && !recomputed;
     }

@@ -13,13 +13,15 @@ import java.util.Optional;
 public sealed interface TrialCommand extends Command {
     <R> R accept(Visitor<R> visitor);
 
-    /** From its court, with the images that came with the claim. */
-    record Open(Matter matter, List<BlobId> images) implements TrialCommand {
+    /** From its court, with the images that came with a claim, or the statement that came with a report. */
+record Open(Matter matter, List<BlobId> images, String statement) implements TrialCommand {
         public Open {
             images = List.copyOf(images);
         }
 
-        public Open(Matter matter) {
+        public Open(Matter matter, List<BlobId> images) { this(matter, images, ""); }
+
+public Open(Matter matter) {
             this(matter, List.of());
         }
 
@@ -113,7 +115,13 @@ public sealed interface TrialCommand extends Command {
         }
     }
 
-    /** An answer to each command. */
+    /** From its court: the statement of a party that cannot sign, such as an organisation (REPORT-03). */
+record Testify(Hash party, String text) implements TrialCommand {
+@Override
+public <R> R accept(Visitor<R> visitor) { return visitor.on(this); }
+}
+
+/** An answer to each command. */
     interface Visitor<R> {
         R on(Open command);
 
@@ -130,5 +138,7 @@ public sealed interface TrialCommand extends Command {
         R on(Appeal command);
 
         R on(Disclose command);
+
+R on(Testify command);
     }
 }

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.trial;
 
+import computer.autonet.base.Identity;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
@@ -62,7 +63,10 @@ public final class TrialRules implements Rules<TrialState, TrialCommand, TrialEv
         Acts<TrialEvent> acts = Acts.in(context);
         acts.event(new TrialEvent.Heard(
                 matter, context.timestampMillis() + matter.terms().evidenceMillis()));
-        for (BlobId image : open.images()) {
+        if (!open.statement().isEmpty()) {
+acts.event(new TrialEvent.Submitted(new Exhibit(matter.parties().get(0), open.statement(), Optional.empty())));
+}
+for (BlobId image : open.images()) {
             acts.event(new TrialEvent.Submitted(
                     new Exhibit(matter.parties().get(0), "Attached to the claim.", Optional.of(image), true)));
         }
@@ -139,8 +143,23 @@ public final class TrialRules implements Rules<TrialState, TrialCommand, TrialEv
             return state.matter().terms();
         }
 
-        /** TRIAL-03: whoever enlists from now on is not drawn for this round. */
+        private Optional<ReportedProject> report() { return state.matter().report(); }
+
+/** The report, if its named jurors are the present panel. */
+private Optional<ReportedProject> beforeNamedJurors() { return report().filter(report -> report.isLast(state.panel())); }
+
+/** REPORT-04: all of them sit, so no beacon is needed. */
+private void summonNamedJurors() {
+ReportedProject report = report().orElseThrow();
+record(new TrialEvent.Summoned(report.lastPanel(), in(report.voteMillis())));
+}
+
+/** TRIAL-03: whoever enlists from now on is not drawn for this round. */
         void convene() {
+if (report().filter(report -> !report.screened() || !state.panels().isEmpty()).isPresent()) {
+summonNamedJurors();
+return;
+}
             record(new TrialEvent.Convening());
             acts.ask(
                     state.matter().court(),
@@ -155,7 +174,7 @@ public final class TrialRules implements Rules<TrialState, TrialCommand, TrialEv
         }
 
         void summon(Panel panel) {
-            if (panel.seats().isEmpty()) {
+            if (panel.seats().isEmpty() && report().isPresent()) { summonNamedJurors(); } else if (panel.seats().isEmpty()) {
                 end();
             } else {
                 record(new TrialEvent.Summoned(panel, in(terms().sealMillis())));
@@ -163,17 +182,20 @@ public final class TrialRules implements Rules<TrialState, TrialCommand, TrialEv
         }
 
         void open() {
-            record(new TrialEvent.OpeningBegun(in(terms().openMillis())));
+            long millis = beforeNamedJurors().map(ReportedProject::voteMillis).orElse(terms().openMillis());
+record(new TrialEvent.OpeningBegun(in(millis)));
             if (state.panel().allOpened()) {
                 rule();
             }
         }
 
-        /** TRIAL-05, TRIAL-06: a panel that comes to nothing leaves the ruling before it. */
+        /** TRIAL-05, TRIAL-06, REPORT-04. */
         void rule() {
-            int found = state.panel().ruling(state.matter().rulings().size(), terms().models());
-            record(new TrialEvent.Ruled(found == 0 ? state.ruling() : found, in(terms().appealMillis())));
-            if (state.round() == CourtTerms.MAX_APPEALS) {
+            int ruling = state.matter().ruling(state.panel(), state.ruling());
+boolean last = state.round() == CourtTerms.MAX_APPEALS || beforeNamedJurors().isPresent();
+if (report().isPresent() && !last && ruling == 0) { summonNamedJurors(); return; }
+record(new TrialEvent.Ruled(ruling, in(terms().appealMillis())));
+if (last) {
                 end();
             }
         }
@@ -213,14 +235,25 @@ public final class TrialRules implements Rules<TrialState, TrialCommand, TrialEv
         /** TRIAL-02. */
         @Override
         public Decision<TrialEvent> on(TrialCommand.Submit command) {
+return submit(command, context.signer().address());
+}
+
+/** REPORT-03. */
+@Override
+public Decision<TrialEvent> on(TrialCommand.Testify command) {
+return context.sentBy(state.matter().court())
+? submit(new TrialCommand.Submit(command.text(), Optional.empty()), command.party())
+: wrongPhase(state.stage(), "send the statement through its court");
+}
+
+private Decision<TrialEvent> submit(TrialCommand.Submit command, Hash party) {
             if (state.stage() != Stage.HEARING) {
                 return wrongPhase(state.stage(), "bring evidence while it is heard");
             }
-            Hash party = context.signer().address();
             if (!state.matter().parties().contains(party)) {
                 return Decision.refuse(
                         Code.NOT_AUTHORISED,
-                        context.signer().brief() + " is no party",
+                        new Identity(party).brief() + " is no party",
                         state.matter().parties().isEmpty()
                                 ? "leave it to the jurors: a text is judged by what it says"
                                 : "give your evidence to one of them");
