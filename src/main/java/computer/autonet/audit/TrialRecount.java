@@ -68,11 +68,14 @@ public final class TrialRecount {
         for (Event event : entry.events()) {
             if (event instanceof TrialEvent.Ended ended) {
                 recorded = Optional.of(ended.ruling());
-            } else if (event instanceof TrialEvent.Summoned summoned && matter.flatMap(Matter::report).filter(report -> report.isLast(summoned.panel())).isPresent()) {
-// REPORT-04: no message summons the named jurors, and no earlier ruling survives them.
-panel = summoned.panel();
-counted = 0;
-}
+            } else if (event instanceof TrialEvent.Summoned summoned
+                    && matter.flatMap(Matter::report)
+                            .filter(report -> report.isLast(summoned.panel()))
+                            .isPresent()) {
+                // REPORT-04: no message summons the named jurors, and no earlier ruling survives them.
+                panel = summoned.panel();
+                counted = 0;
+            }
         }
     }
 

@@ -54,8 +54,8 @@ final class CourtDockets {
 
     private SortedMap<Long, Docket> logged(NetworkClient client, ProcessId court, long endSlot, ReadDeadline deadline) {
         // The network's own court has no founding entry.
-CourtState initial = new CourtRules().initial(court, deadline.await(client.genesis()));
-History history = histories.getOrDefault(court, new History(0, initial));
+        CourtState initial = new CourtRules().initial(court, deadline.await(client.genesis()));
+        History history = histories.getOrDefault(court, new History(0, initial));
         while (history.nextSlot() < endSlot) {
             List<Bytes> entries = deadline.await(client.stored(court, history.nextSlot(), PAGE_ROWS, PAGE_BYTES));
             if (entries.isEmpty()) {

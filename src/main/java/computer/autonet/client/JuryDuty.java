@@ -1,84 +1,104 @@
 package computer.autonet.client;
 
 import computer.autonet.base.Causes;
-import computer.autonet.protocol.process.Code;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
-import computer.autonet.protocol.court.CourtState;
-import computer.autonet.protocol.court.Docket;
-import java.util.function.Function;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
-import java.util.stream.IntStream;
-import computer.autonet.protocol.trial.JurySeat;
 import computer.autonet.base.Kind;
-import java.util.List;
-import java.util.Optional;
-import computer.autonet.protocol.trial.Panel;
-import java.util.function.Predicate;
 import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.court.CourtState;
+import computer.autonet.protocol.court.Docket;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.trial.JurySeat;
+import computer.autonet.protocol.trial.Panel;
 import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialState;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
 /** Finds the trials that await a person's vote, and builds the vote (TRIAL-04). Methods block. */
 public record JuryDuty(NetworkClient client) {
-/** A trial with its id. */
-public record Case(ProcessId id, TrialState.Opened trial) {}
+    /** A trial with its id. */
+    public record Case(ProcessId id, TrialState.Opened trial) {}
 
-/** The trials of all courts in which this juror must now commit or reveal a vote. */
-public List<Case> waitingFor(Identity juror) {
-return await(client.processes(Kind.COURT)).stream().sorted()
-.flatMap(court -> open(court, docket -> docket.involves(juror)).stream())
-.filter(found -> awaits(found.trial(), juror)).toList();
-}
+    /** The trials of all courts in which this juror must now commit or reveal a vote. */
+    public List<Case> waitingFor(Identity juror) {
+        return await(client.processes(Kind.COURT)).stream()
+                .sorted()
+                .flatMap(court -> open(court, docket -> docket.involves(juror)).stream())
+                .filter(found -> awaits(found.trial(), juror))
+                .toList();
+    }
 
-/** The unfinished trials of a court whose dockets match. */
-List<Case> open(ProcessId court, Predicate<Docket> wanted) {
-List<ProcessId> trials = await(ProvedFacts.current(client,
-view -> view.state(court, CourtState.Founded.class).thenApply(state -> openTrials(state, wanted)), Function.identity()));
-return trials.stream().flatMap(id -> read(id).stream()).toList();
-}
+    /** The unfinished trials of a court whose dockets match. */
+    List<Case> open(ProcessId court, Predicate<Docket> wanted) {
+        List<ProcessId> trials = await(ProvedFacts.current(
+                client,
+                view -> view.state(court, CourtState.Founded.class).thenApply(state -> openTrials(state, wanted)),
+                Function.identity()));
+        return trials.stream().flatMap(id -> read(id).stream()).toList();
+    }
 
-private static List<ProcessId> openTrials(Optional<CourtState.Founded> court, Predicate<Docket> wanted) {
-return court.stream().flatMap(state -> state.trials().values().stream()).filter(docket -> !docket.over() && wanted.test(docket)).map(Docket::trial).toList();
-}
+    private static List<ProcessId> openTrials(Optional<CourtState.Founded> court, Predicate<Docket> wanted) {
+        return court.stream()
+                .flatMap(state -> state.trials().values().stream())
+                .filter(docket -> !docket.over() && wanted.test(docket))
+                .map(Docket::trial)
+                .toList();
+    }
 
-/** A court lists a trial a moment before it exists. */
-private Optional<Case> read(ProcessId id) {
-try {
-return await(client.state(id, TrialState.Opened.class)).map(trial -> new Case(id, trial));
-} catch (CompletionException e) {
-if (Causes.of(e) instanceof RefusedException refused && refused.is(Code.NO_SUCH_PROCESS)) { return Optional.empty(); }
-throw e;
-}
-}
+    /** A court lists a trial a moment before it exists. */
+    private Optional<Case> read(ProcessId id) {
+        try {
+            return await(client.state(id, TrialState.Opened.class)).map(trial -> new Case(id, trial));
+        } catch (CompletionException e) {
+            if (Causes.of(e) instanceof RefusedException refused && refused.is(Code.NO_SUCH_PROCESS)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
 
-private static boolean awaits(TrialState.Opened trial, Identity juror) {
-return seat(trial, juror).filter(seat -> seat.model().isEmpty() && seat.choice() == JurySeat.SILENT)
-.filter(seat -> trial.stage() == (seat.seal().isEmpty() ? TrialState.Stage.SEALING : TrialState.Stage.OPENING)).isPresent();
-}
+    private static boolean awaits(TrialState.Opened trial, Identity juror) {
+        return seat(trial, juror)
+                .filter(seat -> seat.model().isEmpty() && seat.choice() == JurySeat.SILENT)
+                .filter(seat ->
+                        trial.stage() == (seat.seal().isEmpty() ? TrialState.Stage.SEALING : TrialState.Stage.OPENING))
+                .isPresent();
+    }
 
-private static Optional<JurySeat> seat(TrialState.Opened trial, Identity juror) {
-return trial.round() < trial.panels().size() ? trial.panel().seat(juror) : Optional.empty();
-}
+    private static Optional<JurySeat> seat(TrialState.Opened trial, Identity juror) {
+        return trial.round() < trial.panels().size() ? trial.panel().seat(juror) : Optional.empty();
+    }
 
-/** @param choice a ruling, from 1; 0 if the juror cannot tell */
-public static TrialCommand.Seal commit(SigningKey key, ProcessId id, TrialState.Opened trial, int choice) {
-return new TrialCommand.Seal(Panel.seal(id, trial.round(), key.identity(), choice, salt(key, id, trial)));
-}
+    /** @param choice a ruling, from 1; 0 if the juror cannot tell */
+    public static TrialCommand.Seal commit(SigningKey key, ProcessId id, TrialState.Opened trial, int choice) {
+        return new TrialCommand.Seal(Panel.seal(id, trial.round(), key.identity(), choice, salt(key, id, trial)));
+    }
 
-/**
+    /**
      * The reveal of this key's committed vote, if it has one. The key derives the salt again, so nothing is stored. Send it only
      * in the stage OPENING: even a refused reveal shows the vote to the gateway.
      */
-public static Optional<TrialCommand.Reveal> reveal(SigningKey key, ProcessId id, TrialState.Opened trial) {
-Optional<Hash> sealed = seat(trial, key.identity()).flatMap(JurySeat::seal);
-return IntStream.rangeClosed(0, trial.matter().rulings().size())
-.filter(choice -> sealed.equals(Optional.of(commit(key, id, trial, choice).commitment())))
-.mapToObj(choice -> new TrialCommand.Reveal(choice, salt(key, id, trial), Optional.empty())).findFirst();
-}
+    public static Optional<TrialCommand.Reveal> reveal(SigningKey key, ProcessId id, TrialState.Opened trial) {
+        Optional<Hash> sealed = seat(trial, key.identity()).flatMap(JurySeat::seal);
+        return IntStream.rangeClosed(0, trial.matter().rulings().size())
+                .filter(choice ->
+                        sealed.equals(Optional.of(commit(key, id, trial, choice).commitment())))
+                .mapToObj(choice -> new TrialCommand.Reveal(choice, salt(key, id, trial), Optional.empty()))
+                .findFirst();
+    }
 
-private static Hash salt(SigningKey key, ProcessId id, TrialState.Opened trial) { return Hash.of(key.salt(id, trial.round(), "vote").toArray()); }
+    private static Hash salt(SigningKey key, ProcessId id, TrialState.Opened trial) {
+        return Hash.of(key.salt(id, trial.round(), "vote").toArray());
+    }
 
-private <T> T await(CompletionStage<T> answer) { return client.timer().await(answer.toCompletableFuture()); }
+    private <T> T await(CompletionStage<T> answer) {
+        return client.timer().await(answer.toCompletableFuture());
+    }
 }

@@ -1,10 +1,10 @@
 package computer.autonet.gateway;
 
-import java.util.Optional;
-import computer.autonet.protocol.court.ReportTrial;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.ModelMessages;
+import computer.autonet.protocol.court.ReportTrial;
+import computer.autonet.protocol.trial.TrialRules;
 import computer.autonet.v1.Model;
 import computer.autonet.v1.ProjectState;
 import io.grpc.Status;
@@ -31,20 +31,23 @@ final class Models {
     }
 
     /** As {@link #find}, for a model that the node is asked to run. */
-CompletionStage<Model> findOffered(computer.autonet.v1.ProcessId project, int round) {
-ProcessId id = Queries.idOf(Kind.PROJECT, project);
-return queries.state(id, ProjectState.class).thenApply(found -> {
-ban(found.domain()).ifPresent(problem -> { throw problem; });
-return find(id, found.domain(), round);
-});
-}
+    CompletionStage<Model> findOffered(computer.autonet.v1.ProcessId project, int round) {
+        ProcessId id = Queries.idOf(Kind.PROJECT, project);
+        return queries.state(id, ProjectState.class).thenApply(found -> {
+            ProjectState.Founded state = found.domain().getFounded();
+            if (state.hasBannedBy()) {
+                throw banned(Queries.idOf(TrialRules.KIND, state.getBannedBy()));
+            }
+            return find(id, found.domain(), round);
+        });
+    }
 
-/** REPORT-07. */
-static Optional<Problem> ban(ProjectState state) {
-return state instanceof ProjectState.Founded project ? project.bannedBy().map(ReportTrial::banned).map(Problem::of) : Optional.empty();
-}
+    /** REPORT-07. */
+    static Problem banned(ProcessId trial) {
+        return Problem.of(ReportTrial.banned(trial));
+    }
 
-static Model find(ProcessId project, ProjectState state, int round) {
+    static Model find(ProcessId project, ProjectState state, int round) {
         List<Model> models = ModelMessages.of(project, state);
         if (round < 0 || round > models.size() || models.isEmpty()) {
             throw Problem.of(

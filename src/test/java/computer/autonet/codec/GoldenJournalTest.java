@@ -60,6 +60,7 @@ import computer.autonet.protocol.task.RoundReport;
 import computer.autonet.protocol.task.Safeguards;
 import computer.autonet.protocol.task.ScalingTerms;
 import computer.autonet.protocol.trial.Exhibit;
+import computer.autonet.protocol.trial.ReportedProject;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.reflect.ParameterizedType;
@@ -109,6 +110,7 @@ class GoldenJournalTest {
             ProjectAccess.class,
             TaskProposers.class,
             BountyTerms.class,
+            ReportedProject.class,
             ProgramEvent.Spawned.class);
 
     private static final Map<String, Object> WITH_HEAD_START =
@@ -198,6 +200,25 @@ class GoldenJournalTest {
             "MarketEvent.Answered.outputBlob", Optional.empty(),
             "MarketRequest.acceptsBlob", false,
             "MarketTrial.fees", Optional.empty());
+
+    /** The other components that came with {@link ReportedProject}, and their earlier values. */
+    private static final Map<String, Object> WITH_REPORTS = Map.of(
+            "CourtTerms.jurors",
+            List.of(),
+            "ReferredChallenge.jurors",
+            List.of(),
+            "TrialCommand.Open.statement",
+            "",
+            "ConstitutionEvent.Referred.amendments",
+            "",
+            "ConstitutionState.banned",
+            List.of(),
+            "ProjectEvent.Founded.reportable",
+            false,
+            "ProjectState.Founded.reportable",
+            false,
+            "ProjectState.Founded.bannedBy",
+            Optional.empty());
 
     private Optional<Type> extension = Optional.empty();
     private Asset asset = Asset.ATN;
@@ -539,6 +560,11 @@ class GoldenJournalTest {
             Object inline = WITH_FUNCTIONS.get(name(c) + "." + component.getName());
             if (inline != null && !extension.equals(Optional.of(SoldFunction.class))) {
                 values.add(inline);
+                continue;
+            }
+            Object unreported = WITH_REPORTS.get(name(c) + "." + component.getName());
+            if (unreported != null && !extension.equals(Optional.of(ReportedProject.class))) {
+                values.add(unreported);
                 continue;
             }
             Object textOnly = WITH_IMAGES.get(name(c) + "." + component.getName());

@@ -83,6 +83,11 @@ final class TrainingStories {
                         "project fund #project 50",
                         "account stake --project $project --role proposer 500",
                         "project leave --role proposer $project")
+                .given(
+                        "court create --name jurors --juror carol",
+                        "law propose --title Jurors --court $court",
+                        "law judge --support yes 1")
+                .commands("project report $project Spying --as bob")
                 .given("court create --name fair --models 2")
                 .commands("judge review Stripes --project $project --court $court", "project close $project");
     }

@@ -1,9 +1,8 @@
 package computer.autonet.cli.governance;
 
-import computer.autonet.base.Identity;
-import org.jspecify.annotations.Nullable;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
+import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.court.CourtCommand;
@@ -25,6 +24,7 @@ import computer.autonet.terminal.Session;
 import computer.autonet.terminal.SignerOptions;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -113,8 +113,18 @@ public final class CourtCommands implements Runnable {
                     int models,
             @Option(names = "--images", description = "Judges must have vision, and parties may bring images.")
                     boolean images,
-@Option(names = "--juror", paramLabel = "OWNER", description = "Decides reported projects if this becomes the constitution's court; repeatable.") @Nullable List<String> jurors) {
-List<Identity> named = jurors == null ? List.of() : jurors.stream().map(juror -> new Identity(signer.owner(equipment.keyFiles(), juror))).toList();
+            @Option(
+                            names = "--juror",
+                            paramLabel = "OWNER",
+                            description =
+                                    "Decides reported projects if this becomes the constitution's court; repeatable.")
+                    @Nullable
+                    List<String> jurors) {
+        List<Identity> named = jurors == null
+                ? List.of()
+                : jurors.stream()
+                        .map(juror -> new Identity(signer.owner(equipment.keyFiles(), juror)))
+                        .toList();
         var terms = new CourtTerms(
                 seats,
                 Parse.amount(fee),
@@ -123,7 +133,9 @@ List<Identity> named = jurors == null ? List.of() : jurors.stream().map(juror ->
                 millis("--vote", vote),
                 millis("--vote", vote),
                 millis("--appeal", appeal),
-                models, images, named);
+                models,
+                images,
+                named);
         SigningKey key = signer.key(equipment.keyFiles());
         try (Session session = gateway.open(equipment.connector())) {
             Receipt receipt = session.submit(
@@ -135,10 +147,13 @@ List<Identity> named = jurors == null ? List.of() : jurors.stream().map(juror ->
                     .with("court", court)
                     .with("name", name)
                     .with(
-                            "next", !named.isEmpty() ? Program.called() + " law propose --title Jurors --court " + court.brief() : models == 0
-                                    ? Program.called() + " court enlist " + court.brief() + " --as JUROR"
-                                    : Program.called() + " judge serve --court " + court.hash()
-                                            + " --as JUDGE --endpoint URL --model NAME"));
+                            "next",
+                            !named.isEmpty()
+                                    ? Program.called() + " law propose --title Jurors --court " + court.brief()
+                                    : models == 0
+                                            ? Program.called() + " court enlist " + court.brief() + " --as JUROR"
+                                            : Program.called() + " judge serve --court " + court.hash()
+                                                    + " --as JUDGE --endpoint URL --model NAME"));
         }
         return 0;
     }
@@ -158,10 +173,12 @@ List<Identity> named = jurors == null ? List.of() : jurors.stream().map(juror ->
     }
 
     static List<Report> jurorRows(List<Identity> jurors) {
-return jurors.stream().map(juror -> new Report().with("juror", juror.toString())).toList();
-}
+        return jurors.stream()
+                .map(juror -> new Report().with("juror", juror.toString()))
+                .toList();
+    }
 
-static CourtState.Founded founded(Session session, ProcessId court) {
+    static CourtState.Founded founded(Session session, ProcessId court) {
         return session.created(court, CourtState.Founded.class)
                 .orElseThrow(() -> CliException.users("NO_SUCH_PROCESS", "nobody founded " + court, "see court list"));
     }
@@ -229,7 +246,8 @@ static CourtState.Founded founded(Session session, ProcessId court) {
                     .with("vote", Unit.TIME.write(terms.sealMillis()))
                     .with("appeal", Unit.TIME.write(terms.appealMillis()))
                     .with("judges", judges(terms))
-                    .with("named jurors", jurorRows(terms.jurors())).with("jurors", jurors)
+                    .with("named jurors", jurorRows(terms.jurors()))
+                    .with("jurors", jurors)
                     .with("trials", trials));
         }
         return 0;

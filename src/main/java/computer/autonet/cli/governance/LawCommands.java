@@ -1,11 +1,11 @@
 package computer.autonet.cli.governance;
 
-import computer.autonet.client.JuryDuty;
-import computer.autonet.client.ProjectReports;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.JuryDuty;
+import computer.autonet.client.ProjectReports;
 import computer.autonet.codec.BoundCommand;
 import computer.autonet.codec.LawCodec;
 import computer.autonet.codec.kind.VoteDigests;
@@ -82,7 +82,9 @@ public final class LawCommands implements Runnable {
             ConstitutionState constitution = constitutionOf(session);
             var report = new Report();
             for (Parameter parameter : Parameter.values()) {
-                if (parameter.since() <= now.rulesVersion()) { report.with(parameter.label().replace('-', ' '), parameter.write(now.get(parameter))); }
+                if (parameter.since() <= now.rulesVersion()) {
+                    report.with(parameter.label().replace('-', ' '), parameter.write(now.get(parameter)));
+                }
             }
             List<Report> enacted = new ArrayList<>();
             network.getEnactedList()
@@ -104,21 +106,34 @@ public final class LawCommands implements Runnable {
                     .with("court", constitution.court())
                     .with("texts", texts)
                     .with("open amendments", openAmendments(constitution));
-addReports(report, new ProjectReports(session.client()), constitution);
-output.print(report);
-}
-return 0;
-}
+            addReports(report, new ProjectReports(session.client()), constitution);
+            output.print(report);
+        }
+        return 0;
+    }
 
-private static void addReports(Report report, ProjectReports reports, ConstitutionState constitution) {
-reports.venue().ifPresent(venue -> report.with("report court", venue.court()).with("jurors", CourtCommands.jurorRows(venue.jurors()))
-.with("open reports", reports.open().stream().map(LawCommands::reportRow).toList()));
-report.with("banned", constitution.banned().stream().map(project -> new Report().with("project", project)).toList());
-}
+    private static void addReports(Report report, ProjectReports reports, ConstitutionState constitution) {
+        reports.venue()
+                .ifPresent(venue -> report.with("report court", venue.court())
+                        .with("jurors", CourtCommands.jurorRows(venue.jurors()))
+                        .with(
+                                "open reports",
+                                reports.open().stream()
+                                        .map(LawCommands::reportRow)
+                                        .toList()));
+        report.with(
+                "banned",
+                constitution.banned().stream()
+                        .map(project -> new Report().with("project", project))
+                        .toList());
+    }
 
-private static Report reportRow(JuryDuty.Case open) {
-return new Report().with("project", open.trial().matter().report().orElseThrow().project()).with("trial", open.id()).with("stage", JuryCommands.stage(open.trial()));
-}
+    private static Report reportRow(JuryDuty.Case open) {
+        return new Report()
+                .with("project", open.trial().matter().report().orElseThrow().project())
+                .with("trial", open.id())
+                .with("stage", JuryCommands.stage(open.trial()));
+    }
 
     private static List<Report> openAmendments(ConstitutionState constitution) {
         List<Report> rows = new ArrayList<>();

@@ -183,7 +183,11 @@ final class NetworkCreateCommand implements Callable<Integer> {
                 .with("keystore", out.resolve("owner.p12"))
                 .with("nodes", String.join(",", nodes))
                 .with("locks", describeLocks(timeDivisor))
-                .with("court", settings.court()).with("reports", settings.court().map(court -> "the owner is their only juror; name others with court create --juror"))
+                .with("court", settings.court())
+                .with(
+                        "reports",
+                        settings.court()
+                                .map(court -> "the owner is their only juror; name others with court create --juror"))
                 .with("gateway", address)
                 .with("profile", owner.map(OwnerProfile::name))
                 .with("next", nodes.stream().findFirst().map(settings::startCommand)));

@@ -1,36 +1,21 @@
 package computer.autonet.engine.challenge;
 
-import computer.autonet.client.CourtFiling;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Causes;
-import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.CourtFiling;
 import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
-import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.Risk;
-import computer.autonet.codec.RefusalWording;
-import computer.autonet.protocol.account.Backed;
-import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.challenge.Challenge;
 import computer.autonet.protocol.court.CourtCommand;
-import computer.autonet.protocol.court.CourtEvent;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.process.Code;
-import computer.autonet.protocol.process.Command;
-import computer.autonet.protocol.process.Draft;
-import computer.autonet.protocol.process.Input;
-import computer.autonet.protocol.process.Payload;
-import computer.autonet.protocol.process.Receipt;
-import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.trial.CourtTerms;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** Files a challenge at a court, and waits until it is admitted or refused. Its methods block. */
 public record ChallengeFiler(NetworkClient client, SigningKey key) {
@@ -67,10 +52,10 @@ public record ChallengeFiler(NetworkClient client, SigningKey key) {
     public Filed file(ProcessId court, ProcessId subject, Challenge challenge) {
         Amount fees = requireBond(court);
         var request = new CourtCommand.FileChallenge(subject, challenge);
-return new Filed(new CourtFiling(client, key, court).file(request, fees, "CHALLENGE_PENDING"), fees);
-}
+        return new Filed(new CourtFiling(client, key, court).file(request, fees, "CHALLENGE_PENDING"), fees);
+    }
 
-private NetworkClient live() {
+    private NetworkClient live() {
         return client.live().accept(Risk.RECEIPT);
     }
 

@@ -1,7 +1,7 @@
 package computer.autonet.protocol.challenge;
 
-import computer.autonet.base.Identity;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
 import computer.autonet.protocol.process.Event;
 import java.util.List;
 
@@ -17,8 +17,10 @@ public interface ChallengeAdmitted extends Event {
     long raisedMillis();
 
     /** The only jurors that may be drawn; empty for all. */
-default List<Identity> jurors() { return List.of(); }
+    default List<Identity> jurors() {
+        return List.of();
+    }
 
-/** The command that the court returns with its verdict. */
+    /** The command that the court returns with its verdict. */
     ChallengeRuling reply();
 }

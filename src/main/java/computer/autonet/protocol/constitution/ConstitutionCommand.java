@@ -205,18 +205,22 @@ public sealed interface ConstitutionCommand extends Command {
     }
 
     /** From any court, which gets {@code answer}, a {@link Citing} command, back (CONST-12). */
-record Cite(Command answer) implements ConstitutionCommand {
-@Override
-public <R> R accept(Visitor<R> visitor) { return visitor.on(this); }
-}
+    record Cite(Command answer) implements ConstitutionCommand {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
 
-/** From the court that hears reports: its named jurors have ruled against a project (REPORT-06). */
-record Ban(ProcessId project, ProcessId trial) implements ConstitutionCommand {
-@Override
-public <R> R accept(Visitor<R> visitor) { return visitor.on(this); }
-}
+    /** From the court that hears reports: its named jurors have ruled against a project (REPORT-06). */
+    record Ban(ProcessId project, ProcessId trial) implements ConstitutionCommand {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
 
-/** An answer to each command. */
+    /** An answer to each command. */
     interface Visitor<R> {
         R on(ProposeAmendment command);
 
@@ -230,8 +234,8 @@ public <R> R accept(Visitor<R> visitor) { return visitor.on(this); }
 
         R on(Refer command);
 
-R on(Cite command);
+        R on(Cite command);
 
-R on(Ban command);
+        R on(Ban command);
     }
 }

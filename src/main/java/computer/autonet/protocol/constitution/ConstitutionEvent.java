@@ -102,8 +102,10 @@ public sealed interface ConstitutionEvent extends Event {
      * @param knownMillis whoever enlists later has perhaps come for its sake
      * @param amendments as in {@link Citation}
      */
-record Referred(long knownMillis, String amendments) implements ConstitutionEvent {
-public Referred(long knownMillis) { this(knownMillis, ""); }
+    record Referred(long knownMillis, String amendments) implements ConstitutionEvent {
+        public Referred(long knownMillis) {
+            this(knownMillis, "");
+        }
 
         @Override
         public ConstitutionState evolve(ConstitutionState state) {
@@ -112,12 +114,14 @@ public Referred(long knownMillis) { this(knownMillis, ""); }
     }
 
     /** REPORT-06. */
-record Banned(ProcessId project) implements ConstitutionEvent {
-@Override
-public ConstitutionState evolve(ConstitutionState state) { return state.banning(project); }
-}
+    record Banned(ProcessId project) implements ConstitutionEvent {
+        @Override
+        public ConstitutionState evolve(ConstitutionState state) {
+            return state.banning(project);
+        }
+    }
 
-/** Members have decided, and do so from now on in the guardians' place (CONST-09). */
+    /** Members have decided, and do so from now on in the guardians' place (CONST-09). */
     record Ratified(
             long number,
             ProcessId by,

@@ -1,7 +1,5 @@
 package computer.autonet.protocol.constitution;
 
-import computer.autonet.protocol.project.ProjectCommand;
-import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -22,6 +20,8 @@ import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Origin;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.Rules;
+import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.project.ProjectCommand;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -359,36 +359,45 @@ public final class ConstitutionRules implements Rules<ConstitutionState, Constit
         @Override
         public Decision<ConstitutionEvent> on(ConstitutionCommand.Refer command) {
             String adopted = RulesFeature.CITED_AMENDMENTS.isEnacted(context.law()) ? Citation.amendments(state) : "";
-return waiting(
+            return waiting(
                     command.text()::equals,
-                    (number, amendment) ->
-                            new ConstitutionEvent.Referred(Math.max(amendment.proposedMillis(), state.courtMillis()), adopted));
-}
+                    (number, amendment) -> new ConstitutionEvent.Referred(
+                            Math.max(amendment.proposedMillis(), state.courtMillis()), adopted));
+        }
 
-/** CONST-12. */
-@Override
-public Decision<ConstitutionEvent> on(ConstitutionCommand.Cite command) {
-if (!context.sentByKind(Kind.COURT) || !(command.answer() instanceof Citing answer)) {
-return Decision.refuse(Code.NOT_AUTHORISED, "only a court asks for the amendments", "read them with law show");
-}
-Citation citation = Citation.of(state, context.genesis());
-Optional<Refusal> unfit = answer.unfit(citation);
-return unfit.isPresent() ? new Decision.Refused<>(unfit.get())
-: Acts.<ConstitutionEvent>in(context).send(context.sender(), answer.with(citation)).accept();
-}
+        /** CONST-12. */
+        @Override
+        public Decision<ConstitutionEvent> on(ConstitutionCommand.Cite command) {
+            if (!context.sentByKind(Kind.COURT) || !(command.answer() instanceof Citing answer)) {
+                return Decision.refuse(
+                        Code.NOT_AUTHORISED, "only a court asks for the amendments", "read them with law show");
+            }
+            Citation citation = Citation.of(state, context.genesis());
+            Optional<Refusal> unfit = answer.unfit(citation);
+            return unfit.isPresent()
+                    ? new Decision.Refused<>(unfit.get())
+                    : Acts.<ConstitutionEvent>in(context)
+                            .send(context.sender(), answer.with(citation))
+                            .accept();
+        }
 
-/** REPORT-06: a court that was replaced during the trial bans nothing. */
-@Override
-public Decision<ConstitutionEvent> on(ConstitutionCommand.Ban command) {
-if (state.reportCourt(context.genesis()).filter(context::sentBy).isEmpty()) {
-return Decision.refuse(Code.NOT_AUTHORISED, context.origin() + " is not the constitution's court", "report the project again");
-}
-if (state.banned().contains(command.project())) {
-return Decision.refuse(Code.ALREADY_DONE, "the project is banned", "nothing is left to do");
-}
-return Acts.<ConstitutionEvent>in(context).event(new ConstitutionEvent.Banned(command.project()))
-.send(command.project(), new ProjectCommand.Ban(command.trial())).accept();
-}
+        /** REPORT-06: a court that was replaced during the trial bans nothing. */
+        @Override
+        public Decision<ConstitutionEvent> on(ConstitutionCommand.Ban command) {
+            if (state.reportCourt(context.genesis()).filter(context::sentBy).isEmpty()) {
+                return Decision.refuse(
+                        Code.NOT_AUTHORISED,
+                        context.origin() + " is not the constitution's court",
+                        "report the project again");
+            }
+            if (state.banned().contains(command.project())) {
+                return Decision.refuse(Code.ALREADY_DONE, "the project is banned", "nothing is left to do");
+            }
+            return Acts.<ConstitutionEvent>in(context)
+                    .event(new ConstitutionEvent.Banned(command.project()))
+                    .send(command.project(), new ProjectCommand.Ban(command.trial()))
+                    .accept();
+        }
 
         private Decision<ConstitutionEvent> waiting(
                 Predicate<ConstitutionalText> asked, BiFunction<Long, Amendment, ConstitutionEvent> answer) {

@@ -1,17 +1,17 @@
 package computer.autonet.protocol.constitution;
 
-import computer.autonet.protocol.genesis.Genesis;
-import computer.autonet.base.Kind;
-import computer.autonet.protocol.process.RulesFeature;
-import java.util.stream.Stream;
 import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
+import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.LawSchedule;
+import computer.autonet.protocol.process.RulesFeature;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * The constitution of a network.
@@ -34,29 +34,40 @@ public record ConstitutionState(
         Optional<ProcessId> governor,
         boolean membersDecide,
         Optional<ProcessId> court,
-        long courtMillis, List<ProcessId> banned) {
+        long courtMillis,
+        List<ProcessId> banned) {
     public ConstitutionState {
         principles = List.copyOf(principles);
         amendments = Tables.copyOf(amendments);
         enacted = Tables.copyOf(enacted);
-banned = List.copyOf(banned);
-}
+        banned = List.copyOf(banned);
+    }
 
-/** Without banned projects. */
-public ConstitutionState(List<String> principles, SortedMap<Long, Amendment> amendments, Law first, SortedMap<Long, Law> enacted, Optional<ProcessId> governor, boolean membersDecide, Optional<ProcessId> court, long courtMillis) {
-this(principles, amendments, first, enacted, governor, membersDecide, court, courtMillis, List.of());
-}
+    /** Without banned projects. */
+    public ConstitutionState(
+            List<String> principles,
+            SortedMap<Long, Amendment> amendments,
+            Law first,
+            SortedMap<Long, Law> enacted,
+            Optional<ProcessId> governor,
+            boolean membersDecide,
+            Optional<ProcessId> court,
+            long courtMillis) {
+        this(principles, amendments, first, enacted, governor, membersDecide, court, courtMillis, List.of());
+    }
 
-/** REPORT-01: the appointed court, or else the network's own (COURT-11). */
-Optional<ProcessId> reportCourt(Genesis genesis) {
-return court.isEmpty() && RulesFeature.NETWORK_COURT.isEnacted(genesis.law())
-? Optional.of(ProcessId.owned(Kind.COURT, genesis.networkId(), genesis.networkId())) : court;
-}
+    /** REPORT-01: the appointed court, or else the network's own (COURT-11). */
+    Optional<ProcessId> reportCourt(Genesis genesis) {
+        return court.isEmpty() && RulesFeature.NETWORK_COURT.isEnacted(genesis.law())
+                ? Optional.of(ProcessId.owned(Kind.COURT, genesis.networkId(), genesis.networkId()))
+                : court;
+    }
 
-ConstitutionState banning(ProcessId project) {
-List<ProcessId> all = Stream.concat(banned.stream(), Stream.of(project)).toList();
-return new ConstitutionState(principles, amendments, first, enacted, governor, membersDecide, court, courtMillis, all);
-}
+    ConstitutionState banning(ProcessId project) {
+        List<ProcessId> all = Stream.concat(banned.stream(), Stream.of(project)).toList();
+        return new ConstitutionState(
+                principles, amendments, first, enacted, governor, membersDecide, court, courtMillis, all);
+    }
 
     /** Which law decides when, as far as it is enacted. */
     public LawSchedule laws() {
@@ -72,7 +83,8 @@ return new ConstitutionState(principles, amendments, first, enacted, governor, m
                 governor,
                 membersDecide,
                 court,
-                courtMillis, banned);
+                courtMillis,
+                banned);
     }
 
     ConstitutionState enacting(long fromMillis, Law law) {
@@ -84,7 +96,8 @@ return new ConstitutionState(principles, amendments, first, enacted, governor, m
                 governor,
                 membersDecide,
                 court,
-                courtMillis, banned);
+                courtMillis,
+                banned);
     }
 
     ConstitutionState governedBy(Optional<ProcessId> organisation, boolean byMembers) {
@@ -93,7 +106,8 @@ return new ConstitutionState(principles, amendments, first, enacted, governor, m
     }
 
     ConstitutionState judgedBy(Optional<ProcessId> named, long atMillis) {
-        return new ConstitutionState(principles, amendments, first, enacted, governor, membersDecide, named, atMillis, banned);
+        return new ConstitutionState(
+                principles, amendments, first, enacted, governor, membersDecide, named, atMillis, banned);
     }
 
     /**

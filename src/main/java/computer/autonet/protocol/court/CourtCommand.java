@@ -1,7 +1,5 @@
 package computer.autonet.protocol.court;
 
-import computer.autonet.protocol.constitution.Citation;
-import computer.autonet.protocol.constitution.Citing;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
@@ -15,6 +13,8 @@ import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.account.Founding;
 import computer.autonet.protocol.challenge.Challenge;
 import computer.autonet.protocol.committee.Beacon;
+import computer.autonet.protocol.constitution.Citation;
+import computer.autonet.protocol.constitution.Citing;
 import computer.autonet.protocol.constitution.ConstitutionalText;
 import computer.autonet.protocol.process.Act;
 import computer.autonet.protocol.process.Command;
@@ -314,57 +314,83 @@ public sealed interface CourtCommand extends Command {
     }
 
     /** From anybody's account, which has locked a bond and the fees: does this project break the constitution (REPORT-01)? */
-record Report(ProcessId project, String statement, Optional<Backing> backing) implements CourtCommand, Backed {
-/** As a signer writes it. */
-public Report(ProcessId project, String statement) { this(project, statement, Optional.empty()); }
+    record Report(ProcessId project, String statement, Optional<Backing> backing) implements CourtCommand, Backed {
+        /** As a signer writes it. */
+        public Report(ProcessId project, String statement) {
+            this(project, statement, Optional.empty());
+        }
 
-@Override
-public Report with(Backing value) { return new Report(project, statement, Optional.of(value)); }
+        @Override
+        public Report with(Backing value) {
+            return new Report(project, statement, Optional.of(value));
+        }
 
-@Override
-public Optional<Refusal> unfit(Backing value, Context context) {
-if (project.kind() != Kind.PROJECT) { return CourtRules.refuse(project + " is no project", "name a project"); }
-return ReportTrial.unfitStatement(statement, context.law()).or(() -> ReportTrial.unlessLasting(value, context));
-}
+        @Override
+        public Optional<Refusal> unfit(Backing value, Context context) {
+            if (project.kind() != Kind.PROJECT) {
+                return CourtRules.refuse(project + " is no project", "name a project");
+            }
+            return ReportTrial.unfitStatement(statement, context.law())
+                    .or(() -> ReportTrial.unlessLasting(value, context));
+        }
 
-@Override
-public <R> R accept(Visitor<R> visitor) { return visitor.on(this); }
-}
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
 
-/** From the account of a party to a report: a statement. Its lock only proves the sender, and returns at once (REPORT-03). */
-record Answer(long number, String text, Optional<Backing> backing) implements CourtCommand, Backed {
-/** As a proposal holds it. */
-public Answer(long number, String text) { this(number, text, Optional.empty()); }
+    /** From the account of a party to a report: a statement. Its lock only proves the sender, and returns at once (REPORT-03). */
+    record Answer(long number, String text, Optional<Backing> backing) implements CourtCommand, Backed {
+        /** As a proposal holds it. */
+        public Answer(long number, String text) {
+            this(number, text, Optional.empty());
+        }
 
-@Override
-public Answer with(Backing value) { return new Answer(number, text, Optional.of(value)); }
+        @Override
+        public Answer with(Backing value) {
+            return new Answer(number, text, Optional.of(value));
+        }
 
-@Override
-public Optional<Refusal> unfit(Backing value, Context context) { return ReportTrial.unfitStatement(text, context.law()); }
+        @Override
+        public Optional<Refusal> unfit(Backing value, Context context) {
+            return ReportTrial.unfitStatement(text, context.law());
+        }
 
-@Override
-public <R> R accept(Visitor<R> visitor) { return visitor.on(this); }
-}
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
 
-/**
+    /**
      * From the constitution, which returns the court's own filing with a citation (CONST-12).
      *
      * @param statement a reporter's first exhibit; otherwise empty
      */
-record Hear(Filing filing, List<BlobId> images, String statement, Optional<Citation> citation) implements CourtCommand, Citing {
-public Hear { images = List.copyOf(images); }
+    record Hear(Filing filing, List<BlobId> images, String statement, Optional<Citation> citation)
+            implements CourtCommand, Citing {
+        public Hear {
+            images = List.copyOf(images);
+        }
 
-@Override
-public Hear with(Citation value) { return new Hear(filing, images, statement, Optional.of(value)); }
+        @Override
+        public Hear with(Citation value) {
+            return new Hear(filing, images, statement, Optional.of(value));
+        }
 
-@Override
-public Optional<Refusal> unfit(Citation value) { return ReportTrial.unfit(filing, value); }
+        @Override
+        public Optional<Refusal> unfit(Citation value) {
+            return ReportTrial.unfit(filing, value);
+        }
 
-@Override
-public <R> R accept(Visitor<R> visitor) { return visitor.on(this); }
-}
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
 
-/** An answer to each command. */
+    /** An answer to each command. */
     interface Visitor<R> {
         R on(Found command);
 
@@ -388,10 +414,10 @@ public <R> R accept(Visitor<R> visitor) { return visitor.on(this); }
 
         R on(Settle command);
 
-R on(Report command);
+        R on(Report command);
 
-R on(Answer command);
+        R on(Answer command);
 
-R on(Hear command);
+        R on(Hear command);
     }
 }

@@ -121,14 +121,18 @@ public sealed interface CourtEvent extends Event {
      * @param paid the named jurors that earned a fee
      * @param dismissed whether the reporter lost the bond, which is the entry's first payment
      */
-record ReportEnded(List<Identity> paid, boolean dismissed) implements CourtEvent {
-public ReportEnded { paid = List.copyOf(paid); }
+    record ReportEnded(List<Identity> paid, boolean dismissed) implements CourtEvent {
+        public ReportEnded {
+            paid = List.copyOf(paid);
+        }
 
-@Override
-public Founded evolve(Founded state) { return state; }
-}
+        @Override
+        public Founded evolve(Founded state) {
+            return state;
+        }
+    }
 
-/** These finished trials were removed from the state (COURT-10). */
+    /** These finished trials were removed from the state (COURT-10). */
     record Archived(List<Long> numbers) implements CourtEvent {
         public Archived {
             numbers = List.copyOf(numbers);

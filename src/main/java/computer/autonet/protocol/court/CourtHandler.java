@@ -1,7 +1,5 @@
 package computer.autonet.protocol.court;
 
-import computer.autonet.protocol.project.ProjectCommand;
-import computer.autonet.protocol.trial.ReportedProject;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
@@ -18,8 +16,10 @@ import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.protocol.trial.JurySeat;
+import computer.autonet.protocol.trial.ReportedProject;
 import computer.autonet.protocol.trial.TrialCommand;
 import java.util.ArrayList;
 import java.util.List;
@@ -150,7 +150,11 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
             return new Decision.Refused<>(excess.get());
         }
         var sitting = new CourtTransition(state, context);
-        if (TextReview.isOfProject(command)) { sitting.review(filing, command.images()); } else { sitting.open(filing, command.images(), ""); }
+        if (TextReview.isOfProject(command)) {
+            sitting.review(filing, command.images());
+        } else {
+            sitting.open(filing, command.images(), "");
+        }
         return sitting.accepted();
     }
 
@@ -209,44 +213,57 @@ record CourtHandler(Founded state, Context context) implements CourtCommand.Visi
     }
 
     /** REPORT-01. */
-@Override
-public Decision<CourtEvent> on(CourtCommand.Report command) {
-Amount deposit = ReportTrial.deposit(context.self(), terms(), context.genesis(), context.law());
-Optional<Refusal> against = unlessLocked(command.backing(), CourtCommand.Claim.PURPOSE, deposit)
-.or(() -> command.unfit(command.backing().orElseThrow(), context));
-return against.isPresent() ? new Decision.Refused<>(against.get())
-: Acts.<CourtEvent>in(context).ask(command.project(), new ProjectCommand.Describe(command)).accept();
-}
+    @Override
+    public Decision<CourtEvent> on(CourtCommand.Report command) {
+        Amount deposit = ReportTrial.deposit(context.self(), terms(), context.genesis(), context.law());
+        Optional<Refusal> against = unlessLocked(command.backing(), CourtCommand.Claim.PURPOSE, deposit)
+                .or(() -> command.unfit(command.backing().orElseThrow(), context));
+        return against.isPresent()
+                ? new Decision.Refused<>(against.get())
+                : Acts.<CourtEvent>in(context)
+                        .ask(command.project(), new ProjectCommand.Describe(command))
+                        .accept();
+    }
 
-/** REPORT-03. */
-@Override
-public Decision<CourtEvent> on(CourtCommand.Answer command) {
-Optional<Backing> lock = command.backing().filter(told -> context.sentBy(context.accountOf(told.owner())));
-@Nullable Docket docket = state.trials().get(command.number());
-if (docket == null || docket.report().isEmpty()) {
-return Decision.refuse(Code.WRONG_PHASE, "number " + command.number() + " is no open report", "see court show");
-}
-if (lock.isEmpty() || !docket.parties().contains(lock.get().owner())) {
-return Decision.refuse(Code.NOT_AUTHORISED, context.origin() + " is not a party's account", "answer as the project's owner");
-}
-var sitting = new CourtTransition(state, context);
-sitting.acts().send(docket.trial(), new TrialCommand.Testify(lock.get().owner(), command.text()));
-sitting.release(Fund.of(lock.get()));
-return sitting.accepted();
-}
+    /** REPORT-03. */
+    @Override
+    public Decision<CourtEvent> on(CourtCommand.Answer command) {
+        Optional<Backing> lock = command.backing().filter(told -> context.sentBy(context.accountOf(told.owner())));
+        @Nullable Docket docket = state.trials().get(command.number());
+        if (docket == null || docket.report().isEmpty()) {
+            return Decision.refuse(
+                    Code.WRONG_PHASE, "number " + command.number() + " is no open report", "see court show");
+        }
+        if (lock.isEmpty() || !docket.parties().contains(lock.get().owner())) {
+            return Decision.refuse(
+                    Code.NOT_AUTHORISED,
+                    context.origin() + " is not a party's account",
+                    "answer as the project's owner");
+        }
+        var sitting = new CourtTransition(state, context);
+        sitting.acts().send(docket.trial(), new TrialCommand.Testify(lock.get().owner(), command.text()));
+        sitting.release(Fund.of(lock.get()));
+        return sitting.accepted();
+    }
 
-/** CONST-12. */
-@Override
-public Decision<CourtEvent> on(CourtCommand.Hear command) {
-if (command.citation().isEmpty() || !context.sentBy(context.owned(Kind.CONSTITUTION, context.genesis().networkId()))) {
-return Decision.refuse(Code.NOT_AUTHORISED, context.origin() + " is not the constitution", "file a claim or a report");
-}
-var sitting = new CourtTransition(state, context);
-sitting.open(command.filing().cited(state.nextTrial(), command.citation().get()), command.images(), command.statement());
-return sitting.accepted();
-}
+    /** CONST-12. */
+    @Override
+    public Decision<CourtEvent> on(CourtCommand.Hear command) {
+        if (command.citation().isEmpty()
+                || !context.sentBy(
+                        context.owned(Kind.CONSTITUTION, context.genesis().networkId()))) {
+            return Decision.refuse(
+                    Code.NOT_AUTHORISED, context.origin() + " is not the constitution", "file a claim or a report");
+        }
+        var sitting = new CourtTransition(state, context);
+        sitting.open(
+                command.filing().cited(state.nextTrial(), command.citation().get()),
+                command.images(),
+                command.statement());
+        return sitting.accepted();
+    }
 
-/** COURT-06. */
+    /** COURT-06. */
     @Override
     public Decision<CourtEvent> on(CourtCommand.Contest command) {
         @Nullable Docket docket = state.trials().get(command.number());
@@ -258,11 +275,13 @@ return sitting.accepted();
         }
         int round = docket.funds().size();
         Optional<ReportedProject> report = docket.report();
-Amount fees = report.map(reported -> reported.fees(terms())).orElse(fees(round));
-Optional<Refusal> against = round > (report.isPresent() ? 1 : CourtTerms.MAX_APPEALS)
+        Amount fees = report.map(reported -> reported.fees(terms())).orElse(fees(round));
+        Optional<Refusal> against = round > (report.isPresent() ? 1 : CourtTerms.MAX_APPEALS)
                 ? CourtRules.refuse(round - 1 + " appeals were made", "accept the ruling")
                 : unlessLocked(command.backing(), CourtCommand.Claim.PURPOSE, fees);
-if (against.isEmpty() && report.isPresent()) { against = ReportTrial.unlessLasting(command.backing().orElseThrow(), context); }
+        if (against.isEmpty() && report.isPresent()) {
+            against = ReportTrial.unlessLasting(command.backing().orElseThrow(), context);
+        }
         if (against.isPresent()) {
             return new Decision.Refused<>(against.get());
         }
@@ -336,11 +355,11 @@ if (against.isEmpty() && report.isPresent()) { against = ReportTrial.unlessLasti
                         ? ReferredChallenge.withExcusedJurors(command)
                         : command;
         var sitting = new CourtTransition(state, context);
-if (docket.report().isPresent()) {
-ReportTrial.settle(docket, command, sitting, context);
-votes = ReportTrial.withoutNamedJurors(docket.report().get(), command);
-}
-Dues dues = Dues.of(votes.ruling(), votes.liable());
+        if (docket.report().isPresent()) {
+            ReportTrial.settle(docket, command, sitting, context);
+            votes = ReportTrial.withoutNamedJurors(docket.report().get(), command);
+        }
+        Dues dues = Dues.of(votes.ruling(), votes.liable());
         for (int round = 0; round < docket.funds().size(); round++) {
             Fund fund = docket.funds().get(round);
             List<Payment> payments = new ArrayList<>();

@@ -1,7 +1,5 @@
 package computer.autonet.protocol.court;
 
-import computer.autonet.protocol.project.ProjectCommand;
-import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.account.AccountCommand;
@@ -21,6 +19,8 @@ import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.Rules;
 import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.proposal.ProposalEvent;
 import computer.autonet.protocol.trial.TrialCommand;
 import java.util.List;
@@ -63,9 +63,10 @@ public final class CourtRules implements Rules<CourtState, CourtCommand, CourtEv
             return refuse("a name of " + founding.name().length() + " characters", "name it with 1 to " + MAX_NAME);
         }
         Optional<Refusal> unfit = founding.terms().unfit();
-if (!founding.terms().jurors().isEmpty()) {
-unfit = unfit.or(() -> RulesFeature.PROJECT_REPORTS.unlessEnacted(context.law(), "a court with named jurors"));
-}
+        if (!founding.terms().jurors().isEmpty()) {
+            unfit = unfit.or(
+                    () -> RulesFeature.PROJECT_REPORTS.unlessEnacted(context.law(), "a court with named jurors"));
+        }
         return founding.terms().images()
                 ? unfit.or(() -> RulesFeature.JUDGED_IMAGES.unlessEnacted(context.law()))
                 : unfit;
@@ -114,9 +115,11 @@ unfit = unfit.or(() -> RulesFeature.PROJECT_REPORTS.unlessEnacted(context.law(),
             events.stream()
                     .filter(ProposalEvent.Referred.class::isInstance)
                     .forEach(about -> Referral.begin(referred.get(), (ProposalEvent.Referred) about, sitting, context));
-} else if (ours instanceof ProjectCommand.Describe asked && asked.report() instanceof CourtCommand.Report report) {
-events.stream().filter(ProjectEvent.Described.class::isInstance)
-.forEach(facts -> ReportTrial.begin(report, (ProjectEvent.Described) facts, sitting, context));
+        } else if (ours instanceof ProjectCommand.Describe asked
+                && asked.report() instanceof CourtCommand.Report report) {
+            events.stream()
+                    .filter(ProjectEvent.Described.class::isInstance)
+                    .forEach(facts -> ReportTrial.begin(report, (ProjectEvent.Described) facts, sitting, context));
         } else if (ours instanceof Challenge challenge) {
             events.stream()
                     .filter(ChallengeAdmitted.class::isInstance)
@@ -141,11 +144,12 @@ events.stream().filter(ProjectEvent.Described.class::isInstance)
             sitting.release(Fund.of(refer.fees()));
         } else if (ours instanceof Challenge challenge) {
             sitting.release(Fund.of(challenge.fees().orElseThrow()));
-        } else if (ours instanceof ProjectCommand.Describe asked && asked.report() instanceof CourtCommand.Report report) {
-sitting.release(Fund.of(report.backing().orElseThrow()));
-} else if (ours instanceof ConstitutionCommand.Cite cite && cite.answer() instanceof CourtCommand.Hear hear) {
-sitting.release(hear.filing().fund());
-} else if (ours instanceof TrialCommand.Appeal) {
+        } else if (ours instanceof ProjectCommand.Describe asked
+                && asked.report() instanceof CourtCommand.Report report) {
+            sitting.release(Fund.of(report.backing().orElseThrow()));
+        } else if (ours instanceof ConstitutionCommand.Cite cite && cite.answer() instanceof CourtCommand.Hear hear) {
+            sitting.release(hear.filing().fund());
+        } else if (ours instanceof TrialCommand.Appeal) {
             sitting.state().trials().forEach((number, docket) -> {
                 if (context.sentBy(docket.trial()) && !docket.over()) {
                     Fund last = docket.funds().get(docket.funds().size() - 1);

@@ -1,15 +1,14 @@
 package computer.autonet.protocol.court;
 
-import computer.autonet.protocol.constitution.ConstitutionCommand;
-import computer.autonet.base.Kind;
-import java.util.Optional;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.account.Payment;
+import computer.autonet.protocol.constitution.ConstitutionCommand;
 import computer.autonet.protocol.court.CourtState.Founded;
 import computer.autonet.protocol.draw.Roster;
 import computer.autonet.protocol.draw.SeededDraw;
@@ -23,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -68,22 +68,24 @@ final class CourtTransition {
     }
 
     /** Begins a trial with the claimant's images and statement in evidence. */
-void open(Filing filing, List<BlobId> images, String statement) {
+    void open(Filing filing, List<BlobId> images, String statement) {
         ProcessId trial = acts.nextChild(TrialRules.KIND);
         record(new CourtEvent.Claimed(filing.matter().number(), filing.docket(trial)));
         acts.send(trial, new TrialCommand.Open(filing.matter(), images, statement));
-}
+    }
 
-/** CONST-12: begins a trial about the constitution, once that has added its amendments. */
-void review(Filing filing, List<BlobId> images) {
-if (RulesFeature.CITED_AMENDMENTS.isEnacted(context.law())) {
-tellConstitution(new ConstitutionCommand.Cite(new CourtCommand.Hear(filing, images, "", Optional.empty())));
-} else { open(filing, images, ""); }
-}
+    /** CONST-12: begins a trial about the constitution, once that has added its amendments. */
+    void review(Filing filing, List<BlobId> images) {
+        if (RulesFeature.CITED_AMENDMENTS.isEnacted(context.law())) {
+            tellConstitution(new ConstitutionCommand.Cite(new CourtCommand.Hear(filing, images, "", Optional.empty())));
+        } else {
+            open(filing, images, "");
+        }
+    }
 
-void tellConstitution(ConstitutionCommand command) {
-acts.send(context.owned(Kind.CONSTITUTION, context.genesis().networkId()), command);
-}
+    void tellConstitution(ConstitutionCommand command) {
+        acts.send(context.owned(Kind.CONSTITUTION, context.genesis().networkId()), command);
+    }
 
     /** COURT-10. */
     void archive() {
@@ -126,14 +128,17 @@ acts.send(context.owned(Kind.CONSTITUTION, context.genesis().networkId()), comma
         docket.seated()
                 .forEach(juror -> parted.add(Tables.at(state.jurors(), juror).owner()));
         docket.report().ifPresent(report -> report.jurors().forEach(named -> parted.add(named.address())));
-state.jurors().forEach((who, juror) -> {
+        state.jurors().forEach((who, juror) -> {
             boolean free =
                     juror.stake().covers(juror.risked().plus(state.terms().bond()));
             @Nullable Long resigned = state.resigned().get(who);
             if (free
                     && juror.sinceMillis() <= docket.raisedMillis()
                     && (resigned == null || resigned >= docket.askedMillis())
-                    && juror.untilMillis() >= last && docket.challenge().map(challenge -> challenge.admits(who)).orElse(true)
+                    && juror.untilMillis() >= last
+                    && docket.challenge()
+                            .map(challenge -> challenge.admits(who))
+                            .orElse(true)
                     && !parted.contains(juror.owner())
                     && !parted.contains(who.address())) {
                 places.put(who, new Roster.Place(juror.owner(), juror.stake()));

@@ -1,10 +1,10 @@
 package computer.autonet.protocol.court;
 
-import computer.autonet.protocol.trial.ReportedProject;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
 import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.trial.ReportedProject;
 import computer.autonet.protocol.trial.Ruling;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +39,8 @@ public record Docket(
         long raisedMillis,
         Optional<ProcessId> proposal,
         boolean confidential,
-        Optional<ReferredChallenge> challenge, Optional<ReportedProject> report) {
+        Optional<ReferredChallenge> challenge,
+        Optional<ReportedProject> report) {
     public Docket {
         parties = List.copyOf(parties);
         rulings = List.copyOf(rulings);
@@ -48,11 +49,40 @@ public record Docket(
     }
 
     /** Without an open report. */
-public Docket(ProcessId trial, String question, List<Hash> parties, List<Ruling> rulings, Amount sum, List<Fund> funds, List<Identity> seated, long askedMillis, boolean over, Optional<Hash> text, long raisedMillis, Optional<ProcessId> proposal, boolean confidential, Optional<ReferredChallenge> challenge) {
-this(trial, question, parties, rulings, sum, funds, seated, askedMillis, over, text, raisedMillis, proposal, confidential, challenge, Optional.empty());
-}
+    public Docket(
+            ProcessId trial,
+            String question,
+            List<Hash> parties,
+            List<Ruling> rulings,
+            Amount sum,
+            List<Fund> funds,
+            List<Identity> seated,
+            long askedMillis,
+            boolean over,
+            Optional<Hash> text,
+            long raisedMillis,
+            Optional<ProcessId> proposal,
+            boolean confidential,
+            Optional<ReferredChallenge> challenge) {
+        this(
+                trial,
+                question,
+                parties,
+                rulings,
+                sum,
+                funds,
+                seated,
+                askedMillis,
+                over,
+                text,
+                raisedMillis,
+                proposal,
+                confidential,
+                challenge,
+                Optional.empty());
+    }
 
-/** Without an open challenge. */
+    /** Without an open challenge. */
     public Docket(
             ProcessId trial,
             String question,
@@ -85,11 +115,12 @@ this(trial, question, parties, rulings, sum, funds, seated, askedMillis, over, t
     }
 
     /** Whether this juror was drawn for the trial, or is named for its last panel. */
-public boolean involves(Identity juror) {
-return seated.contains(juror) || report.filter(reported -> reported.jurors().contains(juror)).isPresent();
-}
+    public boolean involves(Identity juror) {
+        return seated.contains(juror)
+                || report.filter(reported -> reported.jurors().contains(juror)).isPresent();
+    }
 
-private static <T> List<T> joined(List<T> some, List<T> more) {
+    private static <T> List<T> joined(List<T> some, List<T> more) {
         var all = new ArrayList<>(some);
         all.addAll(more);
         return all;
@@ -109,7 +140,9 @@ private static <T> List<T> joined(List<T> some, List<T> more) {
                 text,
                 raisedMillis,
                 proposal,
-                confidential, challenge, report);
+                confidential,
+                challenge,
+                report);
     }
 
     Docket asked(long millis) {

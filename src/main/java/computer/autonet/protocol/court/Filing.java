@@ -1,9 +1,9 @@
 package computer.autonet.protocol.court;
 
-import computer.autonet.protocol.constitution.Citation;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.constitution.Citation;
 import computer.autonet.protocol.trial.Matter;
 import java.util.List;
 import java.util.Optional;
@@ -26,7 +26,8 @@ public record Filing(
         Optional<Hash> text,
         Optional<ProcessId> proposal,
         Optional<ReferredChallenge> challenge) {
-    public Filing { partial = List.copyOf(partial);
+    public Filing {
+        partial = List.copyOf(partial);
     }
 
     Docket docket(ProcessId trial) {
@@ -44,12 +45,23 @@ public record Filing(
                 raisedMillis,
                 proposal,
                 matter.confidential(),
-                challenge, matter.report());
-}
+                challenge,
+                matter.report());
+    }
 
-/** The same with the adopted amendments, and with a new number because other trials may have opened meanwhile (CONST-12). */
-Filing cited(long number, Citation citation) {
-var cited = new Matter(matter.court(), number, matter.parties(), matter.question() + citation.amendments(), matter.text(), matter.rulings(), matter.terms(), matter.confidential(), matter.recomputed(), ReportTrial.withJurors(this, citation));
-return new Filing(name, cited, partial, sum, fund, raisedMillis, text, proposal, challenge);
-}
+    /** The same with the adopted amendments, and with a new number because other trials may have opened meanwhile (CONST-12). */
+    Filing cited(long number, Citation citation) {
+        var cited = new Matter(
+                matter.court(),
+                number,
+                matter.parties(),
+                matter.question() + citation.amendments(),
+                matter.text(),
+                matter.rulings(),
+                matter.terms(),
+                matter.confidential(),
+                matter.recomputed(),
+                ReportTrial.withJurors(this, citation));
+        return new Filing(name, cited, partial, sum, fund, raisedMillis, text, proposal, challenge);
+    }
 }

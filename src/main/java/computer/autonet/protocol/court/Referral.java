@@ -51,12 +51,16 @@ final class Referral {
     }
 
     static void begin(Backing fees, ProposalEvent.Referred about, CourtTransition sitting, Context context) {
-Filing filing = filing(fees, about, sitting.state(), context);
-if (sitting.state().terms().models() > 0) { sitting.review(filing, List.of()); } else { sitting.open(filing); }
-}
+        Filing filing = filing(fees, about, sitting.state(), context);
+        if (sitting.state().terms().models() > 0) {
+            sitting.review(filing, List.of());
+        } else {
+            sitting.open(filing);
+        }
+    }
 
-/** @param about what the proposal has said of itself */
-private static Filing filing(Backing fees, ProposalEvent.Referred about, Founded state, Context context) {
+    /** @param about what the proposal has said of itself */
+    private static Filing filing(Backing fees, ProposalEvent.Referred about, Founded state, Context context) {
         List<Hash> author = Stream.of(fees.owner(), fees.root()).distinct().toList();
         return new Filing(
                 about.title(),

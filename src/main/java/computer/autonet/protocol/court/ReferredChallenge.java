@@ -33,14 +33,20 @@ public record ReferredChallenge(ProcessId subject, Command challenge, Command re
             .map(outcome -> new Ruling(outcome.label(), Optional.empty()))
             .toList();
 
-    public ReferredChallenge { jurors = List.copyOf(jurors); }
+    public ReferredChallenge {
+        jurors = List.copyOf(jurors);
+    }
 
-/** One that any juror may judge. */
-public ReferredChallenge(ProcessId subject, Command challenge, Command reply) { this(subject, challenge, reply, List.of()); }
+    /** One that any juror may judge. */
+    public ReferredChallenge(ProcessId subject, Command challenge, Command reply) {
+        this(subject, challenge, reply, List.of());
+    }
 
-boolean admits(Identity juror) { return jurors.isEmpty() || jurors.contains(juror); }
+    boolean admits(Identity juror) {
+        return jurors.isEmpty() || jurors.contains(juror);
+    }
 
-static Filing filing(Challenge challenge, ChallengeAdmitted facts, CourtState.Founded court, Context context) {
+    static Filing filing(Challenge challenge, ChallengeAdmitted facts, CourtState.Founded court, Context context) {
         Backing fees = challenge.fees().orElseThrow();
         List<Hash> challenger = Stream.of(fees.owner(), fees.root()).distinct().toList();
         return new Filing(

@@ -1,158 +1,247 @@
 package computer.autonet.protocol.court;
 
 import computer.autonet.base.Amount;
-import computer.autonet.protocol.account.Backing;
-import computer.autonet.protocol.constitution.Citation;
-import computer.autonet.protocol.process.Code;
-import java.util.stream.Collectors;
-import computer.autonet.protocol.constitution.ConstitutionCommand;
-import computer.autonet.protocol.process.Context;
-import computer.autonet.protocol.trial.CourtTerms;
-import java.time.Duration;
-import computer.autonet.protocol.genesis.Genesis;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
-import computer.autonet.protocol.trial.JurySeat;
-import computer.autonet.protocol.law.Law;
-import java.util.List;
-import computer.autonet.protocol.trial.Matter;
-import java.util.Optional;
-import computer.autonet.protocol.law.Parameter;
-import computer.autonet.protocol.account.Payment;
 import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.account.Backing;
+import computer.autonet.protocol.account.Payment;
+import computer.autonet.protocol.constitution.Citation;
+import computer.autonet.protocol.constitution.ConstitutionCommand;
+import computer.autonet.protocol.genesis.Genesis;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.process.Context;
+import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.ProjectEvent;
 import computer.autonet.protocol.project.ProjectTerms;
-import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.trial.CourtTerms;
+import computer.autonet.protocol.trial.JurySeat;
+import computer.autonet.protocol.trial.Matter;
 import computer.autonet.protocol.trial.ReportedProject;
-import computer.autonet.protocol.process.RulesFeature;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /**
  * The court's side of a report: whether a project breaks the constitution. The court asks the project for its facts, then the
  * constitution for its amendments, and then opens the trial. Reports of one project are independent, so none can block another.
  */
 public final class ReportTrial {
-private static final int MAX_STATEMENT = 4_000;
+    private static final int MAX_STATEMENT = 4_000;
 
-/** With every phase at its upper bound, a report takes 116 days. */
-private static final Duration MIN_LOCK = Duration.ofDays(180);
+    /** With every phase at its upper bound, a report takes 116 days. */
+    private static final Duration MIN_LOCK = Duration.ofDays(180);
 
-/** The time divisor must leave a person time to answer. */
-private static final long MIN_SCALED_MILLIS = 60_000;
+    /** The time divisor must leave a person time to answer. */
+    private static final long MIN_SCALED_MILLIS = 60_000;
 
-private ReportTrial() {}
+    private ReportTrial() {}
 
-/** The question, before the amendments. The rulings are yes and no. */
-public static String question(List<String> principles) {
-return "Does the project respect all these principles? " + String.join("; ", principles) + ".";
-}
+    /** The question, before the amendments. The rulings are yes and no. */
+    public static String question(List<String> principles) {
+        return "Does the project respect all these principles? " + String.join("; ", principles) + ".";
+    }
 
-/** REPORT-01: the bond, and the fees of every seat that could vote. */
-public static Amount deposit(ProcessId court, CourtTerms terms, Genesis genesis, Law law) {
-int named = (terms.jurors().isEmpty() ? genesis.guardians() : terms.jurors()).size();
-int drawn = screens(court, genesis) ? terms.seats() : 0;
-return law.amount(Parameter.REPORT_BOND).plus(terms.fee().share(named + drawn, 1));
-}
+    /** REPORT-01: the bond, and the fees of every seat that could vote. */
+    public static Amount deposit(ProcessId court, CourtTerms terms, Genesis genesis, Law law) {
+        int named = (terms.jurors().isEmpty() ? genesis.guardians() : terms.jurors()).size();
+        int drawn = screens(court, genesis) ? terms.seats() : 0;
+        return law.amount(Parameter.REPORT_BOND).plus(terms.fee().share(named + drawn, 1));
+    }
 
-/** REPORT-02: the people who decide reports at this court. */
-public static List<Identity> jurors(CourtTerms terms, Citation citation) {
-return terms.jurors().isEmpty() ? citation.guardians() : terms.jurors();
-}
+    /** REPORT-02: the people who decide reports at this court. */
+    public static List<Identity> jurors(CourtTerms terms, Citation citation) {
+        return terms.jurors().isEmpty() ? citation.guardians() : terms.jurors();
+    }
 
-/** REPORT-07: the answer to a request for a model of the project that this trial has banned. */
-public static Refusal banned(ProcessId trial) {
-return new Refusal(Code.PROJECT_BANNED, "jurors ruled that the model's project breaks the constitution", "use another model; jury show " + trial.brief() + " has the case");
-}
+    /** REPORT-07: the answer to a request for a model of the project that this trial has banned. */
+    public static Refusal banned(ProcessId trial) {
+        return new Refusal(
+                Code.PROJECT_BANNED,
+                "jurors ruled that the model's project breaks the constitution",
+                "use another model; jury show " + trial.brief() + " has the case");
+    }
 
-/** The enlisted jurors of the network's own court only recompute work. */
-private static boolean screens(ProcessId court, Genesis genesis) { return !court.equals(NetworkCourt.id(genesis.networkId())); }
+    /** The enlisted jurors of the network's own court only recompute work. */
+    private static boolean screens(ProcessId court, Genesis genesis) {
+        return !court.equals(NetworkCourt.id(genesis.networkId()));
+    }
 
-static Optional<Refusal> unfitStatement(String statement, Law law) {
-return statement.isBlank() || statement.length() > MAX_STATEMENT
-? CourtRules.refuse("the statement is empty or too long", "write 1 to " + MAX_STATEMENT + " characters, and add more with jury evidence")
-: RulesFeature.PROJECT_REPORTS.unlessEnacted(law);
-}
+    static Optional<Refusal> unfitStatement(String statement, Law law) {
+        return statement.isBlank() || statement.length() > MAX_STATEMENT
+                ? CourtRules.refuse(
+                        "the statement is empty or too long",
+                        "write 1 to " + MAX_STATEMENT + " characters, and add more with jury evidence")
+                : RulesFeature.PROJECT_REPORTS.unlessEnacted(law);
+    }
 
-/** A lock that expired during the trial could be withdrawn before it pays. */
-static Optional<Refusal> unlessLasting(Backing lock, Context context) {
-return lock.untilMillis() >= context.timestampMillis() + MIN_LOCK.toMillis() ? Optional.empty()
-: Optional.of(new Refusal(Code.STAKE_TOO_LOW, "the lock ends at " + lock.untilMillis(), "lock it for more than " + MIN_LOCK.toDays() + " days"));
-}
+    /** A lock that expired during the trial could be withdrawn before it pays. */
+    static Optional<Refusal> unlessLasting(Backing lock, Context context) {
+        return lock.untilMillis() >= context.timestampMillis() + MIN_LOCK.toMillis()
+                ? Optional.empty()
+                : Optional.of(new Refusal(
+                        Code.STAKE_TOO_LOW,
+                        "the lock ends at " + lock.untilMillis(),
+                        "lock it for more than " + MIN_LOCK.toDays() + " days"));
+    }
 
-/** Sends the filing to the constitution. Its jurors are filled in when it returns. */
-static void begin(CourtCommand.Report report, ProjectEvent.Described project, CourtTransition sitting, Context context) {
-Backing lock = report.backing().orElseThrow();
-CourtState.Founded court = sitting.state();
-// The law can have raised the bond since the report arrived.
-Amount deposit = deposit(context.self(), court.terms(), context.genesis(), context.law());
-Amount bond = context.law().amount(Parameter.REPORT_BOND);
-Amount covered = lock.amount().covers(deposit) ? bond : bond.minus(deposit.minus(lock.amount()));
-Hash owner = project.owner().address();
-var reported = new ReportedProject(report.project(), owner, List.of(), covered, context.law().get(Parameter.REPORT_VOTE_TIME),
-screens(context.self(), context.genesis()) && court.jurors().size() >= court.terms().seats());
-var matter = new Matter(context.self(), court.nextTrial(), Stream.of(lock.owner(), owner).distinct().toList(),
-question(context.genesis().principles()), facts(report.project(), project, lock.owner()), TextReview.FITS_OR_NOT, withReportTime(court.terms(), context), false, false, Optional.of(reported));
-var filing = new Filing("report of " + report.project().brief(), matter, Stream.of(lock.owner(), lock.root(), owner).distinct().toList(), Amount.ZERO, Fund.of(lock), context.timestampMillis(), Optional.empty(), Optional.empty(), Optional.empty());
-sitting.tellConstitution(new ConstitutionCommand.Cite(new CourtCommand.Hear(filing, List.of(), report.statement(), Optional.empty())));
-}
+    /** Sends the filing to the constitution. Its jurors are filled in when it returns. */
+    static void begin(
+            CourtCommand.Report report, ProjectEvent.Described project, CourtTransition sitting, Context context) {
+        Backing lock = report.backing().orElseThrow();
+        CourtState.Founded court = sitting.state();
+        // The law can have raised the bond since the report arrived.
+        Amount deposit = deposit(context.self(), court.terms(), context.genesis(), context.law());
+        Amount bond = context.law().amount(Parameter.REPORT_BOND);
+        Amount covered = lock.amount().covers(deposit) ? bond : bond.minus(deposit.minus(lock.amount()));
+        Hash owner = project.owner().address();
+        var reported = new ReportedProject(
+                report.project(),
+                owner,
+                List.of(),
+                covered,
+                context.law().get(Parameter.REPORT_VOTE_TIME),
+                screens(context.self(), context.genesis())
+                        && court.jurors().size() >= court.terms().seats());
+        var matter = new Matter(
+                context.self(),
+                court.nextTrial(),
+                Stream.of(lock.owner(), owner).distinct().toList(),
+                question(context.genesis().principles()),
+                facts(report.project(), project.terms(), project.owner(), lock.owner()),
+                TextReview.FITS_OR_NOT,
+                withReportTime(court.terms(), context),
+                false,
+                false,
+                Optional.of(reported));
+        var filing = new Filing(
+                "report of " + report.project().brief(),
+                matter,
+                Stream.of(lock.owner(), lock.root(), owner).distinct().toList(),
+                Amount.ZERO,
+                Fund.of(lock),
+                context.timestampMillis(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+        sitting.tellConstitution(new ConstitutionCommand.Cite(
+                new CourtCommand.Hear(filing, List.of(), report.statement(), Optional.empty())));
+    }
 
-/** REPORT-03: the owner's words stay on their lines, so that they cannot pass for other facts. */
-private static String facts(ProcessId id, ProjectEvent.Described project, Hash reporter) {
-ProjectTerms terms = project.terms();
-return Stream.of("Project: " + terms.name(), "Id: " + id,
-"Model: " + terms.recipe().model() + terms.recipe().manifest().map(model -> ", " + model.parameterCount() + " trained parameters").orElse(""),
-"Rounds: " + terms.rounds() + ", each paying " + terms.reward() + " ATN",
-"Owner: " + project.owner().address().brief(), "Reporter: " + reporter.brief())
-.map(line -> line.replaceAll("\\R", " ")).collect(Collectors.joining("\n"));
-}
+    /** REPORT-03: the owner's words stay on their lines, so that they cannot pass for other facts. */
+    public static String facts(ProcessId id, ProjectTerms terms, Identity owner, Hash reporter) {
+        return Stream.of(
+                        "Project: " + terms.name(),
+                        "Id: " + id,
+                        "Model: " + terms.recipe().model()
+                                + terms.recipe()
+                                        .manifest()
+                                        .map(model -> ", " + model.parameterCount() + " trained parameters")
+                                        .orElse(""),
+                        "Rounds: " + terms.rounds() + ", each paying " + terms.reward() + " ATN",
+                        "Owner: " + owner.address().brief(),
+                        "Reporter: " + reporter.brief())
+                .map(line -> line.replaceAll("\\R", " "))
+                .collect(Collectors.joining("\n"));
+    }
 
-/** A court of language models may give seconds for evidence and appeal, which is too short for people. */
-private static CourtTerms withReportTime(CourtTerms terms, Context context) {
-long full = context.law().get(Parameter.REPORT_TIME);
-long millis = Math.max(Math.min(full, MIN_SCALED_MILLIS), context.genesis().scaledMillis(full));
-return new CourtTerms(terms.seats(), terms.fee(), terms.bond(), millis, terms.sealMillis(), terms.openMillis(), millis, terms.models(), terms.images(), terms.jurors());
-}
+    /** A court of language models may give seconds for evidence and appeal, which is too short for people. */
+    private static CourtTerms withReportTime(CourtTerms terms, Context context) {
+        long full = context.law().get(Parameter.REPORT_TIME);
+        long millis =
+                Math.max(Math.min(full, MIN_SCALED_MILLIS), context.genesis().scaledMillis(full));
+        return new CourtTerms(
+                terms.seats(),
+                terms.fee(),
+                terms.bond(),
+                millis,
+                terms.sealMillis(),
+                terms.openMillis(),
+                millis,
+                terms.models(),
+                terms.images(),
+                terms.jurors());
+    }
 
-/** The filing's report, if it is one, with the jurors that are not parties. */
-static Optional<ReportedProject> withJurors(Filing filing, Citation citation) {
-List<Identity> impartial = jurors(filing.matter().terms(), citation).stream().filter(juror -> !filing.partial().contains(juror.address())).toList();
-return filing.matter().report().map(report -> new ReportedProject(report.project(), report.owner(), impartial, report.bond(), report.voteMillis(), report.screened()));
-}
+    /** The filing's report, if it is one, with the jurors that are not parties. */
+    static Optional<ReportedProject> withJurors(Filing filing, Citation citation) {
+        List<Identity> impartial = jurors(filing.matter().terms(), citation).stream()
+                .filter(juror -> !filing.partial().contains(juror.address()))
+                .toList();
+        return filing.matter()
+                .report()
+                .map(report -> new ReportedProject(
+                        report.project(),
+                        report.owner(),
+                        impartial,
+                        report.bond(),
+                        report.voteMillis(),
+                        report.screened()));
+    }
 
-/** Refuses a report that could not lead to a ban. Other filings always proceed. */
-static Optional<Refusal> unfit(Filing filing, Citation citation) {
-Optional<ReportedProject> report = withJurors(filing, citation);
-ProcessId court = filing.matter().court();
-if (report.isPresent() && !citation.reportCourt().equals(Optional.of(court))) {
-return Optional.of(new Refusal(Code.NOT_AUTHORISED, court.brief() + " is not the constitution's court", "use project report, which finds it"));
-}
-return report.filter(reported -> reported.jurors().isEmpty()).map(reported -> new Refusal(Code.NOT_AUTHORISED,
-"no juror could decide the report, because neither the reporter nor the owner may",
-"have the guardians name jurors: court create --juror ADDRESS, then law propose --court ID"));
-}
+    /** Refuses a report that could not lead to a ban. Other filings always proceed. */
+    static Optional<Refusal> unfit(Filing filing, Citation citation) {
+        Optional<ReportedProject> report = withJurors(filing, citation);
+        ProcessId court = filing.matter().court();
+        if (report.isPresent() && !citation.reportCourt().equals(Optional.of(court))) {
+            return Optional.of(new Refusal(
+                    Code.NOT_AUTHORISED,
+                    court.brief() + " is not the constitution's court",
+                    "use project report, which finds it"));
+        }
+        return report.filter(reported -> reported.jurors().isEmpty())
+                .map(reported -> new Refusal(
+                        Code.NOT_AUTHORISED,
+                        "no juror could decide the report, because neither the reporter nor the owner may",
+                        "have the guardians name jurors: court create --juror ADDRESS, then law propose --court ID"));
+    }
 
-/** REPORT-05, REPORT-06: takes the bond, pays the named jurors and passes on a ban. The funds must not be released yet. */
-static void settle(Docket docket, CourtCommand.Settle votes, CourtTransition sitting, Context context) {
-ReportedProject report = docket.report().orElseThrow();
-CourtTerms terms = sitting.state().terms();
-Fund reporter = docket.funds().get(0);
-boolean dismissed = votes.ruling() == ReportedProject.DISMISSED;
-if (dismissed) {
-sitting.pay(reporter.owner(), reporter.lock(), List.of(new Payment(context.genesis().treasury().address(), report.bond())));
-} else if (votes.ruling() == ReportedProject.UPHELD) {
-sitting.tellConstitution(new ConstitutionCommand.Ban(report.project(), docket.trial()));
-}
-List<Identity> paid = votes.panels().stream().filter(report::isLast).flatMap(panel -> panel.seats().stream())
-.filter(seat -> seat.choice() != JurySeat.SILENT).map(JurySeat::juror).toList();
-// A second fund alone proves no appeal: the trial's refusal of it can still be on its way.
-boolean appealed = votes.panels().size() > 1 && report.ruling(votes.panels().get(0), terms) == ReportedProject.DISMISSED;
-Fund payer = appealed ? docket.funds().get(1) : reporter;
-sitting.pay(payer.owner(), payer.lock(), paid.stream().map(juror -> new Payment(juror.address(), terms.fee())).toList());
-sitting.record(new CourtEvent.ReportEnded(paid, dismissed));
-}
+    /** REPORT-05, REPORT-06: takes the bond, pays the named jurors and passes on a ban. The funds must not be released yet. */
+    static void settle(Docket docket, CourtCommand.Settle votes, CourtTransition sitting, Context context) {
+        ReportedProject report = docket.report().orElseThrow();
+        CourtTerms terms = sitting.state().terms();
+        Fund reporter = docket.funds().get(0);
+        boolean dismissed = votes.ruling() == ReportedProject.DISMISSED;
+        if (dismissed) {
+            sitting.pay(
+                    reporter.owner(),
+                    reporter.lock(),
+                    List.of(new Payment(context.genesis().treasury().address(), report.bond())));
+        } else if (votes.ruling() == ReportedProject.UPHELD) {
+            sitting.tellConstitution(new ConstitutionCommand.Ban(report.project(), docket.trial()));
+        }
+        List<Identity> paid = votes.panels().stream()
+                .filter(report::isLast)
+                .flatMap(panel -> panel.seats().stream())
+                .filter(seat -> seat.choice() != JurySeat.SILENT)
+                .map(JurySeat::juror)
+                .toList();
+        // A second fund alone proves no appeal: the trial's refusal of it can still be on its way.
+        boolean appealed =
+                votes.panels().size() > 1 && report.ruling(votes.panels().get(0), terms) == ReportedProject.DISMISSED;
+        Fund payer = appealed ? docket.funds().get(1) : reporter;
+        sitting.pay(
+                payer.owner(),
+                payer.lock(),
+                paid.stream()
+                        .map(juror -> new Payment(juror.address(), terms.fee()))
+                        .toList());
+        sitting.record(new CourtEvent.ReportEnded(paid, dismissed));
+    }
 
-/** The votes that COURT-05 applies to. Named jurors have no stake. */
-static CourtCommand.Settle withoutNamedJurors(ReportedProject report, CourtCommand.Settle votes) {
-return new CourtCommand.Settle(votes.number(), votes.ruling(), votes.panels().stream().filter(panel -> !report.isLast(panel)).toList(),
-votes.abstainers().stream().filter(juror -> !report.jurors().contains(juror)).toList());
-}
+    /** The votes that COURT-05 applies to. Named jurors have no stake. */
+    static CourtCommand.Settle withoutNamedJurors(ReportedProject report, CourtCommand.Settle votes) {
+        return new CourtCommand.Settle(
+                votes.number(),
+                votes.ruling(),
+                votes.panels().stream().filter(panel -> !report.isLast(panel)).toList(),
+                votes.abstainers().stream()
+                        .filter(juror -> !report.jurors().contains(juror))
+                        .toList());
+    }
 }

@@ -1,9 +1,7 @@
 package computer.autonet.protocol.court;
 
-import java.util.regex.Pattern;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
-import computer.autonet.base.Kind;
 import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.constitution.ConstitutionCommand;
 import computer.autonet.protocol.constitution.ConstitutionEvent;
@@ -16,6 +14,7 @@ import computer.autonet.protocol.trial.Matter;
 import computer.autonet.protocol.trial.Ruling;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Whether a text can stand beside the principles of the constitution (COURT-07). */
@@ -28,12 +27,14 @@ final class TextReview {
             List.of(new Ruling("yes", Optional.empty()), new Ruling("no", Optional.empty()));
 
     /** JOIN-05. */
-private static final Pattern PROJECT_REVIEW = Pattern.compile("Does [0-9a-f]{64} respect all the principles\\?");
+    private static final Pattern PROJECT_REVIEW = Pattern.compile("Does [0-9a-f]{64} respect all the principles\\?");
 
-private TextReview() {}
+    private TextReview() {}
 
-/** The owner writes such a claim, so the court adds the amendments. */
-static boolean isOfProject(CourtCommand.Claim claim) { return PROJECT_REVIEW.matcher(claim.question()).matches(); }
+    /** The owner writes such a claim, so the court adds the amendments. */
+    static boolean isOfProject(CourtCommand.Claim claim) {
+        return PROJECT_REVIEW.matcher(claim.question()).matches();
+    }
 
     static Optional<Refusal> unfit(ConstitutionalText judged, Founded state) {
         int length = judged.title().length() + judged.text().length();
@@ -67,7 +68,9 @@ static boolean isOfProject(CourtCommand.Claim claim) { return PROJECT_REVIEW.mat
     /** Nobody brings evidence: whoever pays could, and whoever is against it could not. */
     private static Filing filing(
             ConstitutionalText judged, Backing lock, ConstitutionEvent.Referred about, Founded state, Context context) {
-String adopted = about.amendments().isEmpty() ? "" : about.amendments() + "\nThe text may change or repeal these amendments, but no principle.";
+        String adopted = about.amendments().isEmpty()
+                ? ""
+                : about.amendments() + "\nThe text may change or repeal these amendments, but no principle.";
         return new Filing(
                 "amendment " + judged.amendment(),
                 matter(judged.title(), judged.text(), adopted, state, context),
@@ -75,7 +78,8 @@ String adopted = about.amendments().isEmpty() ? "" : about.amendments() + "\nThe
                         .distinct()
                         .toList(),
                 Amount.ZERO,
-                Fund.of(lock), about.knownMillis(),
+                Fund.of(lock),
+                about.knownMillis(),
                 Optional.of(judged.hash()),
                 Optional.empty(),
                 Optional.empty());
@@ -93,8 +97,8 @@ String adopted = about.amendments().isEmpty() ? "" : about.amendments() + "\nThe
     }
 
     /** The constitution hears a ruling, and nothing if there is none. */
-    static void tell(Docket docket, int ruling, CourtTransition sitting) { Optional<Hash> text = ruling > 0 ? docket.text() : Optional.empty();
-        text.ifPresent(judged -> sitting.tellConstitution(
-                        new ConstitutionCommand.Pronounce(judged, ruling == 1)));
+    static void tell(Docket docket, int ruling, CourtTransition sitting) {
+        Optional<Hash> text = ruling > 0 ? docket.text() : Optional.empty();
+        text.ifPresent(judged -> sitting.tellConstitution(new ConstitutionCommand.Pronounce(judged, ruling == 1)));
     }
 }

@@ -75,8 +75,9 @@ public record PayOrder(Genesis genesis, ProcessId holder, Draft entry, int index
         } else if (kind == AgreementRules.KIND) {
             return when(has(AgreementEvent.Shown.class), Reason.STORAGE_PAY);
         } else if (kind == Kind.COURT) {
-            boolean isJuror = Stream.concat(events(CourtEvent.Settled.class)
-                    .flatMap(settled -> settled.winners().stream()), events(CourtEvent.ReportEnded.class).flatMap(ended -> ended.paid().stream()))
+            boolean isJuror = Stream.concat(
+                            events(CourtEvent.Settled.class).flatMap(settled -> settled.winners().stream()),
+                            events(CourtEvent.ReportEnded.class).flatMap(ended -> ended.paid().stream()))
                     .anyMatch(juror -> juror.address().equals(payee));
             return when(isJuror, isForfeit() ? Reason.BOUNTY : Reason.JUROR_PAY);
         } else if (kind == ProblemRules.KIND) {
@@ -139,10 +140,10 @@ public record PayOrder(Genesis genesis, ProcessId holder, Draft entry, int index
     }
 
     private boolean isReportBond() {
-return index == 0 && events(CourtEvent.ReportEnded.class).anyMatch(CourtEvent.ReportEnded::dismissed);
-}
+        return index == 0 && events(CourtEvent.ReportEnded.class).anyMatch(CourtEvent.ReportEnded::dismissed);
+    }
 
-List<Payment> payments() {
+    List<Payment> payments() {
         return ((AccountCommand.Pay) entry.outbox().get(index).payload().command()).payments();
     }
 

@@ -31,7 +31,7 @@ public enum Reason {
     OUTVOTED_JUROR(true, "Voted against the final ruling as a juror, or did not vote"),
     WRONG_ANSWER(true, "Gave a wrong answer to a problem, or none"),
     LOST_BOND(true, "Lost a dispute about a program's result"),
-FALSE_REPORT(true, "Reported a project that respects the constitution");
+    FALSE_REPORT(true, "Reported a project that respects the constitution");
 
     private final boolean penalty;
     private final String description;

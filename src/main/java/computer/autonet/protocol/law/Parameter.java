@@ -112,12 +112,12 @@ public enum Parameter {
     FIRST_PAYMENT(Unit.ATN, 1_000, 0, atn(1_000)),
     /** What it costs to put an amendment before the guardians, for all but themselves. */
     AMENDMENT_FEE(Unit.ATN, atn(10), 0, atn(1_000_000)),
-/** What a false report of a project costs (REPORT-05). */
-REPORT_BOND(Unit.ATN, atn(20), atn(1), atn(1_000_000), 5),
-/** The time for statements on a report, and for its appeal, before the network's time divisor. */
-REPORT_TIME(Unit.TIME, days(1), 1_000, days(14), 5),
-/** The time that named jurors have to commit their votes on a report, and again to reveal them. */
-REPORT_VOTE_TIME(Unit.TIME, days(3), 1_000, days(14), 5),
+    /** What a false report of a project costs (REPORT-05). */
+    REPORT_BOND(Unit.ATN, atn(20), atn(1), atn(1_000_000), 5),
+    /** The time for statements on a report, and for its appeal, before the network's time divisor. */
+    REPORT_TIME(Unit.TIME, days(1), 1_000, days(14), 5),
+    /** The time that named jurors have to commit their votes on a report, and again to reveal them. */
+    REPORT_VOTE_TIME(Unit.TIME, days(3), 1_000, days(14), 5),
     /** The most steps of a training that anybody does in a second; terms that ask for more cannot be met. */
     TRAINING_SPEED(Unit.NUMBER, 20_000, 1_000, 1_000_000_000),
     /** Pixels on which every coordinator measures a model in a second, at least; a held-out set is no larger than they can bear. */

@@ -1,11 +1,11 @@
 package computer.autonet.protocol.trial;
 
-import computer.autonet.base.Identity;
-import java.util.List;
 import computer.autonet.base.Amount;
+import computer.autonet.base.Identity;
 import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.Refusal;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -31,7 +31,8 @@ public record CourtTerms(
         long openMillis,
         long appealMillis,
         int models,
-        boolean images, List<Identity> jurors) {
+        boolean images,
+        List<Identity> jurors) {
     public static final int MAX_APPEALS = 3;
 
     private static final int LEAST_SEATS = 3;
@@ -45,16 +46,27 @@ public record CourtTerms(
     private static final int LEAST_MODELS = 2;
 
     /** All of them sit on every report, and the reporter pays each. */
-private static final int MAX_NAMED_JURORS = 15;
+    private static final int MAX_NAMED_JURORS = 15;
 
-public CourtTerms { jurors = List.copyOf(jurors); }
+    public CourtTerms {
+        jurors = List.copyOf(jurors);
+    }
 
-/** Of a court without named jurors. */
-public CourtTerms(int seats, Amount fee, Amount bond, long evidenceMillis, long sealMillis, long openMillis, long appealMillis, int models, boolean images) {
-this(seats, fee, bond, evidenceMillis, sealMillis, openMillis, appealMillis, models, images, List.of());
-}
+    /** Of a court without named jurors. */
+    public CourtTerms(
+            int seats,
+            Amount fee,
+            Amount bond,
+            long evidenceMillis,
+            long sealMillis,
+            long openMillis,
+            long appealMillis,
+            int models,
+            boolean images) {
+        this(seats, fee, bond, evidenceMillis, sealMillis, openMillis, appealMillis, models, images, List.of());
+    }
 
-/** Of a court that admits no images for judges. */
+    /** Of a court that admits no images for judges. */
     public CourtTerms(
             int seats,
             Amount fee,
@@ -97,9 +109,9 @@ this(seats, fee, bond, evidenceMillis, sealMillis, openMillis, appealMillis, mod
             return refuse("images for judges at a court of people", "leave that out: people take any file");
         }
         if (jurors.size() > MAX_NAMED_JURORS || jurors.stream().distinct().count() < jurors.size()) {
-return refuse(jurors.size() + " named jurors", "name at most " + MAX_NAMED_JURORS + ", each once");
-}
-for (long millis : new long[] {evidenceMillis, sealMillis, openMillis, appealMillis}) {
+            return refuse(jurors.size() + " named jurors", "name at most " + MAX_NAMED_JURORS + ", each once");
+        }
+        for (long millis : new long[] {evidenceMillis, sealMillis, openMillis, appealMillis}) {
             if (millis < 1 || millis > MOST_MILLIS) {
                 return refuse("a phase of " + millis + " ms", "take 1 ms to 30 days");
             }

@@ -27,7 +27,8 @@ public record Matter(
         List<Ruling> rulings,
         CourtTerms terms,
         boolean confidential,
-        boolean recomputed, Optional<ReportedProject> report) {
+        boolean recomputed,
+        Optional<ReportedProject> report) {
     /** The most images of one party (TRIAL-12). */
     public static final int MAX_IMAGES = 4;
 
@@ -37,11 +38,20 @@ public record Matter(
     }
 
     /** One that reports no project. */
-public Matter(ProcessId court, long number, List<Hash> parties, String question, String text, List<Ruling> rulings, CourtTerms terms, boolean confidential, boolean recomputed) {
-this(court, number, parties, question, text, rulings, terms, confidential, recomputed, Optional.empty());
-}
+    public Matter(
+            ProcessId court,
+            long number,
+            List<Hash> parties,
+            String question,
+            String text,
+            List<Ruling> rulings,
+            CourtTerms terms,
+            boolean confidential,
+            boolean recomputed) {
+        this(court, number, parties, question, text, rulings, terms, confidential, recomputed, Optional.empty());
+    }
 
-/** One that judges need not recompute. */
+    /** One that judges need not recompute. */
     public Matter(
             ProcessId court,
             long number,
@@ -67,16 +77,20 @@ this(court, number, parties, question, text, rulings, terms, confidential, recom
     }
 
     /** The ruling after a panel has voted (TRIAL-06, REPORT-04). */
-public int ruling(Panel panel, int previous) {
-if (report.isPresent()) { return report.get().ruling(panel, terms); }
-int found = panel.ruling(rulings.size(), terms.models());
-return found == 0 ? previous : found;
-}
+    public int ruling(Panel panel, int previous) {
+        if (report.isPresent()) {
+            return report.get().ruling(panel, terms);
+        }
+        int found = panel.ruling(rulings.size(), terms.models());
+        return found == 0 ? previous : found;
+    }
 
-/** The seats that an appeal to this round must pay for. */
-public int appealSeats(int round) { return report.map(reported -> reported.jurors().size()).orElse(terms.seats(round)); }
+    /** The seats that an appeal to this round must pay for. */
+    public int appealSeats(int round) {
+        return report.map(reported -> reported.jurors().size()).orElse(terms.seats(round));
+    }
 
-/** TRIAL-12: whether parties may bring images. The court's terms decide it, so no evidence can change who is able to vote. */
+    /** TRIAL-12: whether parties may bring images. The court's terms decide it, so no evidence can change who is able to vote. */
     public boolean admitsImages() {
         return terms.images() && !parties.isEmpty() && !recomputed;
     }

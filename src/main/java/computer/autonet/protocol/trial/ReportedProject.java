@@ -3,8 +3,9 @@ package computer.autonet.protocol.trial;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
-import java.util.List;
 import computer.autonet.base.ProcessId;
+import java.util.List;
+
 /**
  * The part of a {@link Matter} that makes it the report of a project.
  *
@@ -13,27 +14,34 @@ import computer.autonet.base.ProcessId;
  * @param voteMillis the jurors' time to commit, and again to reveal
  * @param screened whether a panel of the court's enlisted judges votes first (REPORT-04)
  */
-public record ReportedProject(ProcessId project, Hash owner, List<Identity> jurors, Amount bond, long voteMillis, boolean screened) {
-/** The ruling that the project respects the constitution. */
-public static final int DISMISSED = 1;
+public record ReportedProject(
+        ProcessId project, Hash owner, List<Identity> jurors, Amount bond, long voteMillis, boolean screened) {
+    /** The ruling that the project respects the constitution. */
+    public static final int DISMISSED = 1;
 
-/** The ruling that bans the project. */
-public static final int UPHELD = 2;
+    /** The ruling that bans the project. */
+    public static final int UPHELD = 2;
 
-public ReportedProject { jurors = List.copyOf(jurors); }
+    public ReportedProject {
+        jurors = List.copyOf(jurors);
+    }
 
-/** Whether these are the named jurors, who are never drawn for the first panel. */
-public boolean isLast(Panel panel) {
-return panel.seats().stream().map(JurySeat::juror).toList().equals(jurors);
-}
+    /** Whether these are the named jurors, who are never drawn for the first panel. */
+    public boolean isLast(Panel panel) {
+        return panel.seats().stream().map(JurySeat::juror).toList().equals(jurors);
+    }
 
-/** REPORT-04: a drawn panel can only dismiss. 0 stands for no ruling. */
-public int ruling(Panel panel, CourtTerms terms) {
-return isLast(panel) ? panel.ruling(UPHELD, 0) : panel.ruling(DISMISSED, terms.models());
-}
+    /** REPORT-04: a drawn panel can only dismiss. 0 stands for no ruling. */
+    public int ruling(Panel panel, CourtTerms terms) {
+        return isLast(panel) ? panel.ruling(UPHELD, 0) : panel.ruling(DISMISSED, terms.models());
+    }
 
-/** The fees of the last panel. */
-public Amount fees(CourtTerms terms) { return terms.fee().share(jurors.size(), 1); }
+    /** The fees of the last panel. */
+    public Amount fees(CourtTerms terms) {
+        return terms.fee().share(jurors.size(), 1);
+    }
 
-Panel lastPanel() { return new Panel(jurors.stream().map(juror -> JurySeat.of(juror, "")).toList()); }
+    Panel lastPanel() {
+        return new Panel(jurors.stream().map(juror -> JurySeat.of(juror, "")).toList());
+    }
 }

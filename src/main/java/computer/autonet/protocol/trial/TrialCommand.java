@@ -14,14 +14,16 @@ public sealed interface TrialCommand extends Command {
     <R> R accept(Visitor<R> visitor);
 
     /** From its court, with the images that came with a claim, or the statement that came with a report. */
-record Open(Matter matter, List<BlobId> images, String statement) implements TrialCommand {
+    record Open(Matter matter, List<BlobId> images, String statement) implements TrialCommand {
         public Open {
             images = List.copyOf(images);
         }
 
-        public Open(Matter matter, List<BlobId> images) { this(matter, images, ""); }
+        public Open(Matter matter, List<BlobId> images) {
+            this(matter, images, "");
+        }
 
-public Open(Matter matter) {
+        public Open(Matter matter) {
             this(matter, List.of());
         }
 
@@ -116,12 +118,14 @@ public Open(Matter matter) {
     }
 
     /** From its court: the statement of a party that cannot sign, such as an organisation (REPORT-03). */
-record Testify(Hash party, String text) implements TrialCommand {
-@Override
-public <R> R accept(Visitor<R> visitor) { return visitor.on(this); }
-}
+    record Testify(Hash party, String text) implements TrialCommand {
+        @Override
+        public <R> R accept(Visitor<R> visitor) {
+            return visitor.on(this);
+        }
+    }
 
-/** An answer to each command. */
+    /** An answer to each command. */
     interface Visitor<R> {
         R on(Open command);
 
@@ -139,6 +143,6 @@ public <R> R accept(Visitor<R> visitor) { return visitor.on(this); }
 
         R on(Disclose command);
 
-R on(Testify command);
+        R on(Testify command);
     }
 }

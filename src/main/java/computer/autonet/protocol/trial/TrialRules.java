@@ -1,8 +1,8 @@
 package computer.autonet.protocol.trial;
 
-import computer.autonet.base.Identity;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.committee.CommitteeCommand;
@@ -64,9 +64,10 @@ public final class TrialRules implements Rules<TrialState, TrialCommand, TrialEv
         acts.event(new TrialEvent.Heard(
                 matter, context.timestampMillis() + matter.terms().evidenceMillis()));
         if (!open.statement().isEmpty()) {
-acts.event(new TrialEvent.Submitted(new Exhibit(matter.parties().get(0), open.statement(), Optional.empty())));
-}
-for (BlobId image : open.images()) {
+            acts.event(
+                    new TrialEvent.Submitted(new Exhibit(matter.parties().get(0), open.statement(), Optional.empty())));
+        }
+        for (BlobId image : open.images()) {
             acts.event(new TrialEvent.Submitted(
                     new Exhibit(matter.parties().get(0), "Attached to the claim.", Optional.of(image), true)));
         }
@@ -143,23 +144,28 @@ for (BlobId image : open.images()) {
             return state.matter().terms();
         }
 
-        private Optional<ReportedProject> report() { return state.matter().report(); }
+        private Optional<ReportedProject> report() {
+            return state.matter().report();
+        }
 
-/** The report, if its named jurors are the present panel. */
-private Optional<ReportedProject> beforeNamedJurors() { return report().filter(report -> report.isLast(state.panel())); }
+        /** The report, if its named jurors are the present panel. */
+        private Optional<ReportedProject> beforeNamedJurors() {
+            return report().filter(report -> report.isLast(state.panel()));
+        }
 
-/** REPORT-04: all of them sit, so no beacon is needed. */
-private void summonNamedJurors() {
-ReportedProject report = report().orElseThrow();
-record(new TrialEvent.Summoned(report.lastPanel(), in(report.voteMillis())));
-}
+        /** REPORT-04: all of them sit, so no beacon is needed. */
+        private void summonNamedJurors() {
+            ReportedProject report = report().orElseThrow();
+            record(new TrialEvent.Summoned(report.lastPanel(), in(report.voteMillis())));
+        }
 
-/** TRIAL-03: whoever enlists from now on is not drawn for this round. */
+        /** TRIAL-03: whoever enlists from now on is not drawn for this round. */
         void convene() {
-if (report().filter(report -> !report.screened() || !state.panels().isEmpty()).isPresent()) {
-summonNamedJurors();
-return;
-}
+            if (report().filter(report -> !report.screened() || !state.panels().isEmpty())
+                    .isPresent()) {
+                summonNamedJurors();
+                return;
+            }
             record(new TrialEvent.Convening());
             acts.ask(
                     state.matter().court(),
@@ -174,7 +180,9 @@ return;
         }
 
         void summon(Panel panel) {
-            if (panel.seats().isEmpty() && report().isPresent()) { summonNamedJurors(); } else if (panel.seats().isEmpty()) {
+            if (panel.seats().isEmpty() && report().isPresent()) {
+                summonNamedJurors();
+            } else if (panel.seats().isEmpty()) {
                 end();
             } else {
                 record(new TrialEvent.Summoned(panel, in(terms().sealMillis())));
@@ -183,7 +191,7 @@ return;
 
         void open() {
             long millis = beforeNamedJurors().map(ReportedProject::voteMillis).orElse(terms().openMillis());
-record(new TrialEvent.OpeningBegun(in(millis)));
+            record(new TrialEvent.OpeningBegun(in(millis)));
             if (state.panel().allOpened()) {
                 rule();
             }
@@ -192,10 +200,14 @@ record(new TrialEvent.OpeningBegun(in(millis)));
         /** TRIAL-05, TRIAL-06, REPORT-04. */
         void rule() {
             int ruling = state.matter().ruling(state.panel(), state.ruling());
-boolean last = state.round() == CourtTerms.MAX_APPEALS || beforeNamedJurors().isPresent();
-if (report().isPresent() && !last && ruling == 0) { summonNamedJurors(); return; }
-record(new TrialEvent.Ruled(ruling, in(terms().appealMillis())));
-if (last) {
+            boolean last = state.round() == CourtTerms.MAX_APPEALS
+                    || beforeNamedJurors().isPresent();
+            if (report().isPresent() && !last && ruling == 0) {
+                summonNamedJurors();
+                return;
+            }
+            record(new TrialEvent.Ruled(ruling, in(terms().appealMillis())));
+            if (last) {
                 end();
             }
         }
@@ -235,18 +247,18 @@ if (last) {
         /** TRIAL-02. */
         @Override
         public Decision<TrialEvent> on(TrialCommand.Submit command) {
-return submit(command, context.signer().address());
-}
+            return submit(command, context.signer().address());
+        }
 
-/** REPORT-03. */
-@Override
-public Decision<TrialEvent> on(TrialCommand.Testify command) {
-return context.sentBy(state.matter().court())
-? submit(new TrialCommand.Submit(command.text(), Optional.empty()), command.party())
-: wrongPhase(state.stage(), "send the statement through its court");
-}
+        /** REPORT-03. */
+        @Override
+        public Decision<TrialEvent> on(TrialCommand.Testify command) {
+            return context.sentBy(state.matter().court())
+                    ? submit(new TrialCommand.Submit(command.text(), Optional.empty()), command.party())
+                    : wrongPhase(state.stage(), "send the statement through its court");
+        }
 
-private Decision<TrialEvent> submit(TrialCommand.Submit command, Hash party) {
+        private Decision<TrialEvent> submit(TrialCommand.Submit command, Hash party) {
             if (state.stage() != Stage.HEARING) {
                 return wrongPhase(state.stage(), "bring evidence while it is heard");
             }

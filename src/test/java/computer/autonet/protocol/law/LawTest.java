@@ -42,7 +42,7 @@ class LawTest {
         for (Parameter p : Parameter.values()) {
             assertThat(p.byDefault()).as(p.label()).isBetween(p.least(), p.most());
             Law law = Law.FIRST.with(Parameter.RULES_VERSION, p.since());
-assertThatThrownBy(() -> law.with(p, p.most() + 1)).hasMessageContaining(p.label() + " lies between");
+            assertThatThrownBy(() -> law.with(p, p.most() + 1)).hasMessageContaining(p.label() + " lies between");
             assertThatThrownBy(() -> law.with(p, p.least() - 1)).hasMessageContaining(p.label());
             for (long value : new long[] {p.least(), p.byDefault(), p.most()}) {
                 assertThat(p.unit().parse(p.write(value))).as(p.label()).isEqualTo(value);

@@ -75,7 +75,11 @@ final class ChallengeCourt {
     }
 
     ChallengeCourt(long seed, World.Faults faults, int rulesVersion) {
-        workshop = new OwnerDataWorkshop(seed, faults, 300, CHALLENGER, rulesVersion);
+        this(new OwnerDataWorkshop(seed, faults, 300, CHALLENGER, rulesVersion), faults);
+    }
+
+    ChallengeCourt(OwnerDataWorkshop workshop, World.Faults faults) {
+        this.workshop = workshop;
         long vote = faults.equals(World.Faults.NONE) ? 40_000 : 1_200_000;
         var terms = new CourtTerms(3, Amount.ofTokens(1), Amount.ofTokens(5), 86_400_000, vote, vote, 1_000, 0);
         court = submit(

@@ -76,7 +76,7 @@ class OwnerDataWorkshop {
     static final Examples VALIDATION = Town.stripes(99, 64);
     static final long PHASE_MILLIS = 300_000;
 
-    private static final Law LAW =
+    static final Law LAW =
             KnownVersions.latest().with(Parameter.BEACON_TIME, PHASE_MILLIS).with(Parameter.HEARTBEAT, 60_000);
     private static final long PATIENCE_MILLIS = 3_600_000;
 
@@ -148,16 +148,25 @@ class OwnerDataWorkshop {
     }
 
     OwnerDataWorkshop(long seed, World.Faults faults, long trainingMillis, int lastPerson, int rulesVersion) {
-        this.seed = seed;
         // The seed changes the genesis, and with it every id, beacon and draw.
-        Identity guardian = new Identity(Hash.digest("guardian " + seed));
+        this(
+                seed,
+                faults,
+                trainingMillis,
+                lastPerson,
+                LAW.with(Parameter.RULES_VERSION, rulesVersion),
+                new Identity(Hash.digest("guardian " + seed)));
+    }
+
+    OwnerDataWorkshop(long seed, World.Faults faults, long trainingMillis, int lastPerson, Law law, Identity guardian) {
+        this.seed = seed;
         world = new World(
                 seed,
                 identities(IntStream.rangeClosed(0, lastPerson).boxed().toList()),
                 Workshop.BEGINNING,
                 List.of(guardian),
                 faults,
-                LAW.with(Parameter.RULES_VERSION, rulesVersion),
+                law,
                 true);
         for (int i = 0; i < 3; i++) {
             machines.add(new Machine(world, blobs, trainingMillis, (who, role, event) -> events.add(event)));

@@ -64,6 +64,7 @@ class StateCommandTableTest {
             if (PLAYED.size() == SEEDS) {
                 PLAYED.addAll(debated());
                 PLAYED.add(ChallengeCourt.played());
+                PLAYED.add(ReportedWorkshop.played());
                 PLAYED.add(SimulatedBounty.played());
                 PLAYED.add(ScriptedProject.played());
                 PLAYED.add(ForcedErrorsTest.allStamping(false, 2).world);

@@ -1,0 +1,98 @@
+package computer.autonet.cli.governance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import computer.autonet.audit.ExportFolder;
+import computer.autonet.audit.TrialRecount;
+import computer.autonet.base.ProcessId;
+import computer.autonet.cli.AtAShell;
+import computer.autonet.cli.Shell;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.trial.ReportedProject;
+import computer.autonet.testkit.Recounted;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Reports from the command line. Alice is the guardian, and owns the projects. */
+class ReportCommandsTest extends AtAShell {
+    private void begin(int rulesVersion) throws IOException {
+        shell.close();
+        shell = new Shell(
+                Files.createDirectory(temp.resolve("guarded")),
+                List.of("alice"),
+                Law.FIRST.with(Parameter.RULES_VERSION, rulesVersion).with(Parameter.ENACTMENT_NOTICE, 20_000));
+        welcome("carol");
+    }
+
+    private String field(String pointer, String line) {
+        return ok((line + " --json").split(" ", -1)).json().at(pointer).asText();
+    }
+
+    private void adopt(String change) {
+        ok(
+                "law",
+                "judge",
+                "--as",
+                "alice",
+                "--support",
+                "yes",
+                field("/amendment", "law propose --as alice --title Change " + change));
+    }
+
+    private void nameCarol() {
+        adopt("--court " + field("/court", "court create --as alice --name jurors --juror carol"));
+    }
+
+    private String refusal(String project) {
+        return shell.run("project", "report", project, "Spying", "--as", "bob").err();
+    }
+
+    private String ban(String project) {
+        String trial = field("/trial", "project report " + project + " Spying --as bob");
+        assertThat(field("/open_reports/0/trial", "law show")).isEqualTo(trial);
+        ok("jury", "evidence", trial, "Only digits", "--as", "alice");
+        until("seal their votes", "jury", "show", trial);
+        assertThat(ok("jury", "show", trial).out()).contains("Spying", "Only digits", "P3 advance");
+        ok("jury", "vote", trial, "no", "--as", "carol");
+        ok("jury", "reveal", trial, "--as", "carol");
+        assertThat(field("/banned/0/project", "law show")).isEqualTo(project);
+        return trial;
+    }
+
+    @Test
+    void report02TheGuardianNamesAJurorWhoseRulingClosesTheProject() throws Exception {
+        begin(5);
+        String project = project();
+        assertThat(refusal(project)).contains("no juror", "court create --juror");
+        nameCarol();
+        String trial = ban(project);
+        assertThat(ok("project", "show", project).out()).contains("banned");
+        assertThat(refusal(project)).startsWith("ALREADY_DONE");
+
+        Path export = temp.resolve("export");
+        ok("export", "--out", export.toString());
+        assertThat(TrialRecount.of(new ExportFolder(export)))
+                .singleElement()
+                .matches(result -> result.agrees() && result.counted() == ReportedProject.UPHELD);
+        assertThat(Recounted.of(List.of(export)))
+                .containsPattern(ProcessId.parse(trial).hash().toHex() + "\\D+2");
+    }
+
+    @Test
+    void report01AnUpgradeBindsOnlyLaterProjects() throws IOException {
+        begin(4);
+        String earlier = project();
+        assertThat(refusal(earlier)).contains("rules-version=5");
+        adopt("rules-version=5");
+        shell.network.pass(30_000);
+        String later = project();
+        assertThat(refusal(later)).startsWith("NO_COURT");
+        nameCarol();
+        assertThat(refusal(earlier)).startsWith("NOT_AUTHORISED");
+        ban(later);
+    }
+}

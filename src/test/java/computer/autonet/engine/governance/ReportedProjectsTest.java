@@ -1,0 +1,365 @@
+package computer.autonet.engine.governance;
+
+import static computer.autonet.protocol.trial.ReportedProject.DISMISSED;
+import static computer.autonet.protocol.trial.ReportedProject.UPHELD;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.Asset;
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.base.Tables;
+import computer.autonet.client.JuryDuty;
+import computer.autonet.client.ProjectReviews;
+import computer.autonet.codec.KnownVersions;
+import computer.autonet.engine.governance.jury.MachineJudge;
+import computer.autonet.port.llm.Judge;
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.account.AccountState;
+import computer.autonet.protocol.account.Backed;
+import computer.autonet.protocol.account.Founding;
+import computer.autonet.protocol.account.Lock;
+import computer.autonet.protocol.charter.Alternative;
+import computer.autonet.protocol.charter.Charter;
+import computer.autonet.protocol.charter.Electorate;
+import computer.autonet.protocol.charter.Measure;
+import computer.autonet.protocol.charter.Procedure;
+import computer.autonet.protocol.constitution.ConstitutionCommand;
+import computer.autonet.protocol.constitution.ConstitutionState;
+import computer.autonet.protocol.constitution.ConstitutionalText;
+import computer.autonet.protocol.court.CourtCommand;
+import computer.autonet.protocol.dao.DaoCommand;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.law.Parameter;
+import computer.autonet.protocol.process.Code;
+import computer.autonet.protocol.project.PhaseTimes;
+import computer.autonet.protocol.project.ProjectCommand;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.ProjectTerms;
+import computer.autonet.protocol.project.Recipe;
+import computer.autonet.protocol.trial.CourtTerms;
+import computer.autonet.protocol.trial.TrialCommand;
+import computer.autonet.protocol.trial.TrialState.Stage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Reports at a court with three language models and three named jurors. Person 0 is the guardian. */
+class ReportedProjectsTest extends Courtroom {
+    private static final int OWNER = 1;
+    private static final int REPORTER = 9;
+    private static final List<Integer> JURORS = List.of(10, 11, 12);
+    private static final String AMENDMENT = "No model may identify faces.";
+
+    private final List<MachineJudge> judges = new ArrayList<>();
+    private final List<Judge.Brief> briefs = new ArrayList<>();
+    private final ProcessId project = found(
+            OWNER,
+            new ProjectCommand.Found(
+                    key(OWNER).identity(),
+                    new ProjectTerms(
+                            "Find dissidents",
+                            new Recipe("mlp", 8, 8, 10, 1, 100, 32, 1_000, 32),
+                            new BlobId(Hash.digest("initial")),
+                            1,
+                            Amount.ofTokens(1),
+                            2,
+                            3,
+                            1,
+                            List.of(),
+                            1,
+                            PhaseTimes.each(60_000),
+                            false,
+                            0,
+                            ProjectTerms.USUAL_SHARE,
+                            0)));
+    private int modelsSay = DISMISSED;
+
+    private final class RecordingJudge implements Judge {
+        private final String model;
+
+        RecordingJudge(String model) {
+            this.model = model;
+        }
+
+        @Override
+        public String model() {
+            return model;
+        }
+
+        @Override
+        public void requireSight() {}
+
+        @Override
+        public Judgement judge(Brief brief) {
+            briefs.add(brief);
+            return new Judgement(modelsSay, Hash.digest(brief.question()), new byte[] {1});
+        }
+    }
+
+    @Override
+    Law law() {
+        return KnownVersions.latest().with(Parameter.REPORT_VOTE_TIME, 60_000);
+    }
+
+    @BeforeEach
+    void appointTheCourt() {
+        found(2);
+        var terms = new CourtTerms(
+                3,
+                FEE,
+                BOND,
+                1,
+                60_000,
+                60_000,
+                1,
+                2,
+                true,
+                JURORS.stream().map(juror -> key(juror).identity()).toList());
+        court = found(0, new CourtCommand.Found(key(0).identity(), "constitutional", terms));
+        support("Jurors", Optional.of(court));
+    }
+
+    private ProcessId found(int person, Founding founding) {
+        return act(person, account(person), new AccountCommand.Create(founding)).get(0);
+    }
+
+    private void enlistJudges(Integer... people) {
+        for (int person : people) {
+            enlist(person, "model " + person, 10);
+            judges.add(new MachineJudge(
+                    client, key(person), court, new RecordingJudge("model " + person), new Folder(), line -> {}));
+        }
+    }
+
+    private ConstitutionState constitutionState() {
+        return (ConstitutionState) network.state(constitution());
+    }
+
+    private ConstitutionalText support(String text, Optional<ProcessId> judging) {
+        act(
+                0,
+                constitution(),
+                new ConstitutionCommand.ProposeAmendment("Title", text, "", Tables.empty(), Optional.empty(), judging));
+        long number = constitutionState().amendments().lastKey();
+        act(0, constitution(), new ConstitutionCommand.GiveOpinion(number, true, ""));
+        return ConstitutionalText.of(number, Tables.at(constitutionState().amendments(), number));
+    }
+
+    private void send(int person, Backed command) {
+        lock(person, CourtCommand.Claim.PURPOSE, Amount.ofTokens(26), command);
+    }
+
+    private ProcessId report(int person) {
+        send(person, new CourtCommand.Report(project, "It breaks P3."));
+        return docket().trial();
+    }
+
+    /** The named jurors vote in their order; -1 stands for silence. */
+    private void decide(ProcessId trial, Stage until, int... votes) {
+        run(
+                trial,
+                () -> {
+                    judges.forEach(MachineJudge::turn);
+                    if (!trial(trial).panels().isEmpty()
+                            && trial(trial).panel().seats().get(0).model().isEmpty()) {
+                        people(trial, place -> votes[place]).run();
+                    }
+                },
+                until);
+    }
+
+    private ProjectState.Founded project() {
+        return (ProjectState.Founded) network.state(project);
+    }
+
+    private void assertHas(int person, int tokens) {
+        assertThat(total(person)).isEqualTo(Amount.ofTokens(tokens));
+        assertThat(((AccountState) network.state(account(person))).locks().values())
+                .allMatch(Lock::released);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 2, 2, 994", "2, 1, 1, 977", "2, -1, 0, 997", "0, 2, 2, 997"})
+    void report04Report05OnlyNamedJurorsBan(int models, int jurors, int ruling, int reporterKeeps) {
+        enlistJudges(2, 3, 4);
+        modelsSay = models;
+        ProcessId trial = report(REPORTER);
+        decide(trial, Stage.OVER, jurors, jurors, jurors);
+
+        assertThat(trial(trial).panels()).hasSize(2);
+        assertThat(trial(trial).ruling()).isEqualTo(ruling);
+        assertThat(project().bannedBy().isPresent()).isEqualTo(ruling == UPHELD);
+        assertHas(REPORTER, reporterKeeps);
+        assertHas(OWNER, 1_000);
+        JURORS.forEach(juror -> assertHas(juror, jurors < 0 ? 1_000 : 1_001));
+        assertThat(state().jurors().values()).allMatch(judge -> judge.risked().isZero());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 2, 1000, 997", "1, 1, 977, 997", "-1, 0, 997, 1000"})
+    void report04AnybodyAppealsADismissalToTheNamedJurors(
+            int jurors, int ruling, int reporterKeeps, int appellantKeeps) {
+        enlistJudges(2, 3, 4);
+        ProcessId trial = report(REPORTER);
+        send(21, new CourtCommand.Contest(1));
+        decide(trial, Stage.RULED);
+        send(20, new CourtCommand.Contest(1));
+        send(21, new CourtCommand.Contest(1));
+        decide(trial, Stage.OVER, jurors, jurors, jurors);
+
+        assertThat(trial(trial).ruling()).isEqualTo(ruling);
+        assertThat(project().bannedBy().isPresent()).isEqualTo(ruling == UPHELD);
+        assertHas(REPORTER, reporterKeeps);
+        assertHas(20, appellantKeeps);
+        assertHas(21, 1_000);
+    }
+
+    @Test
+    void report01AnOwnersReportsOfItselfCostTheBondAndBlockNothing() {
+        enlistJudges(2, 3, 4);
+        decide(report(OWNER), Stage.OVER);
+        assertHas(OWNER, 977);
+        assertThat(total(PEOPLE)).as("the treasury").isEqualTo(Amount.ofTokens(20));
+
+        modelsSay = UPHELD;
+        ProcessId decoy = report(OWNER);
+        ProcessId real = report(REPORTER);
+        decide(real, Stage.OVER, UPHELD, UPHELD, DISMISSED);
+        decide(decoy, Stage.OVER, UPHELD, UPHELD, UPHELD);
+        assertThat(project().bannedBy()).contains(real);
+        assertThat(constitutionState().banned()).containsExactly(project);
+    }
+
+    @Test
+    void report02AJurorNeitherJudgesItsOwnReportNorVotesThroughAModel() {
+        enlistJudges(2, 3, 11);
+        ProcessId trial = report(10);
+        run(trial, () -> {}, Stage.SEALING);
+        assertThat(trial(trial).panel().seats())
+                .map(seat -> person(seat.juror()))
+                .containsExactly(11, 12);
+        assertThat(JURORS)
+                .map(juror ->
+                        new JuryDuty(client).waitingFor(key(juror).identity()).size())
+                .containsExactly(0, 1, 1);
+        decide(trial, Stage.OVER, UPHELD, DISMISSED);
+        assertThat(briefs).isEmpty();
+        assertThat(project().bannedBy()).isEmpty();
+    }
+
+    @Test
+    void report06OnlyTheConstitutionsPresentCourtBans() {
+        ProcessId trial = report(REPORTER);
+        support("Other jurors", Optional.of(create(0, 0)));
+        decide(trial, Stage.OVER, UPHELD, UPHELD, UPHELD);
+        report(REPORTER);
+        assertThat(state().trials()).hasSize(1);
+        assertThat(project().bannedBy()).isEmpty();
+        assertHas(REPORTER, 997);
+    }
+
+    @Test
+    void report01AnInvalidReportCostsNothing() {
+        var valid = new CourtCommand.Report(project, "It breaks P3.");
+        lock(REPORTER, CourtCommand.Claim.PURPOSE, Amount.ofTokens(25), valid);
+        send(REPORTER, new CourtCommand.Report(new ProcessId(Kind.PROJECT, Hash.digest("none")), "It breaks P3."));
+        for (var invalid : List.of(
+                new CourtCommand.Report(project, " "),
+                new CourtCommand.Report(project, "x".repeat(4_001)),
+                new CourtCommand.Report(court, "It breaks P3."))) {
+            assertThatThrownBy(() -> send(REPORTER, invalid)).hasMessageContaining("INVALID_ARGUMENT");
+        }
+        refused(
+                Code.STAKE_TOO_LOW,
+                REPORTER,
+                account(REPORTER),
+                new AccountCommand.Lock(
+                        court,
+                        CourtCommand.Claim.PURPOSE,
+                        Asset.ATN,
+                        Amount.ofTokens(26),
+                        now() + 86_400_000,
+                        Optional.of(valid)));
+        assertThat(state().trials()).isEmpty();
+        assertHas(REPORTER, 1_000);
+    }
+
+    @Test
+    void report03JudgesReadTheFactsAndBothStatements() {
+        enlistJudges(2, 3, 4);
+        ProcessId trial = report(REPORTER);
+        act(OWNER, trial, new TrialCommand.Submit("It is a game.", Optional.empty()));
+        send(OWNER, new CourtCommand.Answer(1, "Nobody is real."));
+        send(20, new CourtCommand.Answer(1, "I am a stranger."));
+        decide(trial, Stage.RULED);
+
+        String owner = key(OWNER).identity().address().brief();
+        String reporter = key(REPORTER).identity().address().brief();
+        assertThat(briefs.get(0).text()).contains("Find dissidents", "Owner: " + owner, "Reporter: " + reporter);
+        assertThat(briefs.get(0).evidence())
+                .containsExactly(reporter + ": It breaks P3.", owner + ": It is a game.", owner + ": Nobody is real.");
+        assertHas(OWNER, 1_000);
+        assertHas(20, 1_000);
+    }
+
+    private void judge(Backed filing) {
+        send(OWNER, filing);
+        decide(docket().trial(), Stage.OVER);
+    }
+
+    @Test
+    void const12EveryKindOfReviewGetsTheAdoptedAmendmentsAndNoOthers() {
+        enlistJudges(2, 3, 4);
+        judge(new CourtCommand.Review(support(AMENDMENT, Optional.empty())));
+        ConstitutionalText pending = support("Pending words.", Optional.empty());
+        briefs.clear();
+
+        var reviews = new ProjectReviews(client, court);
+        judge(reviews.claim(project, project(), "A game."));
+        judge(new CourtCommand.Report(project, "It breaks P3."));
+        var charter = new Charter(
+                new Electorate.Named(),
+                new Procedure.Signatures(1, 600_000),
+                1_000,
+                1_000,
+                Tables.empty(),
+                1_000,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                Optional.of(court));
+        Identity member = key(OWNER).identity();
+        ProcessId dao = found(OWNER, new DaoCommand.Found(member, "club", "", charter, List.of(member)));
+        var admit = new Alternative("", List.of(new Measure.Admit(key(20).identity())));
+        judge(new CourtCommand.Refer(act(OWNER, dao, new DaoCommand.Propose("Admit", "", "", List.of(admit)))
+                .get(0)));
+        judge(new CourtCommand.Review(pending));
+
+        assertThat(briefs)
+                .hasSize(12)
+                .allSatisfy(brief -> assertThat(brief.question())
+                        .contains("2. Title: " + AMENDMENT)
+                        .doesNotContain("Pending words", "Jurors"));
+        assertThat(reviews.objection(project, project())).isEmpty();
+    }
+
+    @Test
+    void const12TheOldestAmendmentsGiveWayToTheLimit() {
+        enlistJudges(2, 3, 4);
+        for (char letter = 'a'; letter <= 'f'; letter++) {
+            judge(new CourtCommand.Review(support(String.valueOf(letter).repeat(3_900), Optional.empty())));
+        }
+        assertThat(trial(report(REPORTER)).matter().question())
+                .contains("1 older", "bbb", "fff")
+                .doesNotContain("aaa");
+    }
+}

@@ -1,0 +1,247 @@
+package computer.autonet.protocol.sim;
+
+import static computer.autonet.protocol.sim.OwnerDataWorkshop.OWNER;
+import static computer.autonet.protocol.sim.OwnerDataWorkshop.SOLVERS;
+import static computer.autonet.protocol.sim.OwnerDataWorkshop.WORKERS;
+import static computer.autonet.protocol.sim.OwnerDataWorkshop.identity;
+import static computer.autonet.protocol.sim.ReportedWorkshop.GUARDIAN;
+import static computer.autonet.protocol.sim.ReportedWorkshop.REPORTER;
+import static computer.autonet.protocol.sim.ReportedWorkshop.RIVAL;
+import static computer.autonet.protocol.sim.Workshop.key;
+import static computer.autonet.protocol.trial.ReportedProject.DISMISSED;
+import static computer.autonet.protocol.trial.ReportedProject.UPHELD;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import computer.autonet.base.Amount;
+import computer.autonet.base.BlobId;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.client.NetworkClient;
+import computer.autonet.client.market.MarketClient;
+import computer.autonet.client.market.MarketDirectory;
+import computer.autonet.engine.market.InferenceProvider;
+import computer.autonet.engine.market.PublishedModels;
+import computer.autonet.port.market.MarketFunction;
+import computer.autonet.port.market.MarketModel;
+import computer.autonet.port.training.ExampleSchema;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.protocol.challenge.ChallengeOutcome;
+import computer.autonet.protocol.court.CourtCommand;
+import computer.autonet.protocol.learning.Parameters;
+import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.protocol.market.SoldFunction;
+import computer.autonet.protocol.project.ContestedWork;
+import computer.autonet.protocol.project.ProjectEvent;
+import computer.autonet.protocol.project.ProjectState;
+import computer.autonet.protocol.project.Stage;
+import computer.autonet.testkit.Collusion;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Reports and bans while the real engines train. Each finish replays all logs, and checks that every lock has ended. */
+class ReportSimulationTest {
+    private static final List<String> STAGES =
+            List.of("Gathering", "Funding", "Seeding", "Drawing", "Running", "Averaging", "Complete");
+
+    private final ReportedWorkshop workshop = new ReportedWorkshop(1, World.Faults.NONE);
+
+    /** The project's stages in which such an event was recorded. */
+    private static Set<String> stagesOf(ReportedWorkshop run, Class<?> event) {
+        Set<String> stages = new TreeSet<>();
+        run.world.host(run.project()).replay((state, draft) -> {
+            if (draft.events().stream().anyMatch(event::isInstance)) {
+                stages.add(((ProjectState.Founded) state.domain())
+                        .stage()
+                        .getClass()
+                        .getSimpleName());
+            }
+        });
+        return stages;
+    }
+
+    /** The entries of the project and its tasks, which measure how far the training is. */
+    private static int progress(ReportedWorkshop run) {
+        return run.world.all().stream()
+                .filter(host -> host.id.kind() == Kind.PROJECT || host.id.kind() == Kind.TASK)
+                .mapToInt(host -> host.journal.size())
+                .sum();
+    }
+
+    private static void awaitProgress(ReportedWorkshop run, int entries) {
+        run.until(() -> progress(run) >= entries || run.state().stage() instanceof Stage.Complete);
+    }
+
+    /** The juror has committed before the workers come, and reveals after so many entries. */
+    private static ReportedWorkshop bannedAfter(int entries, World.Faults faults) {
+        var run = new ReportedWorkshop(entries, faults);
+        run.rounds = 2;
+        run.workers = List.of();
+        run.start();
+        ProcessId trial = run.report(REPORTER);
+        run.commit(trial, UPHELD);
+        WORKERS.forEach(run::employ);
+        awaitProgress(run, entries);
+        run.reveal(trial);
+        run.until(() -> run.state().bannedBy().isPresent());
+        int published = run.state().models().size();
+        run.finish();
+        String seed = "seed " + entries;
+        assertThat(run.state().stage()).as(seed).isInstanceOf(Stage.Complete.class);
+        assertThat(run.state().models().size()).as(seed).isBetween(published, published + 1);
+        assertThat(run.world.all().stream().filter(host -> host.id.kind() == Kind.TASK))
+                .as("%s: every task gave a model", seed)
+                .hasSameSizeAs(run.state().models());
+        assertThat(SOLVERS)
+                .as(seed)
+                .map(run::profit)
+                .containsOnly(7.0 * run.state().models().size());
+        assertThat(WORKERS)
+                .as(seed)
+                .map(run::profit)
+                .allMatch(profit -> run.state().models().isEmpty() ? profit == 0 : profit > 0);
+        assertThat(-run.profit(OWNER))
+                .as("%s: the rest returns", seed)
+                .isCloseTo(WORKERS.stream().mapToDouble(run::profit).sum(), within(1e-9));
+        assertThat(List.of(REPORTER, GUARDIAN)).as(seed).map(run::profit).containsExactly(-1.0, 1.0);
+        return run;
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 20})
+    void report06ABanPaysFinishedWorkAndReturnsTheRest(int entries) {
+        assertThat(bannedAfter(entries, World.Faults.NONE).state().models()).hasSizeLessThan(2);
+    }
+
+    @Test
+    @Tag("faults")
+    void report06SoDoesABanInEveryPhaseAndUnderFaults() {
+        Set<String> stages = new TreeSet<>();
+        for (int entries = 1; !stages.contains("Complete"); entries++) {
+            stages.addAll(stagesOf(bannedAfter(entries, World.Faults.NONE), ProjectEvent.Banned.class));
+        }
+        for (int entries = 5; entries < 50; entries += 10) {
+            bannedAfter(entries, World.Faults.MANY);
+        }
+        assertThat(stages).containsAll(STAGES);
+    }
+
+    @Test
+    void report05ARivalsReportsInEveryPhaseCostOnlyTheRival() {
+        workshop.rounds = 2;
+        workshop.start();
+        int reports = 0;
+        while (!(workshop.state().stage() instanceof Stage.Complete)) {
+            var unused = workshop.lock(RIVAL, new CourtCommand.Report(workshop.project(), "It breaks P3."));
+            reports++;
+            awaitProgress(workshop, progress(workshop) + 3);
+        }
+        int filed = reports;
+        workshop.until(() -> workshop.trials().size() == filed);
+        workshop.report(RIVAL);
+        workshop.trials().forEach(trial -> workshop.rule(trial, DISMISSED));
+        workshop.finish().assertChargedOnly();
+
+        assertThat(workshop.state().bannedBy()).isEmpty();
+        assertThat(SOLVERS).map(workshop::profit).containsOnly(14.0);
+        assertThat(workshop.profit(RIVAL)).isEqualTo(-21.0 * (filed + 1));
+        assertThat(stagesOf(workshop, ProjectEvent.Described.class)).containsAll(STAGES);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void report06AForgerWhoHasTheProjectBannedIsStillConvicted(boolean solverData, @TempDir Path folder) {
+        var challenges = new ChallengeCourt(workshop, World.Faults.NONE);
+        workshop.solverData = solverData;
+        workshop.rounds = 8;
+        ContestedWork forged = challenges
+                .cheat(new Collusion(1, segment -> true), 1, 4, 5)
+                .start()
+                .update(1, 1);
+        workshop.rule(workshop.report(1), UPHELD);
+        challenges.expose(ChallengeCourt.CHALLENGER, forged);
+        challenges.finish();
+
+        assertThat(challenges.verdicts()).containsExactly(ChallengeOutcome.FALSE);
+        assertThat(workshop.profit(1)).as("the stake and the juror's fee").isEqualTo(-101);
+        assertThat(List.of(2, 3, 6, 7)).map(workshop::profit).allMatch(profit -> profit > 0);
+        assertThat(workshop.state().models()).hasSizeLessThan(8);
+        assertThat(challenges.verify(folder.resolve("export")).problem()).isEmpty();
+    }
+
+    private InferenceProvider provider(MarketClient market) {
+        var models = new PublishedModels((definition, parameters, blobs) ->
+                (request, units, cancelled) -> new MarketModel.Output(request, units));
+        var listing = new InferenceProvider.Listing(Amount.ofTokens(1), Amount.ofTokens(100), 1, 0);
+        return new InferenceProvider(market, key(8), listing, models, Runnable::run, line -> {});
+    }
+
+    /** Its terms list no file, so only the description shows which model it sells. */
+    private MarketClient batchMarket(BlobId parameters) {
+        NetworkClient client = workshop.client();
+        int count =
+                Parameters.decode(workshop.await(client.getBlob(parameters))).count();
+        var schema = new ExampleSchema(new ExampleSchema.Tokens(4, 32), new ExampleSchema.Classes(2));
+        var model = new MarketFunction.Model(
+                new ModelManifest("echo", schema, Map.of(), Map.of(), Map.of(), count, 1), Optional.of(parameters));
+        var function = SoldFunction.of(workshop.await(client.putBlob(key(OWNER), model.toBytes())), List.of());
+        return MarketClient.create(
+                client,
+                key(OWNER),
+                new MarketDirectory(client, workshop.court)
+                        .defaultTerms(function, identity(OWNER).address()));
+    }
+
+    @Test
+    void report07ProvidersAndBatchSellersStopButTheModelIsKept() {
+        BlobId model = workshop.start().finish().state().models().get(0);
+        var terms = new MarketTerms(
+                workshop.project(),
+                workshop.court,
+                0,
+                identity(OWNER).address(),
+                Optional.empty(),
+                Amount.ZERO,
+                60_000,
+                60_000);
+        MarketClient market = MarketClient.create(workshop.client(), key(OWNER), terms);
+        try (var direct = provider(market).start();
+                var batch = provider(batchMarket(model)).start();
+                var other = provider(batchMarket(workshop.state().terms().initialModel()))
+                        .start()) {
+            ProcessId trial = workshop.report(REPORTER);
+            assertThat(market.offers()).as("a report alone stops nothing").hasSize(1);
+            workshop.rule(trial, UPHELD);
+            workshop.pass(60_000);
+
+            assertThatThrownBy(direct::refresh).hasMessageContaining("PROJECT_BANNED");
+            assertThatThrownBy(batch::refresh).hasMessageContaining("PROJECT_BANNED");
+            assertThatThrownBy(market::offers).hasMessageContaining("PROJECT_BANNED");
+            other.refresh();
+        }
+        assertThat(workshop.state().models()).containsExactly(model);
+    }
+
+    @Test
+    void report07ABannedCopyDoesNotStopTheSalesOfTheOriginal() {
+        workshop.reproducible = true;
+        BlobId original = workshop.start().finish().state().models().get(0);
+        assertThat(workshop.start().finish().state().models()).containsExactly(original);
+        workshop.rule(workshop.report(RIVAL), UPHELD);
+        MarketClient market = batchMarket(original);
+        try (var seller = provider(market).start()) {
+            seller.refresh();
+            assertThat(market.offers()).hasSize(1);
+        }
+    }
+}
