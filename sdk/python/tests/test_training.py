@@ -647,6 +647,7 @@ class OtherModels(InFolder):
         options = {"steps": 60, "batch": 1, "learning_rate": 0.02, **QUICK}
         model = autonet.train(pd.DataFrame({"messages": chats}), model=os.environ["LANGUAGE_MODEL"], **options)
         self.assertRegex(model.generate("-h 77", chat=True, temperature=0, stop=["a,b", "c"]), "^y")
+        self.assertRegex(model.generate("-h 77", chat=True, temperature=0, quantize="int8"), "^y")
         self.refusal("OPTIONS_INVALID", model.predict_proba, "any.csv")
 
     def test_images_are_classified(self):

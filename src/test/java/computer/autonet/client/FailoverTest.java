@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import computer.autonet.gateway.LiveNode;
 import computer.autonet.testkit.Local;
 import computer.autonet.testkit.Patience;
+import io.grpc.CallOptions;
 import io.grpc.Channel;
+import io.grpc.ClientCall;
 import io.grpc.ConnectivityState;
 import io.grpc.InsecureServerCredentials;
 import io.grpc.ManagedChannel;
@@ -35,6 +37,8 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -249,5 +253,62 @@ class FailoverTest {
         tick(4);
         assertThat(dialled.get(1).isShutdown()).isFalse();
         again.isAnswered();
+    }
+
+    @Test
+    void failingCallsReconnectWithoutWaitingForTheBackoff() {
+        var resets = new AtomicInteger();
+        ManagedChannel real = dial(server.getPort());
+        var down = new ManagedChannel() {
+            @Override
+            public ConnectivityState getState(boolean connect) {
+                return ConnectivityState.TRANSIENT_FAILURE;
+            }
+
+            @Override
+            public void resetConnectBackoff() {
+                resets.incrementAndGet();
+            }
+
+            @Override
+            public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
+                return real.newCall(method, options);
+            }
+
+            @Override
+            public String authority() {
+                return real.authority();
+            }
+
+            @Override
+            public ManagedChannel shutdown() {
+                return real.shutdown();
+            }
+
+            @Override
+            public ManagedChannel shutdownNow() {
+                return real.shutdownNow();
+            }
+
+            @Override
+            public boolean isShutdown() {
+                return real.isShutdown();
+            }
+
+            @Override
+            public boolean isTerminated() {
+                return real.isTerminated();
+            }
+
+            @Override
+            public boolean awaitTermination(long time, TimeUnit unit) throws InterruptedException {
+                return real.awaitTermination(time, unit);
+            }
+        };
+        failover.close();
+        failover = new Failover(() -> down, channel -> new CompletableFuture<>(), due::add);
+        var unused = ask();
+        tick(8);
+        assertThat(resets).hasValue(2);
     }
 }

@@ -7,6 +7,7 @@ import computer.autonet.cli.governance.ModelReviewReport;
 import computer.autonet.cli.storage.FileTransfer;
 import computer.autonet.client.BlobCipher;
 import computer.autonet.client.ProjectCiphers;
+import computer.autonet.client.Risk;
 import computer.autonet.codec.Ids;
 import computer.autonet.port.training.Metric;
 import computer.autonet.protocol.law.Law;
@@ -80,6 +81,7 @@ public final class ModelCommands implements Runnable {
                                     .setProject(Ids.toProto(id))
                                     .build()))
                     .getModelsList();
+            warnIfBanned(session, id, output);
             Optional<Integer> result = models.stream()
                     .filter(model -> model.getRank() == 1)
                     .map(Model::getRound)
@@ -213,7 +215,7 @@ public final class ModelCommands implements Runnable {
         if (base != null) {
             Parse.readable(base);
         }
-        Model model = model(gateway, project, round);
+        Model model = model(gateway, project, round, output);
         if (model.getConfidential() && (layer != null || base != null)) {
             throw CliException.users(
                     "MODEL_CONFIDENTIAL",
@@ -273,9 +275,21 @@ public final class ModelCommands implements Runnable {
         }
     }
 
-    private Model model(GatewayOptions gateway, String project, int round) {
+    private Model model(GatewayOptions gateway, String project, int round, OutputOptions output) {
         try (Session session = gateway.open(equipment.connector())) {
-            return RemoteModel.published(session, session.process(Kind.PROJECT, project), round);
+            ProcessId id = session.process(Kind.PROJECT, project);
+            Model model = RemoteModel.published(session, id, round);
+            warnIfBanned(session, id, output);
+            return model;
         }
+    }
+
+    private static void warnIfBanned(Session session, ProcessId project, OutputOptions output) {
+        session.live()
+                .accept(Risk.DISPLAY)
+                .project(project)
+                .bannedBy()
+                .ifPresent(
+                        trial -> output.progress("warning: the constitution's court banned this project in " + trial));
     }
 }

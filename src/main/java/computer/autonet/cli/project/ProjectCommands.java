@@ -7,6 +7,7 @@ import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.audit.CommitteeCommands;
 import computer.autonet.cli.governance.ModelReviewReport;
+import computer.autonet.client.ProjectReports;
 import computer.autonet.client.Risk;
 import computer.autonet.codec.RefusalWording;
 import computer.autonet.codec.SealedEntry;
@@ -70,7 +71,7 @@ public final class ProjectCommands implements Runnable {
     @Override
     public void run() {
         throw new ParameterException(
-                spec.commandLine(), "give a command: create, list, fund, show, watch, leave, resume or close");
+                spec.commandLine(), "give a command: create, list, fund, show, watch, leave, resume, close or report");
     }
 
     @Command(
@@ -307,6 +308,16 @@ public final class ProjectCommands implements Runnable {
                         session.await(session.client().committee()).state();
                 report.with("committee", CommitteeCommands.doing(committee, law));
             }
+            if (state.reportable()) {
+                report.with(
+                        "open reports",
+                        new ProjectReports(session.client())
+                                .open(id).stream()
+                                        .map(open -> new Report()
+                                                .with("trial", open.id())
+                                                .with("the owner answers with", "jury evidence"))
+                                        .toList());
+            }
             output.print(ModelReviewReport.add(report, session, id, round -> true));
         }
         return 0;
@@ -393,6 +404,18 @@ public final class ProjectCommands implements Runnable {
         output.progress(
                 "train --resume saves the best model, if there is one; repeating the original train command can pay for a new project");
         return 0;
+    }
+
+    @Command(
+            name = "report",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Ask the constitution's court to ban a project that breaks a principle.",
+                "You pay the panels' fees, and lose report-bond (see law show) if the report is dismissed."
+            },
+            footer = "Example: autonet project report project:1234abcd \"It tracks dissidents (P3).\" --as bob")
+    int report(@Mixin ProjectReportOptions options) {
+        return options.file(equipment);
     }
 
     private int act(
