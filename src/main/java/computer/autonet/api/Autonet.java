@@ -75,7 +75,8 @@ public final class Autonet {
     /** Creates and funds a project on a network, without waiting for its model. A repeated call pays nothing again. */
     public static FundedProject submit(TrainOptions options, Consumer<? super Progress> listener) {
         String json = new TrainingCall(listener).run(options.settings.with(TrainOption.DETACH, true));
-        return new FundedProject(parse(json).required("project").asText(), json);
+        JsonNode result = parse(json);
+return new FundedProject(result.required(result.has("project") ? "project" : "proposal").asText(), json);
     }
 
     /** Trains a saved model again on {@code data}, and compares its weights, metrics and files. */

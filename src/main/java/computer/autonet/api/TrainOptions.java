@@ -380,7 +380,10 @@ public final class TrainOptions {
         return with(TrainOption.CONFIDENTIAL, value);
     }
 
-    /** The deadline of each phase of a round. */
+    /** Proposes the training to this organisation, which then pays for the project and owns it. */
+public TrainOptions circle(String id) { return with(TrainOption.CIRCLE, id); }
+
+/** The deadline of each phase of a round. */
     public TrainOptions phaseSeconds(long value) {
         return with(TrainOption.PHASE_SECONDS, value);
     }

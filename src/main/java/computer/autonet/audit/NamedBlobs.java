@@ -1,5 +1,8 @@
 package computer.autonet.audit;
 
+import computer.autonet.protocol.process.Draft;
+import computer.autonet.protocol.process.Payload;
+import java.util.Optional;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.ProcessId;
 import computer.autonet.codec.KindCodec;
@@ -9,6 +12,7 @@ import computer.autonet.protocol.process.Input;
 import computer.autonet.protocol.process.ProcessState;
 import computer.autonet.protocol.project.ProjectCommand;
 import java.util.List;
+import computer.autonet.protocol.process.Command;
 import java.util.stream.Stream;
 
 /** The blobs that a log names: what an export carries beside the logs (AUDIT-06). */
@@ -16,8 +20,7 @@ final class NamedBlobs {
     private NamedBlobs() {}
 
     static Stream<BlobId> of(SealedEntry entry) {
-        Stream<BlobId> initial = entry.draft().input() instanceof Input.Signed signed
-                        && signed.command() instanceof Creation creation
+        Stream<BlobId> initial = accepted(entry.draft()).orElse(null) instanceof Creation creation
                         && creation.founding() instanceof ProjectCommand.Found found
                 ? Stream.concat(
                         Stream.of(found.terms().initialModel()),
@@ -28,7 +31,15 @@ final class NamedBlobs {
         return Stream.concat(initial, events);
     }
 
-    /** What a round or a certificate that is under way at the end of a log cannot go on without. */
+    /** An organisation creates its projects by a message to its treasury (DAO-14). */
+private static Optional<Command> accepted(Draft entry) {
+if (entry.input() instanceof Input.FromProcess message && message.payload() instanceof Payload.Ask ask) {
+return Optional.of(ask.command()).filter(command -> entry.bounced().isEmpty());
+}
+return entry.input() instanceof Input.Signed signed ? Optional.of(signed.command()) : Optional.empty();
+}
+
+/** What a round or a certificate that is under way at the end of a log cannot go on without. */
     static List<BlobId> inUse(ProcessId process, ProcessState<?> end) {
         return KindCodec.of(process.kind()).blobsInUse(end.domain());
     }

@@ -1,5 +1,9 @@
 package computer.autonet.cli.governance;
 
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
+import computer.autonet.protocol.dao.ProjectMeasures;
+import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -101,7 +105,13 @@ final class MeasureOptions {
     @Nullable
     String court;
 
-    /** Refuses flags that the proposal would leave out. */
+    @Option(names = "--close-project", paramLabel = "PROJECT", description = "Cancel a project that the organisation owns; the rest of its budget returns to the treasury.")
+@Nullable String closeProject;
+
+@Option(names = "--resume-project", paramLabel = "PROJECT", description = "Resume a paused project that the organisation owns.")
+@Nullable String resumeProject;
+
+/** Refuses flags that the proposal would leave out. */
     static void requireEffective(GivenFlags flags) {
         flags.onlyWith("--pay", "--asset")
                 .onlyWith("--enter", "--stake", "--skill")
@@ -134,6 +144,8 @@ final class MeasureOptions {
     /** Those for which the network must be asked. */
     List<Measure> asked(Session session, Function<String, Hash> owners) {
         List<Measure> measures = new ArrayList<>(entrusted(session, owners));
+if (closeProject != null) { measures.add(ProjectMeasures.close(project(session, closeProject))); }
+if (resumeProject != null) { measures.add(ProjectMeasures.resume(project(session, resumeProject))); }
         if (charter != null) {
             measures.add(new Measure.Amend(
                     CharterFile.read(charter, Map.of()).charter(who -> new Identity(owners.apply(who)), session)));
@@ -141,7 +153,12 @@ final class MeasureOptions {
         return measures;
     }
 
-    private List<Measure> entrusted(Session session, Function<String, Hash> owners) {
+    private static ProcessId project(Session session, String id) {
+session.require(RulesFeature.ORGANISATION_PROJECTS);
+return session.process(Kind.PROJECT, id);
+}
+
+private List<Measure> entrusted(Session session, Function<String, Hash> owners) {
         return (enter == null ? Map.<String, String>of() : enter)
                 .entrySet().stream()
                         .<Measure>map(entry -> new Measure.Entrust(ProblemCommand.Enter.lock(

@@ -108,7 +108,8 @@ final class FlagBinding {
     private void bindNetwork(NetworkFlags network) {
         set("--as", network.owner, TrainOptions::as);
         set("--budget", network.budget, TrainOptions::budget);
-        set("--bounty", network.bounty, TrainOptions::bounty);
+        set("--circle", network.circle, TrainOptions::circle);
+set("--bounty", network.bounty, TrainOptions::bounty);
         set(
                 "--joining-time",
                 network.joiningTime,

@@ -21,6 +21,9 @@ final class NetworkFlags {
     @Nullable
     String budget;
 
+@Option(names = "--circle", paramLabel = "DAO", description = "Propose the training to your circle or other organisation, whose treasury pays. The data is uploaded before the vote. With --member, the circle's members can read it too.")
+@Nullable String circle;
+
     @Option(
             names = "--bounty",
             paramLabel = "ATN",
@@ -101,14 +104,14 @@ final class NetworkFlags {
     @Nullable
     String pieceTime;
 
-    @Option(names = "--detach", description = "Exit once the project is funded; the network continues without you.")
+    @Option(names = "--detach", description = "Exit once the project is funded, or proposed to --circle; the network continues without you.")
     boolean detach;
 
     @Option(
             names = "--resume",
             paramLabel = "PROJECT",
             description =
-                    "Follow an existing project and save its model. Needs no data, and --as only for a confidential project or a running bounty.")
+                    "Follow an existing project, or a circle's proposal of one, and save its model. Needs no data, and --as only for a confidential project or a running bounty.")
     @Nullable
     String resume;
 }

@@ -294,6 +294,7 @@ record DaoHandler(DaoState.Founded state, Context context) implements DaoCommand
                                 : Stream.<Refusal>empty())
                         .findFirst())
                 .or(() -> DaoRules.unfit(command.alternatives(), state, context.timestampMillis()))
+.or(() -> command.alternatives().stream().flatMap(alternative -> alternative.measures().stream()).flatMap(measure -> ProjectMeasures.unfit(measure, context).stream()).findFirst())
                 .or(() -> command.alternatives().stream()
                         .flatMap(alternative -> new Measures(alternative.measures(), state, context.timestampMillis())
                                 .repeats(context.law()).stream())

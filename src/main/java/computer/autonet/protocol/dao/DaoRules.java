@@ -1,5 +1,6 @@
 package computer.autonet.protocol.dao;
 
+import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -174,7 +175,9 @@ public final class DaoRules implements Rules<DaoState, DaoCommand, DaoEvent> {
                     .filter(AccountEvent.Locked.class::isInstance)
                     .map(AccountEvent.Locked.class::cast)
                     .forEach(locked -> conduct.reserved(locked.lock()));
-        } else if (ours instanceof ConstitutionCommand) {
+        } else if (ours instanceof AccountCommand.Create order) {
+events.stream().filter(AccountEvent.Created.class::isInstance).map(AccountEvent.Created.class::cast).forEach(created -> conduct.created(order, created.process()));
+} else if (ours instanceof ConstitutionCommand || ours instanceof ProjectCommand) {
             conduct.finish();
         } else if (ours instanceof DaoCommand.Name) {
             events.stream()
@@ -191,7 +194,7 @@ public final class DaoRules implements Rules<DaoState, DaoCommand, DaoEvent> {
     @Override
     public Decision.Accepted<DaoEvent> onBounce(DaoState state, Command ours, Refusal refusal, Context context) {
         var conduct = new DaoTransition((DaoState.Founded) state, context);
-        if (ours instanceof AccountCommand.Lock || ours instanceof ConstitutionCommand) {
+        if (ours instanceof AccountCommand.Lock || ours instanceof ConstitutionCommand || ours instanceof AccountCommand.Create || ours instanceof ProjectCommand) {
             conduct.fail(refusal.detail());
             conduct.advance();
         } else if (ours instanceof DaoCommand.Name) {

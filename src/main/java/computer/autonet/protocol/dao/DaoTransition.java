@@ -1,5 +1,6 @@
 package computer.autonet.protocol.dao;
 
+import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -16,6 +17,7 @@ import computer.autonet.protocol.charter.Procedure;
 import computer.autonet.protocol.charter.Voter;
 import computer.autonet.protocol.constitution.ConstitutionCommand;
 import computer.autonet.protocol.process.Acts;
+import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Refusal;
@@ -221,7 +223,7 @@ final class DaoTransition {
         }
         record(new DaoEvent.Executing(new Execution(number, alternative, List.of())));
         if (measures.lock().isPresent()) {
-            acts.ask(treasury(), measures.lock().get());
+            entrust(measures.lock().get());
             return;
         }
         if (measures.payment().isEmpty()) {
@@ -235,7 +237,26 @@ final class DaoTransition {
                         context.self(), "payment", pay.asset(), Measures.sum(pay), Long.MAX_VALUE, Optional.empty()));
     }
 
-    void reserved(long lock) {
+    /** DAO-14: the treasury creates a project, and the organisation itself commands one. Both answer before the proposal ends. */
+private void entrust(AccountCommand.Lock lock) {
+    Optional<Command> act = ProjectMeasures.act(lock, context.law());
+    if (act.isEmpty()) {
+        acts.ask(treasury(), lock);
+    } else if (act.get() instanceof ProjectCommand.Found found) {
+        acts.ask(treasury(), new AccountCommand.Create(found, lock.amount(), lock.asset()));
+    } else {
+        acts.ask(lock.holder(), act.get());
+    }
+}
+
+void created(AccountCommand.Create order, ProcessId project) {
+    state.execution().ifPresent(now -> {
+        record(new DaoEvent.Spent(order.asset(), order.amount(), context.timestampMillis()));
+        end(now.number(), "", Optional.of(project));
+    });
+}
+
+void reserved(long lock) {
         state.execution().ifPresent(now -> {
             Optional<AccountCommand.Lock> entrusted =
                     measures(now.number(), now.alternative()).lock();
@@ -329,9 +350,13 @@ final class DaoTransition {
 
     /** DAO-08. */
     void end(long number, String problem) {
+end(number, problem, Optional.empty());
+}
+
+private void end(long number, String problem, Optional<ProcessId> created) {
         ProcessId proposal = Tables.at(state.proposals(), number).proposal();
         record(new DaoEvent.Executed(number, problem));
-        acts.send(proposal, new ProposalCommand.Settle(problem, state.standing().of(number)));
+        acts.send(proposal, new ProposalCommand.Settle(problem, state.standing().of(number), created));
         if (!problem.isEmpty()) {
             disfavour(number);
         }

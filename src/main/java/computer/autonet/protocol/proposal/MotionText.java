@@ -1,5 +1,12 @@
 package computer.autonet.protocol.proposal;
 
+import computer.autonet.protocol.account.AccountCommand;
+import computer.autonet.protocol.charter.Alternative;
+import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.project.ProjectCommand;
+import java.util.List;
+import java.util.Optional;
 import computer.autonet.protocol.charter.Measure;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -8,16 +15,15 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** A motion as judges read it. The text is logged, so its wording must not change. */
-final class MotionText {
+public final class MotionText {
     private MotionText() {}
 
     /** The measures come first, so that a long or harmless text cannot hide what the proposal does. */
-    static String of(Motion motion) {
-        return motion.alternatives().stream()
+    public static String of(List<Alternative> alternatives, String text, Law law) { return alternatives.stream()
                         .map(alternative -> "Alternative '" + alternative.text() + "': "
-                                + joined(alternative.measures(), MotionText::describe) + "\n")
+                                + joined(alternative.measures(), measure -> aboutProject(measure, law).orElseGet(() -> describe(measure))) + "\n")
                         .collect(Collectors.joining())
-                + "\n" + motion.text();
+                + "\n" + text;
     }
 
     private static <T> String joined(Collection<T> items, Function<T, String> text) {
@@ -28,7 +34,20 @@ final class MotionText {
         return joined(changes.entrySet(), change -> change.getKey() + " = " + change.getValue());
     }
 
-    private static String describe(Measure measure) {
+    /** DAO-14. */
+private static Optional<String> aboutProject(Measure measure, Law law) {
+if (!(measure instanceof Measure.Entrust entrust) || !RulesFeature.ORGANISATION_PROJECTS.isEnacted(law)) { return Optional.empty(); }
+AccountCommand.Lock lock = entrust.lock();
+var act = lock.act().orElse(null);
+if (act instanceof ProjectCommand.Found found) {
+return Optional.of("pay " + lock.asset().describe(lock.amount()) + " to train the model '" + found.terms().name() + "'");
+} else if (act instanceof ProjectCommand.Close) {
+return Optional.of("close " + lock.holder().brief());
+}
+return act instanceof ProjectCommand.Resume ? Optional.of("resume " + lock.holder().brief()) : Optional.empty();
+}
+
+private static String describe(Measure measure) {
         if (measure instanceof Measure.Pay pay) {
             return joined(
                     pay.payments(),

@@ -1,5 +1,7 @@
 package computer.autonet.protocol.proposal;
 
+import computer.autonet.base.ProcessId;
+import java.util.Optional;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.protocol.account.Backing;
@@ -102,8 +104,11 @@ public sealed interface ProposalCommand extends Command {
      *
      * @param problem why none of them has taken effect; empty: all have
      * @param support weight of those who approve it, where they do so at any time; zero after a vote
+     * @param created the project that the measure has created (DAO-14)
      */
-    record Settle(String problem, Amount support) implements ProposalCommand {
+    record Settle(String problem, Amount support, Optional<ProcessId> created) implements ProposalCommand {
+public Settle(String problem, Amount support) { this(problem, support, Optional.empty()); }
+
         @Override
         public <R> R accept(Visitor<R> visitor) {
             return visitor.on(this);

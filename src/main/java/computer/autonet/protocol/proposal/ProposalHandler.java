@@ -458,7 +458,7 @@ record ProposalHandler(ProposalState state, Context context)
         Ending otherwise = state instanceof ProposalState.Carrying carrying ? carrying.otherwise() : Ending.FAILED;
         return Acts.<ProposalEvent>in(context)
                 .event(new ProposalEvent.Ended(
-                        count, command.problem().isEmpty() ? Ending.DONE : otherwise, command.problem()))
+                        count, command.problem().isEmpty() ? Ending.DONE : otherwise, command.created().map(project -> ProposalState.Closed.CREATED + project).orElse(command.problem())))
                 .accept();
     }
 
@@ -481,7 +481,7 @@ record ProposalHandler(ProposalState state, Context context)
                 state instanceof Discussing,
                 transition -> transition.record(new ProposalEvent.Referred(
                         motion().title(),
-                        MotionText.of(motion()),
+                        MotionText.of(motion().alternatives(), motion().text(), context.law()),
                         List.of(motion().author().address()),
                         motion().openedMillis())));
     }

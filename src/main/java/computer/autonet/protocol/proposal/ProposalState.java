@@ -1,5 +1,7 @@
 package computer.autonet.protocol.proposal;
 
+import computer.autonet.base.ProcessId;
+import java.util.Optional;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
@@ -308,9 +310,16 @@ public sealed interface ProposalState {
      */
     record Closed(Motion motion, SortedMap<Long, Remark> remarks, Count count, Ending ending, String note)
             implements ProposalState, Put {
-        public Closed {
+        static final String CREATED = "created ";
+
+public Closed {
             remarks = Tables.copyOf(remarks);
         }
+
+/** The project that it has created (DAO-14). Only the rules write the note of a proposal that is done. */
+public Optional<ProcessId> created() {
+return ending == Ending.DONE && note.startsWith(CREATED) ? Optional.of(ProcessId.parse(note.substring(CREATED.length()))) : Optional.empty();
+}
 
         @Override
         public ProposalState with(SortedMap<Long, Remark> changed) {

@@ -22,20 +22,22 @@ import java.util.Optional;
 record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings, List<Identity> members) {
 
     Report run(Session session, SigningKey owner) throws IOException, InterruptedException {
-        TrainingListener listener = workflow.listener();
-        var offer = new TrainingOffer(
-                settings.budget(),
-                members,
-                settings.phases(),
-                Optional.of(reference()),
-                challenges(session),
-                settings.has(TrainOption.CONFIDENTIAL));
-        var launcher = new ProjectLauncher(session, owner, listener);
+        var launcher = new ProjectLauncher(session, owner, workflow.listener());
+if (settings.has(TrainOption.CIRCLE)) {
+var circle = new CircleTraining(workflow, settings, launcher);
+TrainingOffer offer = offer(session, circle.readers(members));
+return circle.run(workflow.prepare(data, new JobPlanner(settings), JobPlanner.Scaling.ON), offer);
+}
+TrainingOffer offer = offer(session, members);
         return new NetworkTraining(workflow, data, SearchDefaults.forLaunch(this, launcher, offer), members)
                 .run(launcher, offer);
     }
 
-    private Report run(ProjectLauncher launcher, TrainingOffer offer) throws IOException, InterruptedException {
+    private TrainingOffer offer(Session session, List<Identity> readers) {
+return new TrainingOffer(settings.budget(), readers, settings.phases(), Optional.of(reference()), challenges(session), settings.has(TrainOption.CONFIDENTIAL));
+}
+
+private Report run(ProjectLauncher launcher, TrainingOffer offer) throws IOException, InterruptedException {
         TrainingListener listener = workflow.listener();
         Session session = launcher.session();
         SigningKey owner = launcher.owner();

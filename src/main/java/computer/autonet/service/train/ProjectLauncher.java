@@ -74,7 +74,7 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
                 accept(quote, waitsForWorkers);
             }
             OwnerData data = projects.isEmpty()
-                    ? uploadData(order, offer)
+                    ? uploadData(order, offer, owner.identity())
                     : awaitCreation(projects.get(0)).terms().ownerData().orElseThrow();
             BlobCipher cipher = modelCipher(data.access(owner.identity()));
             if (projects.isEmpty()) {
@@ -92,7 +92,7 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
     }
 
     /** A starting node announces its workers one by one, so a shortage is recounted until their number stops growing. */
-    private TrainingQuote quote(TrainingOrder order, TrainingOffer offer, boolean acceptsShortage) {
+    TrainingQuote quote(TrainingOrder order, TrainingOffer offer, boolean acceptsShortage) {
         Law law = session.await(session.client().law());
         Predicate<KnownWorkers> suffice = known -> new TrainingQuote(order, offer, known, law).hasAmpleWorkers();
         var quote = new TrainingQuote(
@@ -161,14 +161,15 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
                 .orElseThrow();
     }
 
-    private static boolean isAbandoned(ProjectState.Founded state) {
+    static boolean isAbandoned(ProjectState.Founded state) {
         return state.stage() instanceof Stage.Complete
                 && !state.hasStoppedEarly()
                 && Math.min(state.latestRound(), state.countedRounds())
                         < state.terms().rounds();
     }
 
-    private void accept(TrainingQuote quote, boolean waitsForWorkers) {
+    /** Throws the first reason why the network could not train the order. */
+void requireFeasible(TrainingQuote quote, boolean waitsForWorkers) {
         quote.refusal(waitsForWorkers).ifPresent(refusal -> {
             throw refusal;
         });
@@ -178,7 +179,11 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
                     .ifPresent(terms ->
                             requireJurorsAreMembers(terms.court(), quote.offer().members()));
         }
-        Amount balance = account().balance();
+        }
+
+private void accept(TrainingQuote quote, boolean waitsForWorkers) {
+requireFeasible(quote, waitsForWorkers);
+Amount balance = account().balance();
         Amount budget = quote.offer().budget();
         Amount cost = quote.cost();
         if (!balance.covers(cost)) {
@@ -222,7 +227,7 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
         return modelCipher(RoundPolicies.access(awaitCreation(project)));
     }
 
-    private BlobCipher modelCipher(ProjectAccess access) {
+    BlobCipher modelCipher(ProjectAccess access) {
         return session.await(ProjectCiphers.unlock(
                         session.client(), access.forModels(), () -> Optional.of(owner), ForkJoinPool.commonPool()))
                 .models();
@@ -244,10 +249,10 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
         }
     }
 
-    private OwnerData uploadData(TrainingOrder order, TrainingOffer offer) {
+    OwnerData uploadData(TrainingOrder order, TrainingOffer offer, Identity projectOwner) {
         List<EncodedExamples> shards = order.first().data().shards();
         try (var meter = ProgressMeter.start("sent", shards.size(), "shards")) {
-            return Interruptibly.join(new DatasetUpload(session.client(), owner, ForkJoinPool.commonPool())
+            return Interruptibly.join(new DatasetUpload(session.client(), owner, projectOwner, ForkJoinPool.commonPool())
                     .upload(
                             shards.size(),
                             index -> {

@@ -1,5 +1,6 @@
 package computer.autonet.service.train;
 
+import computer.autonet.protocol.proposal.ProposalRules;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -47,7 +48,10 @@ public record TrainingRun(TrainSettings settings, TrainingListener listener) {
     private Report run(TrainWorkflow workflow) throws IOException, InterruptedException {
         if (settings.has(TrainOption.RESUME)) {
             try (Session session = connect()) {
-                ProcessId project = session.process(Kind.PROJECT, settings.get(TrainOption.RESUME));
+                String id = settings.get(TrainOption.RESUME);
+ProcessId project = id.startsWith(ProposalRules.KIND.label() + ":")
+ ? new TrainingProposal(session, session.process(ProposalRules.KIND, id)).awaitProject(workflow)
+ : session.process(Kind.PROJECT, id);
                 return TrainWorkflow.terms(session, project).bounty().isPresent()
                         ? new BountyTraining(workflow, settings).resume(session, project, this::owner)
                         : workflow.resume(session, project, this::owner);

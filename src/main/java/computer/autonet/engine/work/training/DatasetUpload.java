@@ -33,11 +33,18 @@ import java.util.stream.Stream;
 public final class DatasetUpload {
     private final NetworkClient network;
     private final SigningKey owner;
-    private final Executor executor;
+    private final Identity projectOwner;
+private final Executor executor;
 
     /** @param executor loads and encrypts the shards */
     public DatasetUpload(NetworkClient network, SigningKey owner, Executor executor) {
-        this.network = network;
+this(network, owner, owner.identity(), executor);
+}
+
+/** For a project that belongs to {@code projectOwner}, such as the organisation of the data's owner. */
+public DatasetUpload(NetworkClient network, SigningKey owner, Identity projectOwner, Executor executor) {
+this.projectOwner = projectOwner;
+this.network = network;
         this.owner = owner;
         this.executor = executor;
     }
@@ -82,7 +89,7 @@ public final class DatasetUpload {
         return access.thenCompose(granted -> Sequentially.each(
                         IntStream.rangeClosed(0, shards).boxed().toList(),
                         index -> put(() -> granted.codec()
-                                .encode(owner.identity(), index < shards ? shard.apply(index) : validation)))
+                                .encode(projectOwner, index < shards ? shard.apply(index) : validation)))
                 .thenApply(ids ->
                         new OwnerData(ids.subList(0, shards), ids.get(shards), granted.members(), false, false)));
     }
@@ -90,7 +97,7 @@ public final class DatasetUpload {
     private record Access(ShardCodec codec, Optional<NamedMembers> members) {}
 
     private CompletionStage<Access> restrict(List<Identity> members, BlobId validation, boolean confidential) {
-        Optional<Identity> boundTo = Optional.of(owner.identity()).filter(any -> confidential);
+        Optional<Identity> boundTo = Optional.of(projectOwner).filter(any -> confidential);
         return readerKeys(members, confidential ? nextOwnerKey() : encryptionKey(owner.identity()))
                 .thenCompose(keys -> network.network().thenCompose(info -> {
                     Hash purpose = Commitment.tagged(
@@ -101,7 +108,7 @@ public final class DatasetUpload {
                                     .toList())
                             .hash();
                     Salt key =
-                            owner.salt(info.owned(Kind.ACCOUNT, owner.identity().address()), 0, "dataset/" + purpose);
+                            owner.salt(info.owned(Kind.ACCOUNT, projectOwner.address()), 0, "dataset/" + purpose);
                     return put(() -> ProjectCiphers.shares(key, keys, boundTo))
                             .thenApply(shares -> new Access(
                                     new ShardCodec(Optional.of(key)),
