@@ -49,23 +49,7 @@ final class BothOrders implements Interview {
         String material = Interview.material(brief.question(), brief.text(), brief.evidence(), rulings);
         ObjectNode request = endpoint.request(
                 Interview.instruction(images), material, images, Interview.question(brief, ANSWER), TOKENS);
-        ObjectNode schema = request.putObject("response_format")
-                .put("type", "json_schema")
-                .putObject("json_schema")
-                .put("name", "ruling")
-                .put("strict", true)
-                .putObject("schema")
-                .put("type", "object")
-                .put("additionalProperties", false);
-        schema.putArray("required").add("ruling");
-        ArrayNode numbers = schema.putObject("properties")
-                .putObject("ruling")
-                .put("type", "integer")
-                .putArray("enum");
-        for (int number = 0; number <= rulings.size(); number++) {
-            numbers.add(number);
-        }
-        return request;
+        return Interview.constrained(request, 0, rulings.size());
     }
 
     private static int ruling(String content, int rulings) {

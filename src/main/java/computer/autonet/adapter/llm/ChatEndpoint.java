@@ -36,7 +36,7 @@ public final class ChatEndpoint {
     private static final int REASONING_ROOM = 8;
 
     /** Fields that some models refuse, such as OpenAI's reasoning models. */
-    private static final List<String> OPTIONAL_FIELDS = List.of("max_tokens", "temperature", "seed");
+    private static final List<String> OPTIONAL_FIELDS = List.of("max_tokens", "temperature", "seed", "response_format");
 
     /** Characters that people do not see, so that nobody can tell a model what others cannot read. */
     private static final Pattern UNSEEN = Pattern.compile("[\\p{Cf}\\p{Zl}\\p{Zp}]");

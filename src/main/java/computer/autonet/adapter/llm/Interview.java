@@ -1,5 +1,6 @@
 package computer.autonet.adapter.llm;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import static computer.autonet.support.JsonMappers.JSON;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -47,7 +48,28 @@ interface Interview {
         return material.toString();
     }
 
-    /** @param asked the request that had all of the material */
+    /** Allows only the answers {@code {"ruling": N}} from {@code first} to {@code last}. OpenAI requires an object at the top. */
+static ObjectNode constrained(ObjectNode request, int first, int last) {
+ObjectNode schema = request.putObject("response_format")
+                .put("type", "json_schema")
+                .putObject("json_schema")
+                .put("name", "ruling")
+                .put("strict", true)
+                .putObject("schema")
+                .put("type", "object")
+                .put("additionalProperties", false);
+        schema.putArray("required").add("ruling");
+        ArrayNode numbers = schema.putObject("properties")
+                .putObject("ruling")
+                .put("type", "integer")
+                .putArray("enum");
+        for (int number = first; number <= last; number++) {
+            numbers.add(number);
+        }
+        return request;
+}
+
+/** @param asked the request that had all of the material */
     static Judgement judgement(int choice, String asked, ObjectNode transcript) {
         return new Judge.Judgement(
                 choice,

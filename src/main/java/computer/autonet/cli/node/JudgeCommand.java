@@ -58,7 +58,8 @@ import picocli.CommandLine.ParameterException;
             "With --compute it recomputes challenged work. Otherwise it asks a language model:",
             "No stake is locked unless the endpoint gives a usable answer to a trial question.",
             "The endpoint must implement OpenAI's chat completions API with log-probabilities.",
-            "A model that cannot see abstains from trials with images.",
+            "Warns unless each endpoint has passed judge exam on this machine.",
+"A model that cannot see abstains from trials with images.",
             "Registers an encryption key for private evidence if you have never had one."
         },
         footer = {
@@ -106,23 +107,7 @@ public final class JudgeCommand implements Callable<Integer> {
     @Option(names = "--model", paramLabel = "NAME", description = "Model name at the endpoint.")
     String model = "";
 
-    @Option(names = "--key-file", paramLabel = "FILE", description = "File with the endpoint's API key, if required.")
-    @Nullable
-    Path keyFile;
-
-    @Option(
-            names = "--without-probabilities",
-            description = "For an endpoint without log-probabilities: ask twice, with the rulings in both "
-                    + "orders, and require the same answer. Unreliable with small models.")
-    boolean plain;
-
-    @Option(
-            names = "--patience",
-            paramLabel = "SECONDS",
-            converter = TimeConverters.Seconds.class,
-            defaultValue = "120",
-            description = "Timeout for one model response (default: ${DEFAULT-VALUE}).")
-    long patience = 120;
+    @Mixin JudgeEndpointOptions asking = new JudgeEndpointOptions();
 
     @Option(
             names = "--tokens-per-day",
@@ -147,11 +132,7 @@ public final class JudgeCommand implements Callable<Integer> {
         if (compute) {
             return serveByComputation(id, key);
         }
-        Optional<String> token = TextFile.token(keyFile);
-        var judge = new ChatJudge(
-                ChatEndpoint.all(endpoints, model, token, Duration.ofSeconds(patience), tokensPerDay),
-                !plain,
-                this::warn);
+        ChatJudge judge = asking.judge(endpoints, model, tokensPerDay, this::warn);
         try (var outside = RemoteNode.connect(gateway, Witness.NONE)) {
             enlist(outside.client(), key, id, judge);
             var duty = new MachineJudge(
@@ -193,7 +174,7 @@ public final class JudgeCommand implements Callable<Integer> {
                     Runnable::run);
             NetworkClient certified = client.at(Freshness.FIXED);
             List<ChallengeExaminer> examiners = List.of(
-                    new RoundAuditor(certified, trainer, key).examiner(limit), models.examiner(certified, limit));
+                    new RoundAuditor(certified, trainer, key).examiner(limit), models.examiner(certified, key, limit));
             return serve(id, "by computation", new ComputingJuror(client, key, id, examiners, this::print)::turn);
         }
     }
@@ -259,7 +240,8 @@ public final class JudgeCommand implements Callable<Integer> {
                     "human jurors judge at " + founded.name(),
                     "choose a court with language-model judges");
         }
-        var juror = founded.jurors().get(key.identity());
+        endpoints.stream().flatMap(endpoint -> asking.record(endpoint, model).warning(founded.terms().images()).stream()).forEach(this::warn);
+var juror = founded.jurors().get(key.identity());
         if (juror != null) {
             resume(juror.model(), id, judge);
             return;

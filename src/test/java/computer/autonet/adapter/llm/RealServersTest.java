@@ -172,19 +172,13 @@ class RealServersTest {
     void trial15SmolVlmPassesTheProbeAndTakesATrialsImages() throws Exception {
         String model = System.getProperty("autonet.vision-model", "HuggingFaceTB/SmolVLM-256M-Instruct");
         ChatEndpoint endpoint =
-                serve(PythonPeer.interpreter().toString(), "src/test/resources/llm/vision_server.py", model);
+                serve(PythonPeer.interpreter().toString(), "src/test/resources/llm/model_server.py", model);
         VisionProbe.check(endpoint);
         var brief = new Brief("Is the logo red?", "", List.of("The logo: (image 1)"), List.of("yes", "no"));
         for (int rgb : List.of(Pictures.RED, Pictures.BLUE)) {
-            String outcome;
-            try {
-                outcome = "ruling "
-                        + new LogOdds().ask(endpoint, brief, square("png", rgb)).choice();
-            } catch (JudgeException e) {
-                assertThat(e.reason()).isEqualTo(JudgeException.Reason.NO_RULING);
-                outcome = e.problem();
-            }
-            System.out.printf("%s on a logo of colour %06x: %s%n", model, rgb, outcome);
+            var judgement = new LogOdds().ask(endpoint, brief, square("png", rgb));
+assertThat(new String(judgement.transcript(), UTF_8)).contains("sha256:");
+System.out.printf("%s on a logo of colour %06x: ruling %d%n", model, rgb, judgement.choice());
         }
     }
 

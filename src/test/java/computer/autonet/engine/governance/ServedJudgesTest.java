@@ -1,5 +1,7 @@
 package computer.autonet.engine.governance;
 
+import computer.autonet.port.llm.Judge;
+import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.adapter.llm.ChatEndpoint;
@@ -22,6 +24,16 @@ class ServedJudgesTest extends Courtroom {
     private static final String MODEL = "HuggingFaceTB/SmolLM2-135M-Instruct";
 
     @Test
+void trial10TheSchemaGetsARulingFromAModelThatAnswersInProse() {
+try (var server = ServerUnderTest.start(MODEL)) {
+var judge = new ChatJudge(new ChatEndpoint(server.url(), MODEL, Optional.empty(), Duration.ofMinutes(10)));
+var brief = new Judge.Brief("Was it delivered?", "", List.of("The buyer signed for it."), List.of("yes", "no"));
+
+assertThat(new String(judge.judge(brief).transcript(), StandardCharsets.UTF_8)).contains("json_schema");
+}
+}
+
+@Test
     void theJudgeVotesAndPublishesItsReasoning() {
         try (var server = ServerUnderTest.start(MODEL)) {
             var endpoint = new ChatEndpoint(server.url(), MODEL, Optional.empty(), Duration.ofMinutes(10));
