@@ -129,7 +129,7 @@ public record ProjectCiphers(BlobCipher data, BlobCipher models) {
     public static RefusedException notServed() {
         return new RefusedException(
                 "MODEL_CONFIDENTIAL",
-                "the project is confidential, so no gateway or market can run its models",
-                "as its owner or a member, save the model with train --resume PROJECT --as NAME, then use predict or serve");
+                "the project is confidential, so only its owner and members can run its models",
+                "as its owner or a member, save the model with train --resume PROJECT --as NAME, then use predict or serve; others can buy answers from them with infer --market");
     }
 }

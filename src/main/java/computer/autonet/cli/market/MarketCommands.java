@@ -81,8 +81,8 @@ public final class MarketCommands implements Runnable {
         return new MarketClient(session.client(), session.process(MarketRules.KIND, id));
     }
 
-    static PublishedModels models(CliContext context, int threads) {
-        return new PublishedModels(new MarketModelLoader(context.trainer().get(), threads));
+    static PublishedModels models(CliContext context, int threads, SigningKey reader) {
+        return new PublishedModels(new MarketModelLoader(context.trainer().get(), threads), Optional.of(reader));
     }
 
     static long share(String flag, String text) {

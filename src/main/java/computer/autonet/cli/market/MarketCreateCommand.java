@@ -1,5 +1,11 @@
 package computer.autonet.cli.market;
 
+import computer.autonet.base.Identity;
+import computer.autonet.client.RefusedException;
+import computer.autonet.client.market.MarketMembers;
+import computer.autonet.protocol.dao.DaoState;
+import computer.autonet.protocol.process.Code;
+import java.util.List;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
@@ -81,7 +87,7 @@ final class MarketCreateCommand implements Callable<Integer> {
             names = "--to",
             paramLabel = "OWNER",
             description =
-                    "The beneficiary: an account, or the 0x address of a project token on the bridge's chain. Default: you.")
+                    "The beneficiary: an account, or the 0x address of a project token on the bridge's chain. Default: the organisation that owns the project, or else you.")
     @Nullable
     String to;
 
@@ -110,8 +116,7 @@ final class MarketCreateCommand implements Callable<Integer> {
         Optional<Bytes> address =
                 Optional.ofNullable(to).filter(text -> text.startsWith("0x")).map(ChainOptions::address);
         SigningKey key = signer.key(context.keyFiles());
-        Hash beneficiary =
-                to == null || address.isPresent() ? key.identity().address() : signer.owner(context, gateway, to);
+        Optional<Hash> beneficiary = Optional.ofNullable(to).filter(text -> address.isEmpty()).map(text -> signer.owner(context, gateway, text));
         try (Session session = gateway.open(context.connector())) {
             session.require(RulesFeature.MARKETS);
             ProcessId projectId = session.process(Kind.PROJECT, project);
@@ -119,30 +124,48 @@ final class MarketCreateCommand implements Callable<Integer> {
                     .created(projectId, ProjectState.Founded.class)
                     .orElseThrow(() ->
                             CliException.users("NO_SUCH_PROCESS", "there is no " + projectId, "see project list"));
-            if (RoundPolicies.access(state).isConfidential()) {
-                throw ProjectCiphers.notServed();
-            }
+            List<Identity> members = MarketMembers.of(state);
+if (!members.isEmpty()) { requireSellable(session, members, key.identity()); }
             ProcessId courtId = chosenCourt(session);
             var terms = new MarketTerms(
                     projectId,
                     courtId,
-                    share,
-                    beneficiary,
+                    share, beneficiary.or(() -> owningOrganisation(session, state)).orElse(key.identity().address()),
                     address.map(
                             token -> new ChainBeneficiary(bridge.find(session).id(), token)),
-                    deterrentStake(session, courtId),
+                    deterrentStake(session, courtId, members),
                     answerMillis,
                     windowMillis);
             output.print(MarketReport.of(MarketClient.create(
                     session.client(),
                     key,
-                    terms.withBlobsIfEnacted(session.await(session.client().law())))));
+                    terms.withMembers(members).withBlobsIfEnacted(session.await(session.client().law())))));
         }
         return 0;
     }
 
-    /** The stake at which half a slash repays a challenger's fees. */
-    private Amount deterrentStake(Session session, ProcessId id) {
+    private static void requireSellable(Session session, List<Identity> members, Identity founder) {
+RulesFeature.CONFIDENTIAL_MARKETS.unlessEnacted(session.await(session.client().law())).ifPresent(refusal -> {
+throw CliException.users("MODEL_CONFIDENTIAL", refusal.detail(), refusal.remedy());
+});
+if (!members.contains(founder)) {
+throw CliException.users("MODEL_CONFIDENTIAL", "only the owner and members of a confidential project can sell its answers", "name one of them with --as");
+}
+}
+
+/** An organisation's hash is the address of its treasury. */
+private static Optional<Hash> owningOrganisation(Session session, ProjectState.Founded project) {
+Hash owner = project.owner().address();
+try {
+return session.await(session.client().at(Freshness.FIXED).state(new ProcessId(Kind.DAO, owner), DaoState.Founded.class)).map(organisation -> owner);
+} catch (RefusedException e) {
+if (e.is(Code.NO_SUCH_PROCESS)) { return Optional.empty(); }
+throw e;
+}
+}
+
+/** The stake at which half a slash repays a challenger's fees. */
+    private Amount deterrentStake(Session session, ProcessId id, List<Identity> members) {
         CourtState.Founded state = session.at(Freshness.RECENT)
                 .created(id, CourtState.Founded.class)
                 .orElseThrow(() -> CliException.users("NO_SUCH_PROCESS", "there is no " + id, "see court list"));
@@ -153,7 +176,10 @@ final class MarketCreateCommand implements Callable<Integer> {
                     "language models judge at " + state.name(),
                     "choose a court created without --models");
         }
-        if (state.jurors().size() < terms.seats()) {
+        long enlisted = members.stream().filter(state.jurors()::containsKey).count();
+if (!members.isEmpty() && enlisted <= terms.seats()) {
+output.progress("warning: a challenge needs " + terms.seats() + " of the project's members as jurors, besides the provider, and the court has " + enlisted + "; members enlist with judge serve --compute");
+} else if (state.jurors().size() < terms.seats()) {
             output.progress("warning: the court has fewer than " + terms.seats() + " jurors, so it cannot convict yet");
         }
         return MarketStakes.deterrent(terms, session.await(session.client().law()));

@@ -115,7 +115,7 @@ final class MarketServeCommand implements Callable<Integer> {
         SigningKey key = signer.key(context.keyFiles());
         ExecutorService compute = Executors.newCachedThreadPool();
         try (Session session = gateway.open(context.connector());
-                PublishedModels models = MarketCommands.models(context, threads)) {
+                PublishedModels models = MarketCommands.models(context, threads, key)) {
             MarketClient market = MarketCommands.find(session, id);
             MarketTerms terms = market.terms();
             Optional<ProcessId> accepted = Optional.ofNullable(court)

@@ -42,7 +42,7 @@ record SinglePurchase(BatchPurchase purchase, JobModel model, OutputOptions outp
                 MarketCommands.find(purchase.session(), order.market().orElseThrow());
         JsonNode request = model.definition() instanceof ModelManifest manifest
                         && manifest.schema().input() instanceof ExampleSchema.Pixels
-                        && !manifest.preprocessing().isEmpty()
+                        && !manifest.preprocessing().isEmpty() && market.terms().admits(order.payer().key().identity())
                 ? RequestImages.encode(given, model.preprocessing(), output::progress)
                 : given;
         int units = MarketRequests.maxUnits(request);
@@ -88,7 +88,7 @@ record SinglePurchase(BatchPurchase purchase, JobModel model, OutputOptions outp
         MarketTerms terms = market.terms();
         Optional<String> fault;
         try (var models = new PublishedModels(
-                (definition, parameters, blobs) -> model.local().get())) {
+                (definition, parameters, blobs) -> model.local().get(), Optional.of(key))) {
             fault = new AnswerExaminer(
                             market.client(), models, Duration.ofMillis(terms.answerMillis() + terms.windowMillis()))
                     .findFault(market, challenge);

@@ -180,7 +180,8 @@ public record MarketClient(NetworkClient client, ProcessId id) {
         Optional<ProjectState.Founded> project = confirmTerms(seen.state())
                 .soldProject()
                 .map(sold -> project(sold, state -> state.nonFinal().withdrawn()));
-        IntPredicate usable =
+        project.ifPresent(sold -> MarketMembers.requireSame(seen.state().terms().orElseThrow(), sold));
+IntPredicate usable =
                 round -> project.map(sold -> isUsable(sold, round)).orElse(round == SoldFunction.ROUND);
         return new Catalogue(
                 ranking.stream()

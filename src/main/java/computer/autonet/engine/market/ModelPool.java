@@ -1,5 +1,6 @@
 package computer.autonet.engine.market;
 
+import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
@@ -41,10 +42,10 @@ public final class ModelPool {
     public final class Lease implements AutoCloseable {
         private final ProcessId market;
         private final long bytes;
-        private final PublishedModels models = new PublishedModels(loader);
+        private final PublishedModels models;
         private int users;
 
-        private Lease(ProcessId market, long bytes) {
+        private Lease(ProcessId market, long bytes, Optional<SigningKey> reader) { this.models = new PublishedModels(loader, reader);
             this.market = market;
             this.bytes = bytes;
             usedBytes.addAndGet(bytes);
@@ -85,16 +86,16 @@ public final class ModelPool {
      * @throws RefusedException FULL if the model fits only after another is closed, TOO_LARGE if it never does
      */
     public Lease open(MarketClient market) {
-        return open(market.id(), size(market), heapBytes / 2);
+        return open(market.id(), size(market), heapBytes / 2, Optional.empty());
     }
 
     /** Judges answers, and closes each model afterwards. It may use more of the heap than sales. */
-    public ChallengeExaminer examiner(NetworkClient client, Duration limit) {
+    public ChallengeExaminer examiner(NetworkClient client, SigningKey juror, Duration limit) {
         return (subject, challenge) -> {
             if (!(challenge instanceof MarketCommand.ChallengeAnswer)) {
                 return Optional.empty();
             }
-            try (Lease lease = open(subject, size(new MarketClient(client, subject)), heapBytes / 4 * 3)) {
+            try (Lease lease = open(subject, size(new MarketClient(client, subject)), heapBytes / 4 * 3, Optional.of(juror))) {
                 return new AnswerExaminer(client, lease.models(), limit).examine(subject, challenge);
             } catch (RefusedException e) {
                 if (e.is(Code.FULL)) {
@@ -110,7 +111,7 @@ public final class ModelPool {
         return jurorLacksRoom.getAndSet(false);
     }
 
-    private synchronized Lease open(ProcessId market, long bytes, long limit) {
+    private synchronized Lease open(ProcessId market, long bytes, long limit, Optional<SigningKey> reader) {
         long free = limit - usedBytes.get();
         if (bytes > limit || (bytes > free && !open.containsKey(market))) {
             throw new RefusedException(
@@ -119,7 +120,7 @@ public final class ModelPool {
                             + " are free for markets",
                     "raise AUTONET_HEAP");
         }
-        Lease lease = open.computeIfAbsent(market, id -> new Lease(id, bytes));
+        Lease lease = open.computeIfAbsent(market, id -> new Lease(id, bytes, reader));
         lease.users++;
         return lease;
     }

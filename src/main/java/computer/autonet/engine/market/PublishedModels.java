@@ -1,5 +1,12 @@
 package computer.autonet.engine.market;
 
+import computer.autonet.port.training.BlobRef;
+import computer.autonet.port.training.ModelManifest;
+import java.util.HashMap;
+import java.util.TreeMap;
+import computer.autonet.client.BlobCipher;
+import computer.autonet.client.market.MarketMembers;
+import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
@@ -35,6 +42,7 @@ public final class PublishedModels implements AutoCloseable {
     private record ModelKey(ProcessId market, int round) {}
 
     private final MarketModel.Loader loader;
+private final Optional<SigningKey> reader;
 
     /** Answers share it, and loading or closing a model waits for them. */
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
@@ -45,6 +53,12 @@ public final class PublishedModels implements AutoCloseable {
     private final Object turn = new Object();
 
     public PublishedModels(MarketModel.Loader loader) {
+this(loader, Optional.empty());
+}
+
+/** @param reader opens the models of the confidential projects of which it is a member */
+public PublishedModels(MarketModel.Loader loader, Optional<SigningKey> reader) {
+this.reader = reader;
         this.loader = loader;
     }
 
@@ -110,7 +124,7 @@ public final class PublishedModels implements AutoCloseable {
         NetworkClient client = market.client();
         Optional<SoldFunction> function = market.terms().function();
         if (function.isEmpty()) {
-            return download(loader, client, market.project(), round, market::await);
+            return download(loader, market, round, reader);
         }
         if (round != SoldFunction.ROUND) {
             throw unpublished(round);
@@ -133,16 +147,19 @@ public final class PublishedModels implements AutoCloseable {
     /** Downloads and opens the model of a round, which the caller must close. */
     public static MarketModel download(
             MarketModel.Loader loader, NetworkClient client, ProjectState.Founded project, int round) {
-        return download(loader, client, project, round, blob -> client.timer().await(blob.toCompletableFuture()));
-    }
+        return download(loader, client, project, round, BlobCipher.PLAIN, blob -> client.timer().await(blob.toCompletableFuture())); }
+
+/** The same for a market's project, which may be confidential. */
+public static MarketModel download(MarketModel.Loader loader, MarketClient market, int round, Optional<SigningKey> reader) {
+ProjectState.Founded project = market.project();
+return download(loader, market.client(), project, round, MarketMembers.cipher(market, project, reader), market::await);
+}
 
     private static MarketModel download(
             MarketModel.Loader loader,
             NetworkClient client,
             ProjectState.Founded project,
-            int round,
-            Function<CompletionStage<byte[]>, byte[]> await) {
-        if (RoundPolicies.access(project).isConfidential()) {
+            int round, BlobCipher cipher, Function<CompletionStage<byte[]>, byte[]> await) { if (RoundPolicies.access(project).isConfidential() && !cipher.encrypts()) {
             RefusedException refusal = ProjectCiphers.notServed();
             throw new MarketModel.InvalidRequestException(refusal.code(), refusal.detail(), refusal.remedy());
         }
@@ -150,9 +167,21 @@ public final class PublishedModels implements AutoCloseable {
             throw unpublished(round);
         }
         byte[] parameters =
-                await.apply(client.getBlob(project.models().get(round - 1), Parameters.size(Parameters.MAX_COUNT)));
-        return loader.load(
-                ModelDefinition.of(project.terms().recipe()), Parameters.decode(parameters), files(client, await));
+                await.apply(cipher.download(client, project.models().get(round - 1), Parameters.size(Parameters.MAX_COUNT)));
+        ModelDefinition definition = ModelDefinition.of(project.terms().recipe());
+if (!cipher.encrypts() || !(definition instanceof ModelManifest manifest)) {
+return loader.load(definition, Parameters.decode(parameters), files(client, await));
+}
+// Open models share weights by their ids, so a stranger's function could otherwise name the decrypted ones.
+Map<BlobRef, BlobRef> stored = new HashMap<>();
+Map<String, BlobRef> renamed = new TreeMap<>();
+manifest.frozen().forEach((name, blob) -> {
+var secret = new BlobRef(cipher.secretName(blob.id()), blob.size());
+stored.put(secret, blob);
+renamed.put(name, secret);
+});
+BlobSource uncached = blob -> CompletableFuture.completedFuture(await.apply(cipher.download(client, stored.getOrDefault(blob, blob).id(), blob.size())));
+return loader.load(manifest.withFiles(renamed, manifest.preprocessing()), Parameters.decode(parameters), uncached);
     }
 
     @Override

@@ -45,11 +45,13 @@ public sealed interface MarketEvent extends Event {
     /** All answers up to this request are paid. */
     record Settled(long through) implements MarketEvent {}
 
-    record Challenged(long request, MarketTrial trial, List<Hash> accused, long raisedMillis)
+    record Challenged(long request, MarketTrial trial, List<Hash> accused, long raisedMillis, List<Identity> jurors)
             implements MarketEvent, ChallengeAdmitted {
         public Challenged {
-            accused = List.copyOf(accused);
-        }
+            accused = List.copyOf(accused); jurors = List.copyOf(jurors); }
+
+/** Any juror may be drawn. */
+public Challenged(long request, MarketTrial trial, List<Hash> accused, long raisedMillis) { this(request, trial, accused, raisedMillis, List.of()); }
 
         @Override
         public String question() {

@@ -1,5 +1,6 @@
 package computer.autonet.protocol.market;
 
+import computer.autonet.base.Identity;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
@@ -131,6 +132,9 @@ record MarketHandler(MarketState state, Context context) {
     }
 
     private Decision<MarketEvent> join(MarketOffer offer, Backing stake) {
+if (!terms().admits(new Identity(stake.owner()))) {
+return Decision.refuse(Code.NOT_A_MEMBER, "only the members that the terms name can serve this market", "serve another market");
+}
         if (state.providers().containsKey(stake.owner())) {
             return Decision.refuse(
                     Code.ALREADY_JOINED, "you have a stake in this market", "change your offer, or leave first");
@@ -428,7 +432,7 @@ record MarketHandler(MarketState state, Context context) {
                         challenge.request(),
                         RulesFeature.MARKET_REMEDIES.isEnacted(context.law()) ? trial.with(answer) : trial,
                         interested,
-                        answer.raisedMillis()))
+                        answer.raisedMillis(), terms().members()))
                 .accepted();
     }
 

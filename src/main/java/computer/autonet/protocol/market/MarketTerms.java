@@ -1,5 +1,8 @@
 package computer.autonet.protocol.market;
 
+import computer.autonet.base.Identity;
+import computer.autonet.protocol.project.NamedMembers;
+import java.util.List;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
@@ -22,6 +25,7 @@ import java.util.Optional;
  * @param minStake the least stake of a provider, if it is above the law's
  * @param windowMillis how long after a request's deadline its answer can be challenged
  * @param blobPayloads whether inputs and answers may be blobs (MARKET-19)
+ * @param members the only providers and jurors; empty if the market is open to all (MARKET-26)
  */
 public record MarketTerms(
         ProcessId project,
@@ -33,11 +37,14 @@ public record MarketTerms(
         long answerMillis,
         long windowMillis,
         Optional<SoldFunction> function,
-        boolean blobPayloads) {
+        boolean blobPayloads, List<Identity> members) {
     /** Stands for the project in the terms of a function's market. No process has this id. */
     public static final ProcessId NO_PROJECT = new ProcessId(Kind.PROJECT, Hash.of(new byte[Hash.SIZE]));
 
-    private static final long MIN_MILLIS = 1_000;
+    /** A project's members and its owner. */
+private static final int MAX_MEMBERS = NamedMembers.MAX_MEMBERS + 1;
+
+private static final long MIN_MILLIS = 1_000;
     private static final long MAX_MILLIS = Duration.ofDays(7).toMillis();
 
     /** The outage that a payment survives if its lock is about to end. */
@@ -46,7 +53,14 @@ public record MarketTerms(
     /** Lets the trials end that kept all jurors busy. */
     private static final long RETRIAL_MILLIS = Duration.ofDays(1).toMillis();
 
-    /** A market for a project's models, with all payloads in its log. */
+    public MarketTerms { members = List.copyOf(members); }
+
+/** A market that is open to all providers and jurors. */
+public MarketTerms(ProcessId project, ProcessId court, long royalty, Hash beneficiary, Optional<ChainBeneficiary> chain, Amount minStake, long answerMillis, long windowMillis, Optional<SoldFunction> function, boolean blobPayloads) {
+this(project, court, royalty, beneficiary, chain, minStake, answerMillis, windowMillis, function, blobPayloads, List.of());
+}
+
+/** A market for a project's models, with all payloads in its log. */
     public MarketTerms(
             ProcessId project,
             ProcessId court,
@@ -102,8 +116,14 @@ public record MarketTerms(
                 answerMillis,
                 windowMillis,
                 function,
-                RulesFeature.FUNCTION_MARKETS.isEnacted(law));
-    }
+                RulesFeature.FUNCTION_MARKETS.isEnacted(law), members); }
+
+public MarketTerms withMembers(List<Identity> named) {
+return new MarketTerms(project, court, royalty, beneficiary, chain, minStake, answerMillis, windowMillis, function, blobPayloads, named);
+}
+
+/** Whether this identity may be a provider or a juror. */
+public boolean admits(Identity who) { return members.isEmpty() || members.contains(who); }
 
     /** Empty if the market sells a function. */
     public Optional<ProcessId> soldProject() {
@@ -111,7 +131,7 @@ public record MarketTerms(
     }
 
     /** A refusal if these terms need later rules than a network has. */
-    public Optional<Refusal> unlessEnacted(Law law) {
+    public Optional<Refusal> unlessEnacted(Law law) { if (!members.isEmpty()) { return RulesFeature.CONFIDENTIAL_MARKETS.unlessEnacted(law); }
         return function.isPresent() || blobPayloads
                 ? RulesFeature.FUNCTION_MARKETS.unlessEnacted(law)
                 : Optional.empty();
@@ -128,7 +148,10 @@ public record MarketTerms(
         if (function.isPresent() && function.get().files().size() > SoldFunction.MAX_FILES) {
             return MarketRules.invalid("the function has too many files", "name at most " + SoldFunction.MAX_FILES);
         }
-        if (royalty < 0 || royalty >= Law.WHOLE) {
+        if (members.size() > (function.isPresent() ? 0 : MAX_MEMBERS)) {
+return MarketRules.invalid("the terms name " + members.size() + " members", "name at most " + MAX_MEMBERS + ", and none for a function");
+}
+if (royalty < 0 || royalty >= Law.WHOLE) {
             return MarketRules.invalid("the royalty is out of range", "choose at least 0% and less than 100%");
         }
         if (Math.min(answerMillis, windowMillis) < MIN_MILLIS || Math.max(answerMillis, windowMillis) > MAX_MILLIS) {

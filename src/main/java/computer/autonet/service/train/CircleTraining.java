@@ -82,7 +82,8 @@ final class CircleTraining {
         }
         ProcessId project = proposal.awaitProject(workflow);
         ModelDelivery.LocalInputs inputs = prepared.inputs().with(launcher.modelCipher(project));
-        listener.funded(project, "funded     by " + circle.brief() + ", which gets back what is not spent");
+        listener.line("funded     by %s, which gets back what is not spent", circle.brief());
+listener.line("cancel     proposal create %s --title Stop --close-project %s", circle.brief(), project.brief());
         Report result = settings.has(TrainOption.DETACH)
                 ? workflow.detach(session, project)
                 : workflow.follow(session, project, inputs, new TrainingProgress(listener, System::currentTimeMillis), "let the members decide, with proposal create --resume-project or --close-project");

@@ -75,7 +75,7 @@ public final class AutoMarkets implements AutoCloseable {
                 stakes,
                 work,
                 (key, limit) -> List.of(
-                        models.examiner(client.at(Freshness.FIXED), limit),
+                        models.examiner(client.at(Freshness.FIXED), key, limit),
                         new RoundAuditor(client.at(Freshness.FIXED), trainer, key).examiner(limit)),
                 seller::stop,
                 console);

@@ -163,7 +163,7 @@ final class AutoSeller implements AutoCloseable {
         }
     }
 
-    /** A stake from before a restart gets requests, so it needs a provider or must leave. Other courts' markets are left alone. */
+    /** A stake from before a restart gets requests, so it needs a provider or must leave. Other courts' and confidential markets are left alone. */
     private void resume(AccountState account) {
         for (Lock lock : account.locks().values()) {
             if (StakeBudget.isProviderStake(lock) && !served.containsKey(lock.holder())) {
@@ -178,7 +178,7 @@ final class AutoSeller implements AutoCloseable {
         MarketProvider own = listed.state().providers().get(address);
         if (own == null
                 || own.status() == ProviderStatus.LEAVING
-                || !listed.terms().court().equals(policy.court())) {
+                || !listed.terms().court().equals(policy.court()) || !listed.terms().members().isEmpty()) {
             return;
         }
         if (hold(id).untilMillis <= nowMillis()) {

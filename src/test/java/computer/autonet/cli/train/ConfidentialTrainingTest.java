@@ -195,7 +195,7 @@ class ConfidentialTrainingTest {
                         refused("model", "get", project, "--out", out),
                         refused("model", "get", project, "--out", out, "--layer=output", as(OWNER)),
                         refused("infer", "--project", project, "--input", TrainRuns.PENGUINS),
-                        refused("market", "create", "--project", project, "--court=12345678", as(OWNER))))
+                        refused("market", "create", "--project", project, "--court=12345678", as(STRANGER))))
                 .allMatch(message -> message.contains("MODEL_CONFIDENTIAL"));
         var request = InferRequest.newBuilder()
                 .setProject(Ids.toProto(ProcessId.parse(project)))

@@ -138,7 +138,7 @@ record StaffedNode(Path folder, String settings, Optional<Trainer> extraSolvers)
         }
     }
 
-    private WorkEngine engine(Node node, Trainer trainer, String name, ExecutorService threads) {
+    WorkEngine engine(Node node, Trainer trainer, String name, ExecutorService threads) {
         return new WorkEngine(
                         node.client(),
                         trainer,
@@ -149,7 +149,7 @@ record StaffedNode(Path folder, String settings, Optional<Trainer> extraSolvers)
                 .withoutSpeedTest();
     }
 
-    private static void join(WorkEngine engine, ProcessId project) {
+    static void join(WorkEngine engine, ProcessId project) {
         for (int i = 1; i <= 3; i++) {
             engine.solver(Town.key(i), project, Stake.USUAL, Duties.OWED);
             engine.coordinator(Town.key(3 + i), project, Stake.USUAL, Duties.OWED);

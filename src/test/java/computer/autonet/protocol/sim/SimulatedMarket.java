@@ -1,5 +1,6 @@
 package computer.autonet.protocol.sim;
 
+import computer.autonet.client.market.MarketMembers;
 import static computer.autonet.protocol.sim.OwnerDataWorkshop.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -95,7 +96,7 @@ final class SimulatedMarket {
                 Optional.empty(),
                 Amount.ZERO,
                 60_000,
-                60_000);
+                60_000).withMembers(MarketMembers.of(court.workshop.state()));
     }
 
     /** Sells a project's models with blob payloads. */
@@ -144,8 +145,7 @@ final class SimulatedMarket {
         return identity(person).address();
     }
 
-    private static PublishedModels models(MarketModel model) {
-        return new PublishedModels((definition, parameters, blobs) -> model);
+    private static PublishedModels models(int person, MarketModel model) { return new PublishedModels((definition, parameters, blobs) -> model, Optional.of(key(person)));
     }
 
     InferenceProvider serve(int person, String price, MarketModel model) {
@@ -158,8 +158,7 @@ final class SimulatedMarket {
                         new MarketClient(client, market.id()),
                         key(person),
                         new InferenceProvider.Listing(Amount.parseTokens(price), Amount.ofTokens(200), 2, 0),
-                        models(model),
-                        client.timer().after(computeMillis),
+                        models(person, model), client.timer().after(computeMillis),
                         court.log::add)
                 .start();
     }
@@ -245,7 +244,7 @@ final class SimulatedMarket {
                         workshop.client(),
                         key(juror),
                         court.court,
-                        List.of(new AnswerExaminer(workshop.client(), models(model), Duration.ofHours(1))),
+                        List.of(new AnswerExaminer(workshop.client(), models(juror, model), Duration.ofHours(1))),
                         court.log::add))
                 .toList();
         for (int turn = 0; !done.getAsBoolean(); turn++) {

@@ -1,5 +1,6 @@
 package computer.autonet.service.work;
 
+import computer.autonet.audit.KernelNetwork;
 import static computer.autonet.service.work.SellingNetwork.BUYER;
 import static computer.autonet.service.work.SellingNetwork.HONEST;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -154,7 +155,7 @@ class AutoMarketsTest {
         pool.open(net.market()).close();
 
         assertThatThrownBy(
-                        () -> pool.examiner(net.client, Duration.ofMinutes(1)).examine(other.id(), challenge))
+                        () -> pool.examiner(net.client, KernelNetwork.key("juror"), Duration.ofMinutes(1)).examine(other.id(), challenge))
                 .hasMessageStartingWith("FULL");
         assertThat(pool.takeJurorsRequest()).isTrue();
         closing.forEach(Runnable::run);

@@ -32,7 +32,7 @@ public final class MarketSteps {
                 court,
                 stakes,
                 work,
-                (key, limit) -> List.of(models.examiner(client, limit)),
+                (key, limit) -> List.of(models.examiner(client, key, limit)),
                 seller::stop,
                 console);
         return () -> {

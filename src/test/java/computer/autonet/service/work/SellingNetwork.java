@@ -105,7 +105,7 @@ final class SellingNetwork {
                     court,
                     stakes,
                     work,
-                    (key, limit) -> List.of(models.examiner(own, limit)),
+                    (key, limit) -> List.of(models.examiner(own, key, limit)),
                     seller::stop,
                     console);
             machines.add(this);
