@@ -1,9 +1,12 @@
 package computer.autonet.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.service.train.ModelVerification;
 import computer.autonet.service.train.TrainOption;
 import computer.autonet.support.JsonMappers;
+import computer.autonet.terminal.ProjectClosing;
+import computer.autonet.terminal.Session;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -77,6 +80,18 @@ public final class Autonet {
         String json = new TrainingCall(listener).run(options.settings.with(TrainOption.DETACH, true));
         JsonNode result = parse(json);
 return new FundedProject(result.required(result.has("project") ? "project" : "proposal").asText(), json);
+    }
+
+    /**
+     * Cancels a project for good, and returns the output of {@code project close --json}. The round under way is finished and paid, and
+     * the rest of the budget then returns. {@link TrainOptions#resume} waits for that, and saves the best model.
+     */
+    public static String cancel(RemoteNetwork network, SigningKey owner, String project) {
+        return new TrainingCall(event -> {}).run(() -> {
+            try (Session session = NetworkSessions.open(network)) {
+                return ProjectClosing.close(session, owner, project);
+            }
+        });
     }
 
     /** Trains a saved model again on {@code data}, and compares its weights, metrics and files. */

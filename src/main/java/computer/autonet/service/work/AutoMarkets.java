@@ -119,7 +119,10 @@ public final class AutoMarkets implements AutoCloseable {
     }
 
     private void report(String who, Throwable failure) {
-        say(who, String.valueOf(Causes.of(failure).getMessage()));
+        // The joiner reports an outage and its end for the whole machine.
+        if (!TroubleLog.isOutage(failure)) {
+            say(who, String.valueOf(Causes.of(failure).getMessage()));
+        }
     }
 
     private synchronized void say(String who, String what) {
