@@ -24,7 +24,7 @@ final class MeasureDetails {
                 .toList();
     }
 
-    private static Stream<String> lines(Measure measure) {
+    static Stream<String> lines(Measure measure) {
         if (measure instanceof Measure.Pay pay) {
             return pay.payments().stream().map(payment -> "payee " + payment.owner());
         } else if (measure instanceof Measure.Admit admit) {

@@ -176,7 +176,7 @@ return loader.load(definition, Parameters.decode(parameters), files(client, awai
 Map<BlobRef, BlobRef> stored = new HashMap<>();
 Map<String, BlobRef> renamed = new TreeMap<>();
 manifest.frozen().forEach((name, blob) -> {
-var secret = new BlobRef(cipher.secretName(blob.id()), blob.size());
+var secret = new BlobRef(cipher.secretName(blob.id()), Math.max(0, blob.size() - cipher.overhead()));
 stored.put(secret, blob);
 renamed.put(name, secret);
 });

@@ -1,5 +1,9 @@
 package computer.autonet.cli.train;
 
+import computer.autonet.base.Bytes;
+import computer.autonet.client.market.MarketClient;
+import computer.autonet.engine.market.PublishedModels;
+import computer.autonet.ml.inference.MarketModelLoader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -240,7 +244,16 @@ class ConfidentialTrainingTest {
         });
     }
 
-    @Test
+    private void assertSoldAsSaved(Node node, JsonNode run) throws IOException {
+String id = new ObjectMapper().readTree(printed("market", "create", "--project", run.get("project").asText(), "--json", as(OWNER))).get("market").asText();
+Bytes request = Bytes.of("{\"prompt\":\"To be\",\"max_tokens\":4}".getBytes(StandardCharsets.UTF_8));
+try (var sold = new PublishedModels(new MarketModelLoader(node.trainer(), 1), Optional.of(Town.key(1)));
+ var saved = MarketModelLoader.open(ModelFolder.read(folder.resolve("model")), 1)) {
+assertThat(sold.answer(new MarketClient(node.client(), ProcessId.parse(id)), 1, request, 100, () -> false)).isEqualTo(saved.answer(request, 100, () -> false));
+}
+}
+
+@Test
     void owned23FrozenWeightsStayEncryptedAndMembersStillReplay() throws Exception {
         onNode(KnownVersions.latest(), node -> {
             Path text = Files.writeString(folder.resolve("text"), "To be, or not to be. ".repeat(100));
@@ -257,7 +270,8 @@ class ConfidentialTrainingTest {
             assertThat(secrets("model")).hasSizeGreaterThan(PLANTED.size() + 2);
             assertPrivateAndVerified(run, "model");
             assertResumesToTheSameModel(run, "model");
-            Path tensors = folder.resolve("adapter.safetensors");
+            assertSoldAsSaved(node, run);
+Path tensors = folder.resolve("adapter.safetensors");
             printed("model", "get", run.get("project").asText(), "--out", tensors, as(OWNER));
             assertThat(tensors).hasSameBinaryContentAs(folder.resolve("model/model.safetensors"));
             ProcessId task = Town.get(node.client()
