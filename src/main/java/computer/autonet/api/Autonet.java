@@ -79,7 +79,8 @@ public final class Autonet {
     public static FundedProject submit(TrainOptions options, Consumer<? super Progress> listener) {
         String json = new TrainingCall(listener).run(options.settings.with(TrainOption.DETACH, true));
         JsonNode result = parse(json);
-return new FundedProject(result.required(result.has("project") ? "project" : "proposal").asText(), json);
+        return new FundedProject(
+                result.required(result.has("project") ? "project" : "proposal").asText(), json);
     }
 
     /**

@@ -381,9 +381,11 @@ public final class TrainOptions {
     }
 
     /** Proposes the training to this organisation, which then pays for the project and owns it. */
-public TrainOptions circle(String id) { return with(TrainOption.CIRCLE, id); }
+    public TrainOptions circle(String id) {
+        return with(TrainOption.CIRCLE, id);
+    }
 
-/** The deadline of each phase of a round. */
+    /** The deadline of each phase of a round. */
     public TrainOptions phaseSeconds(long value) {
         return with(TrainOption.PHASE_SECONDS, value);
     }

@@ -4,7 +4,6 @@ import static computer.autonet.support.JsonMappers.JSON;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.adapter.llm.ChatEndpoint.Exchange;
 import computer.autonet.port.llm.EvidenceImage;

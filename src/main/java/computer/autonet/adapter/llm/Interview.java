@@ -1,8 +1,8 @@
 package computer.autonet.adapter.llm;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import static computer.autonet.support.JsonMappers.JSON;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import computer.autonet.base.Hash;
 import computer.autonet.port.llm.EvidenceImage;
@@ -49,8 +49,8 @@ interface Interview {
     }
 
     /** Allows only the answers {@code {"ruling": N}} from {@code first} to {@code last}. OpenAI requires an object at the top. */
-static ObjectNode constrained(ObjectNode request, int first, int last) {
-ObjectNode schema = request.putObject("response_format")
+    static ObjectNode constrained(ObjectNode request, int first, int last) {
+        ObjectNode schema = request.putObject("response_format")
                 .put("type", "json_schema")
                 .putObject("json_schema")
                 .put("name", "ruling")
@@ -67,9 +67,9 @@ ObjectNode schema = request.putObject("response_format")
             numbers.add(number);
         }
         return request;
-}
+    }
 
-/** @param asked the request that had all of the material */
+    /** @param asked the request that had all of the material */
     static Judgement judgement(int choice, String asked, ObjectNode transcript) {
         return new Judge.Judgement(
                 choice,

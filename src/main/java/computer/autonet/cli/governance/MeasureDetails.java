@@ -1,13 +1,13 @@
 package computer.autonet.cli.governance;
 
 import computer.autonet.base.Kind;
-import computer.autonet.protocol.project.ProjectCommand;
-import java.nio.charset.StandardCharsets;
-import java.util.Optional;
 import computer.autonet.protocol.charter.Measure;
+import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.proposal.Motion;
 import computer.autonet.terminal.Report;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -36,16 +36,27 @@ final class MeasureDetails {
         } else if (measure instanceof Measure.Amend amend) {
             return ProposalFacts.fields(amend.charter()).stream().map(field -> "new charter: " + field);
         } else if (measure instanceof Measure.Ratify ratify) {
-return Stream.of(
- Optional.of("amendment '" + ratify.title() + "': " + ratify.text()),
- Optional.of(ratify.changes()).filter(changes -> !changes.isEmpty()).map(changes -> "protocol parameters: " + LawCommands.describe(changes)),
- ratify.governor().map(id -> id.kind() == Kind.CONSTITUTION ? "the guardians govern again" : "new governor " + id),
- ratify.court().map(id -> id.kind() == Kind.CONSTITUTION ? "the constitution has no court any more" : "new court " + id)).flatMap(Optional::stream);
-} else if (measure instanceof Measure.Instruct instruct && !instruct.data().isEmpty()) {
-return Stream.of("message: " + new String(instruct.data().toArray(), StandardCharsets.UTF_8));
-} else if (measure instanceof Measure.Entrust entrust && entrust.lock().act().orElse(null) instanceof ProjectCommand.Found found) {
-return TrainingMeasure.consequences(found.terms()).stream();
-}
+            return Stream.of(
+                            Optional.of("amendment '" + ratify.title() + "': " + ratify.text()),
+                            Optional.of(ratify.changes())
+                                    .filter(changes -> !changes.isEmpty())
+                                    .map(changes -> "protocol parameters: " + LawCommands.describe(changes)),
+                            ratify.governor()
+                                    .map(id -> id.kind() == Kind.CONSTITUTION
+                                            ? "the guardians govern again"
+                                            : "new governor " + id),
+                            ratify.court()
+                                    .map(id -> id.kind() == Kind.CONSTITUTION
+                                            ? "the constitution has no court any more"
+                                            : "new court " + id))
+                    .flatMap(Optional::stream);
+        } else if (measure instanceof Measure.Instruct instruct
+                && !instruct.data().isEmpty()) {
+            return Stream.of("message: " + new String(instruct.data().toArray(), StandardCharsets.UTF_8));
+        } else if (measure instanceof Measure.Entrust entrust
+                && entrust.lock().act().orElse(null) instanceof ProjectCommand.Found found) {
+            return TrainingMeasure.consequences(found.terms()).stream();
+        }
         return measure instanceof Measure.Entrust entrust
                 ? Stream.of("holder " + entrust.lock().holder())
                 : Stream.empty();

@@ -1,19 +1,26 @@
 package computer.autonet.cli.governance;
 
-import computer.autonet.base.Kind;
-import computer.autonet.base.ProcessId;
-import computer.autonet.protocol.dao.ProjectMeasures;
-import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
+import computer.autonet.base.Kind;
+import computer.autonet.base.ProcessId;
 import computer.autonet.cli.program.MessageOptions;
+import computer.autonet.client.Freshness;
 import computer.autonet.protocol.account.Payment;
 import computer.autonet.protocol.charter.Measure;
+import computer.autonet.protocol.court.CourtCommand;
 import computer.autonet.protocol.court.CourtRules;
 import computer.autonet.protocol.dao.DaoRules;
+import computer.autonet.protocol.dao.ProjectMeasures;
 import computer.autonet.protocol.problem.ProblemCommand;
 import computer.autonet.protocol.problem.ProblemRules;
+import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.trial.Matter;
+import computer.autonet.protocol.trial.TrialRules;
+import computer.autonet.protocol.trial.TrialState;
+import computer.autonet.terminal.CliException;
 import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.Session;
@@ -105,13 +112,30 @@ final class MeasureOptions {
     @Nullable
     String court;
 
-    @Option(names = "--close-project", paramLabel = "PROJECT", description = "Cancel a project that the organisation owns; the rest of its budget returns to the treasury.")
-@Nullable String closeProject;
+    @Option(
+            names = "--close-project",
+            paramLabel = "PROJECT",
+            description =
+                    "Cancel a project that the organisation owns; the rest of its budget returns to the treasury.")
+    @Nullable
+    String closeProject;
 
-@Option(names = "--resume-project", paramLabel = "PROJECT", description = "Resume a paused project that the organisation owns.")
-@Nullable String resumeProject;
+    @Option(
+            names = "--resume-project",
+            paramLabel = "PROJECT",
+            description = "Resume a paused project that the organisation owns.")
+    @Nullable
+    String resumeProject;
 
-/** Refuses flags that the proposal would leave out. */
+    @Option(
+            names = "--answer",
+            paramLabel = "TRIAL",
+            description =
+                    "Answer a report of the organisation's project, with --text as its statement. The treasury must be able to lock 0.01 ATN for a moment.")
+    @Nullable
+    String answer;
+
+    /** Refuses flags that the proposal would leave out. */
     static void requireEffective(GivenFlags flags) {
         flags.onlyWith("--pay", "--asset")
                 .onlyWith("--enter", "--stake", "--skill")
@@ -133,6 +157,31 @@ final class MeasureOptions {
                 LawCommands.named(session, CourtRules.KIND, court)));
     }
 
+    /** An organisation cannot sign, so its statement reaches the court with a lock, which is released at once. */
+    Optional<Measure> answered(Session session, String text) {
+        if (answer == null) {
+            return Optional.empty();
+        }
+        if (text.isBlank()) {
+            throw CliException.users("FLAG_MISSING", "--answer needs a statement", "give it with --text");
+        }
+        ProcessId trial = session.process(TrialRules.KIND, answer);
+        Matter matter = session.at(Freshness.FIXED)
+                .created(trial, TrialState.Opened.class)
+                .map(TrialState.Opened::matter)
+                .filter(tried -> tried.report().isPresent())
+                .orElseThrow(() -> CliException.users(
+                        "FLAG_INVALID",
+                        trial.brief() + " is no report of a project",
+                        "see the trials with court show"));
+        return Optional.of(new Measure.Entrust(CourtCommand.lock(
+                matter.court(),
+                "statement",
+                Amount.parseTokens("0.01"),
+                session.nowMillis(),
+                new CourtCommand.Answer(matter.number(), text))));
+    }
+
     private SortedMap<String, Long> changes() {
         var changes = new TreeMap<String, Long>();
         if (law != null) {
@@ -144,8 +193,12 @@ final class MeasureOptions {
     /** Those for which the network must be asked. */
     List<Measure> asked(Session session, Function<String, Hash> owners) {
         List<Measure> measures = new ArrayList<>(entrusted(session, owners));
-if (closeProject != null) { measures.add(ProjectMeasures.close(project(session, closeProject))); }
-if (resumeProject != null) { measures.add(ProjectMeasures.resume(project(session, resumeProject))); }
+        if (closeProject != null) {
+            measures.add(ProjectMeasures.close(project(session, closeProject)));
+        }
+        if (resumeProject != null) {
+            measures.add(ProjectMeasures.resume(project(session, resumeProject)));
+        }
         if (charter != null) {
             measures.add(new Measure.Amend(
                     CharterFile.read(charter, Map.of()).charter(who -> new Identity(owners.apply(who)), session)));
@@ -154,11 +207,11 @@ if (resumeProject != null) { measures.add(ProjectMeasures.resume(project(session
     }
 
     private static ProcessId project(Session session, String id) {
-session.require(RulesFeature.ORGANISATION_PROJECTS);
-return session.process(Kind.PROJECT, id);
-}
+        session.require(RulesFeature.ORGANISATION_PROJECTS);
+        return session.process(Kind.PROJECT, id);
+    }
 
-private List<Measure> entrusted(Session session, Function<String, Hash> owners) {
+    private List<Measure> entrusted(Session session, Function<String, Hash> owners) {
         return (enter == null ? Map.<String, String>of() : enter)
                 .entrySet().stream()
                         .<Measure>map(entry -> new Measure.Entrust(ProblemCommand.Enter.lock(

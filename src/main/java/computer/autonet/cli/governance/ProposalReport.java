@@ -46,7 +46,7 @@ final class ProposalReport {
                 .with("author", motion.author())
                 .with("digest", VoteDigests.of(motion))
                 .with("stage", stage(put))
-.with("project", put instanceof ProposalState.Closed closed ? closed.created() : Optional.empty())
+                .with("project", put instanceof ProposalState.Closed closed ? closed.created() : Optional.empty())
                 .with("review", motion.review().map(ProposalReport::finding))
                 .with("review trial", motion.review().map(ProposalReview::trial));
         count(put)
@@ -127,7 +127,8 @@ final class ProposalReport {
                 .with("proposal", id)
                 .with("title", closed.motion().title())
                 .with("adopted", adopted.text().isEmpty() ? "yes" : adopted.text())
-                .with("did", then(adopted)).with("project", closed.created());
+                .with("did", then(adopted))
+                .with("project", closed.created());
     }
 
     static String stage(ProposalState.Put put) {
@@ -221,9 +222,13 @@ final class ProposalReport {
                     + members.candidates().stream().map(EvmWords::hex).toList() + ", referees "
                     + members.referees().stream().map(EvmWords::hex).toList();
         }
-        return measure instanceof Measure.Entrust entrust ? TrainingMeasure.describe(entrust.lock()).orElseGet(() -> "lock " + entrust.lock().asset().describe(entrust.lock().amount()) + " as "
-                        + entrust.lock().purpose() + " for "
-                        + entrust.lock().holder().brief()) : "another charter";
+        return measure instanceof Measure.Entrust entrust
+                ? TrainingMeasure.describe(entrust.lock())
+                        .orElseGet(() -> "lock "
+                                + entrust.lock().asset().describe(entrust.lock().amount()) + " as "
+                                + entrust.lock().purpose() + " for "
+                                + entrust.lock().holder().brief())
+                : "another charter";
     }
 
     private static List<Report> votes(ProposalState.Voting voting, Asset asset) {

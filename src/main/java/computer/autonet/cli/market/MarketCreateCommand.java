@@ -1,29 +1,27 @@
 package computer.autonet.cli.market;
 
-import computer.autonet.base.Identity;
-import computer.autonet.client.RefusedException;
-import computer.autonet.client.market.MarketMembers;
-import computer.autonet.protocol.dao.DaoState;
-import computer.autonet.protocol.process.Code;
-import java.util.List;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.cli.bridge.ChainOptions;
+import computer.autonet.client.BannedModels;
 import computer.autonet.client.Freshness;
-import computer.autonet.client.ProjectCiphers;
+import computer.autonet.client.RefusedException;
 import computer.autonet.client.market.MarketClient;
+import computer.autonet.client.market.MarketMembers;
 import computer.autonet.protocol.court.CourtState;
 import computer.autonet.protocol.court.NetworkCourt;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.dao.DaoState;
 import computer.autonet.protocol.market.ChainBeneficiary;
 import computer.autonet.protocol.market.MarketStakes;
 import computer.autonet.protocol.market.MarketTerms;
+import computer.autonet.protocol.process.Code;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.ProjectState;
-import computer.autonet.protocol.project.RoundPolicies;
 import computer.autonet.protocol.trial.CourtTerms;
 import computer.autonet.terminal.BridgeOption;
 import computer.autonet.terminal.CliContext;
@@ -34,6 +32,7 @@ import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Parse;
 import computer.autonet.terminal.Session;
 import computer.autonet.terminal.SignerOptions;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -116,7 +115,9 @@ final class MarketCreateCommand implements Callable<Integer> {
         Optional<Bytes> address =
                 Optional.ofNullable(to).filter(text -> text.startsWith("0x")).map(ChainOptions::address);
         SigningKey key = signer.key(context.keyFiles());
-        Optional<Hash> beneficiary = Optional.ofNullable(to).filter(text -> address.isEmpty()).map(text -> signer.owner(context, gateway, text));
+        Optional<Hash> beneficiary = Optional.ofNullable(to)
+                .filter(text -> address.isEmpty())
+                .map(text -> signer.owner(context, gateway, text));
         try (Session session = gateway.open(context.connector())) {
             session.require(RulesFeature.MARKETS);
             ProcessId projectId = session.process(Kind.PROJECT, project);
@@ -124,13 +125,19 @@ final class MarketCreateCommand implements Callable<Integer> {
                     .created(projectId, ProjectState.Founded.class)
                     .orElseThrow(() ->
                             CliException.users("NO_SUCH_PROCESS", "there is no " + projectId, "see project list"));
+            BannedModels.requireAllowed(state);
             List<Identity> members = MarketMembers.of(state);
-if (!members.isEmpty()) { requireSellable(session, members, key.identity()); }
+            if (!members.isEmpty()) {
+                requireSellable(session, members, key.identity());
+            }
             ProcessId courtId = chosenCourt(session);
             var terms = new MarketTerms(
                     projectId,
                     courtId,
-                    share, beneficiary.or(() -> owningOrganisation(session, state)).orElse(key.identity().address()),
+                    share,
+                    beneficiary
+                            .or(() -> owningOrganisation(session, state))
+                            .orElse(key.identity().address()),
                     address.map(
                             token -> new ChainBeneficiary(bridge.find(session).id(), token)),
                     deterrentStake(session, courtId, members),
@@ -139,32 +146,43 @@ if (!members.isEmpty()) { requireSellable(session, members, key.identity()); }
             output.print(MarketReport.of(MarketClient.create(
                     session.client(),
                     key,
-                    terms.withMembers(members).withBlobsIfEnacted(session.await(session.client().law())))));
+                    terms.withMembers(members)
+                            .withBlobsIfEnacted(session.await(session.client().law())))));
         }
         return 0;
     }
 
     private static void requireSellable(Session session, List<Identity> members, Identity founder) {
-RulesFeature.CONFIDENTIAL_MARKETS.unlessEnacted(session.await(session.client().law())).ifPresent(refusal -> {
-throw CliException.users("MODEL_CONFIDENTIAL", refusal.detail(), refusal.remedy());
-});
-if (!members.contains(founder)) {
-throw CliException.users("MODEL_CONFIDENTIAL", "only the owner and members of a confidential project can sell its answers", "name one of them with --as");
-}
-}
+        RulesFeature.CONFIDENTIAL_MARKETS
+                .unlessEnacted(session.await(session.client().law()))
+                .ifPresent(refusal -> {
+                    throw CliException.users("MODEL_CONFIDENTIAL", refusal.detail(), refusal.remedy());
+                });
+        if (!members.contains(founder)) {
+            throw CliException.users(
+                    "MODEL_CONFIDENTIAL",
+                    "only the owner and members of a confidential project can sell its answers",
+                    "name one of them with --as");
+        }
+    }
 
-/** An organisation's hash is the address of its treasury. */
-private static Optional<Hash> owningOrganisation(Session session, ProjectState.Founded project) {
-Hash owner = project.owner().address();
-try {
-return session.await(session.client().at(Freshness.FIXED).state(new ProcessId(Kind.DAO, owner), DaoState.Founded.class)).map(organisation -> owner);
-} catch (RefusedException e) {
-if (e.is(Code.NO_SUCH_PROCESS)) { return Optional.empty(); }
-throw e;
-}
-}
+    /** An organisation's hash is the address of its treasury. */
+    private static Optional<Hash> owningOrganisation(Session session, ProjectState.Founded project) {
+        Hash owner = project.owner().address();
+        try {
+            return session.await(session.client()
+                            .at(Freshness.FIXED)
+                            .state(new ProcessId(Kind.DAO, owner), DaoState.Founded.class))
+                    .map(organisation -> owner);
+        } catch (RefusedException e) {
+            if (e.is(Code.NO_SUCH_PROCESS)) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
 
-/** The stake at which half a slash repays a challenger's fees. */
+    /** The stake at which half a slash repays a challenger's fees. */
     private Amount deterrentStake(Session session, ProcessId id, List<Identity> members) {
         CourtState.Founded state = session.at(Freshness.RECENT)
                 .created(id, CourtState.Founded.class)
@@ -176,10 +194,14 @@ throw e;
                     "language models judge at " + state.name(),
                     "choose a court created without --models");
         }
-        long enlisted = members.stream().filter(state.jurors()::containsKey).count();
-if (!members.isEmpty() && enlisted <= terms.seats()) {
-output.progress("warning: a challenge needs " + terms.seats() + " of the project's members as jurors, besides the provider, and the court has " + enlisted + "; members enlist with judge serve --compute");
-} else if (state.jurors().size() < terms.seats()) {
+        long enlisted = members.stream()
+                .filter(member -> state.jurors().containsKey(member))
+                .count();
+        if (!members.isEmpty() && enlisted <= terms.seats()) {
+            output.progress("warning: a challenge needs " + terms.seats()
+                    + " of the project's members as jurors, besides the provider, and the court has " + enlisted
+                    + "; members enlist with judge serve --compute");
+        } else if (state.jurors().size() < terms.seats()) {
             output.progress("warning: the court has fewer than " + terms.seats() + " jurors, so it cannot convict yet");
         }
         return MarketStakes.deterrent(terms, session.await(session.client().law()));

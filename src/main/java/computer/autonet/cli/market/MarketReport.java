@@ -96,7 +96,12 @@ public final class MarketReport {
                 .with("window", Unit.TIME.write(terms.windowMillis()))
                 .with("blob payloads", terms.blobPayloads())
                 .with("providers", rows(state.providers(), MarketReport::provider))
-.with("members", Optional.of(terms.members().stream().map(member -> new Report().with("member", member)).toList()).filter(named -> !named.isEmpty()));
+                .with(
+                        "members",
+                        Optional.of(terms.members().stream()
+                                        .map(member -> new Report().with("member", member))
+                                        .toList())
+                                .filter(named -> !named.isEmpty()));
     }
 
     static Report of(MarketClient market) {

@@ -42,7 +42,8 @@ record SinglePurchase(BatchPurchase purchase, JobModel model, OutputOptions outp
                 MarketCommands.find(purchase.session(), order.market().orElseThrow());
         JsonNode request = model.definition() instanceof ModelManifest manifest
                         && manifest.schema().input() instanceof ExampleSchema.Pixels
-                        && !manifest.preprocessing().isEmpty() && market.terms().admits(order.payer().key().identity())
+                        && !manifest.preprocessing().isEmpty()
+                        && market.terms().admits(order.payer().key().identity())
                 ? RequestImages.encode(given, model.preprocessing(), output::progress)
                 : given;
         int units = MarketRequests.maxUnits(request);

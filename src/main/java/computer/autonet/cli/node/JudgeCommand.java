@@ -1,7 +1,6 @@
 package computer.autonet.cli.node;
 
 import computer.autonet.adapter.keystore.Pkcs12KeyFiles;
-import computer.autonet.adapter.llm.ChatEndpoint;
 import computer.autonet.adapter.llm.ChatJudge;
 import computer.autonet.adapter.work.WorkFolder;
 import computer.autonet.base.Amount;
@@ -33,17 +32,13 @@ import computer.autonet.terminal.GivenFlags;
 import computer.autonet.terminal.OutputOptions;
 import computer.autonet.terminal.Report;
 import computer.autonet.terminal.SignerOptions;
-import computer.autonet.terminal.TextFile;
-import computer.autonet.terminal.TimeConverters;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -59,7 +54,7 @@ import picocli.CommandLine.ParameterException;
             "No stake is locked unless the endpoint gives a usable answer to a trial question.",
             "The endpoint must implement OpenAI's chat completions API with log-probabilities.",
             "Warns unless each endpoint has passed judge exam on this machine.",
-"A model that cannot see abstains from trials with images.",
+            "A model that cannot see abstains from trials with images.",
             "Registers an encryption key for private evidence if you have never had one."
         },
         footer = {
@@ -107,7 +102,8 @@ public final class JudgeCommand implements Callable<Integer> {
     @Option(names = "--model", paramLabel = "NAME", description = "Model name at the endpoint.")
     String model = "";
 
-    @Mixin JudgeEndpointOptions asking = new JudgeEndpointOptions();
+    @Mixin
+    JudgeEndpointOptions asking = new JudgeEndpointOptions();
 
     @Option(
             names = "--tokens-per-day",
@@ -240,8 +236,11 @@ public final class JudgeCommand implements Callable<Integer> {
                     "human jurors judge at " + founded.name(),
                     "choose a court with language-model judges");
         }
-        endpoints.stream().flatMap(endpoint -> asking.record(endpoint, model).warning(founded.terms().images()).stream()).forEach(this::warn);
-var juror = founded.jurors().get(key.identity());
+        endpoints.stream()
+                .flatMap(endpoint ->
+                        asking.record(endpoint, model).warning(founded.terms().images()).stream())
+                .forEach(this::warn);
+        var juror = founded.jurors().get(key.identity());
         if (juror != null) {
             resume(juror.model(), id, judge);
             return;

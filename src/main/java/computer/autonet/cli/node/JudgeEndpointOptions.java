@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 
 /** How {@code judge serve} and {@code judge exam} ask an endpoint. */
 final class JudgeEndpointOptions {
-@Option(names = "--key-file", paramLabel = "FILE", description = "File with the endpoint's API key, if required.")
+    @Option(names = "--key-file", paramLabel = "FILE", description = "File with the endpoint's API key, if required.")
     @Nullable
     Path keyFile;
 
@@ -34,9 +34,14 @@ final class JudgeEndpointOptions {
             description = "Timeout for one model response (default: ${DEFAULT-VALUE}).")
     long patience = 120;
 
-ChatJudge judge(List<URI> endpoints, String model, long tokensPerDay, Consumer<String> notices) throws IOException {
-return new ChatJudge(ChatEndpoint.all(endpoints, model, TextFile.token(keyFile), Duration.ofSeconds(patience), tokensPerDay), !plain, notices);
-}
+    ChatJudge judge(List<URI> endpoints, String model, long tokensPerDay, Consumer<String> notices) throws IOException {
+        return new ChatJudge(
+                ChatEndpoint.all(endpoints, model, TextFile.token(keyFile), Duration.ofSeconds(patience), tokensPerDay),
+                !plain,
+                notices);
+    }
 
-ExamRecord record(URI endpoint, String model) { return ExamRecord.ofUser(endpoint, model, !plain); }
+    ExamRecord record(URI endpoint, String model) {
+        return ExamRecord.ofUser(endpoint, model, !plain);
+    }
 }

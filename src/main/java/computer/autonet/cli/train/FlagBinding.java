@@ -109,7 +109,7 @@ final class FlagBinding {
         set("--as", network.owner, TrainOptions::as);
         set("--budget", network.budget, TrainOptions::budget);
         set("--circle", network.circle, TrainOptions::circle);
-set("--bounty", network.bounty, TrainOptions::bounty);
+        set("--bounty", network.bounty, TrainOptions::bounty);
         set(
                 "--joining-time",
                 network.joiningTime,

@@ -21,8 +21,13 @@ final class NetworkFlags {
     @Nullable
     String budget;
 
-@Option(names = "--circle", paramLabel = "DAO", description = "Propose the training to your circle or other organisation, whose treasury pays. The data is uploaded before the vote. With --member, the circle's members can read it too.")
-@Nullable String circle;
+    @Option(
+            names = "--circle",
+            paramLabel = "DAO",
+            description =
+                    "Propose the training to your circle or other organisation, whose treasury pays. The data is uploaded before the vote. With --member, the circle's members can read it too.")
+    @Nullable
+    String circle;
 
     @Option(
             names = "--bounty",
@@ -104,7 +109,10 @@ final class NetworkFlags {
     @Nullable
     String pieceTime;
 
-    @Option(names = "--detach", description = "Exit once the project is funded, or proposed to --circle; the network continues without you.")
+    @Option(
+            names = "--detach",
+            description =
+                    "Exit once the project is funded, or proposed to --circle; the network continues without you.")
     boolean detach;
 
     @Option(

@@ -5,6 +5,7 @@ import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.BannedModels;
 import computer.autonet.client.Freshness;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.Observed;
@@ -123,7 +124,7 @@ public record MarketClient(NetworkClient client, ProcessId id) {
     /** The project whose models are sold, with all that it has published. */
     public ProjectState.Founded project() {
         return project(
-                projectId(), sold -> List.of(sold.models(), sold.nonFinal().withdrawn()));
+                projectId(), sold -> List.of(sold.models(), sold.nonFinal().withdrawn(), sold.bannedBy()));
     }
 
     /** Whether the round's model is {@linkplain #isUsable usable}. Later rounds cause no wait for a checkpoint. */
@@ -179,9 +180,10 @@ public record MarketClient(NetworkClient client, ProcessId id) {
         List<Map.Entry<Hash, MarketProvider>> ranking = proofs.ranking(seen, suffice);
         Optional<ProjectState.Founded> project = confirmTerms(seen.state())
                 .soldProject()
-                .map(sold -> project(sold, state -> state.nonFinal().withdrawn()));
+                .map(sold -> project(sold, state -> List.of(state.nonFinal().withdrawn(), state.bannedBy())));
         project.ifPresent(sold -> MarketMembers.requireSame(seen.state().terms().orElseThrow(), sold));
-IntPredicate usable =
+        project.ifPresent(BannedModels::requireAllowed);
+        IntPredicate usable =
                 round -> project.map(sold -> isUsable(sold, round)).orElse(round == SoldFunction.ROUND);
         return new Catalogue(
                 ranking.stream()
@@ -190,9 +192,12 @@ IntPredicate usable =
                 project.map(ProjectState.Founded::ranking));
     }
 
-    /** Whether the round's model is published and not withdrawn. */
+    /** Whether the round's model is published, and neither withdrawn nor banned. */
     public static boolean isUsable(ProjectState.Founded project, int round) {
-        return round >= 1 && round <= project.models().size() && !project.isWithdrawn(round);
+        return round >= 1
+                && round <= project.models().size()
+                && !project.isWithdrawn(round)
+                && project.bannedBy().isEmpty();
     }
 
     /** BEST-04: the best round on offer. */

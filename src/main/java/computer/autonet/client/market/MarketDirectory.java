@@ -108,7 +108,8 @@ public final class MarketDirectory {
     /** Anyone can create a market for the same function, with terms that prevent challenges or keep providers away. */
     private static boolean isAcceptable(MarketTerms found, MarketTerms wanted) {
         return found.project().equals(wanted.project())
-                && found.function().equals(wanted.function()) && found.members().equals(wanted.members())
+                && found.function().equals(wanted.function())
+                && found.members().equals(wanted.members())
                 && found.blobPayloads() == wanted.blobPayloads()
                 && found.royalty() <= wanted.royalty()
                 && found.minStake().covers(wanted.minStake())

@@ -13,6 +13,7 @@ import computer.autonet.protocol.project.RoundPolicies;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+
 /** Ties a market's members to the readers of its model (MARKET-27). The rules cannot, because they never read the project. */
 public final class MarketMembers {
     private MarketMembers() {}
@@ -21,7 +22,9 @@ public final class MarketMembers {
     public static List<Identity> of(ProjectState.Founded project) {
         return project.terms().ownerData().flatMap(OwnerData::membership).filter(NamedMembers::confidential).stream()
                 .flatMap(named -> Stream.concat(named.members().stream(), Stream.of(project.owner())))
-                .distinct().sorted().toList();
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /** Refuses a market whose creator has picked the jurors, or admits providers that cannot have the model. */
@@ -37,6 +40,8 @@ public final class MarketMembers {
     /** The cipher of the project's models. It blocks, and refuses with MODEL_CONFIDENTIAL if {@code reader} cannot read them. */
     public static BlobCipher cipher(MarketClient market, ProjectState.Founded project, Optional<SigningKey> reader) {
         requireSame(market.terms(), project);
-        return market.await(ProjectCiphers.unlock(market.client(), RoundPolicies.access(project).forModels(), () -> reader, Runnable::run)).models();
+        return market.await(ProjectCiphers.unlock(
+                        market.client(), RoundPolicies.access(project).forModels(), () -> reader, Runnable::run))
+                .models();
     }
 }

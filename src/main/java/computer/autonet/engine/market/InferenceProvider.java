@@ -6,6 +6,7 @@ import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Causes;
 import computer.autonet.base.Hash;
+import computer.autonet.client.BannedModels;
 import computer.autonet.client.NetworkInfo;
 import computer.autonet.client.Observed;
 import computer.autonet.client.RefusedException;
@@ -65,7 +66,8 @@ public final class InferenceProvider implements AutoCloseable {
     private final Executor executor;
     private final Consumer<String> log;
     private final long answerMillis;
-    private final boolean sellsFunction;
+    private final Optional<SoldFunction> function;
+    private final BannedFunctions bans;
 
     /** Whether the log has changed this provider's status since it was read. A read carries every provider's key. */
     private final AtomicBoolean stale = new AtomicBoolean(true);
@@ -102,7 +104,8 @@ public final class InferenceProvider implements AutoCloseable {
         this.log = log;
         MarketTerms terms = market.terms();
         this.answerMillis = terms.answerMillis();
-        this.sellsFunction = terms.function().isPresent();
+        this.function = terms.function();
+        this.bans = new BannedFunctions(market.client());
     }
 
     /** Loads the model, takes up requests that are still pending, and stakes unless this key has a stake already. */
@@ -129,6 +132,7 @@ public final class InferenceProvider implements AutoCloseable {
 
     private int projectRound() {
         ProjectState.Founded project = market.project();
+        BannedModels.requireAllowed(project);
         int round = listing.round() == 0 ? project.servedRound() : listing.round();
         if (!MarketClient.isUsable(project, round)) {
             throw new RefusedException(
@@ -142,7 +146,8 @@ public final class InferenceProvider implements AutoCloseable {
     }
 
     private MarketOffer offer() {
-        int round = sellsFunction ? SoldFunction.ROUND : projectRound();
+        function.ifPresent(bans::requireAllowed);
+        int round = function.isPresent() ? SoldFunction.ROUND : projectRound();
         var offer = new MarketOffer(listing.price(), listing.capacity(), round, decryption.publicKey());
         MarketClient.requireNone(offer.unfit());
         batches = models.use(market, round, MarketModel::batches);
@@ -150,8 +155,8 @@ public final class InferenceProvider implements AutoCloseable {
     }
 
     private void announce(MarketOffer offer) {
-        log.accept("serving " + (sellsFunction ? "the function" : "round " + offer.round()) + " at " + offer.price()
-                + " ATN per unit");
+        log.accept("serving " + (function.isPresent() ? "the function" : "round " + offer.round()) + " at "
+                + offer.price() + " ATN per unit");
     }
 
     /**
@@ -185,7 +190,8 @@ public final class InferenceProvider implements AutoCloseable {
     /** Whether it has requests for a function, and its log shows nothing that {@link #refresh} must act on. */
     public boolean isWorkingNormally() {
         MarketProvider known = position;
-        return sellsFunction
+        return function.isPresent()
+                && !bans.isDue()
                 && !replies.isEmpty()
                 && !stale.get()
                 && known != null

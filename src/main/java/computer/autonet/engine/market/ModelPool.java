@@ -1,6 +1,5 @@
 package computer.autonet.engine.market;
 
-import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.RefusedException;
@@ -10,6 +9,7 @@ import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.training.ModelDefinition;
 import computer.autonet.port.training.ModelManifest;
+import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.market.MarketCommand;
 import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.protocol.process.Code;
@@ -45,7 +45,8 @@ public final class ModelPool {
         private final PublishedModels models;
         private int users;
 
-        private Lease(ProcessId market, long bytes, Optional<SigningKey> reader) { this.models = new PublishedModels(loader, reader);
+        private Lease(ProcessId market, long bytes, Optional<SigningKey> reader) {
+            this.models = new PublishedModels(loader, reader);
             this.market = market;
             this.bytes = bytes;
             usedBytes.addAndGet(bytes);
@@ -95,7 +96,8 @@ public final class ModelPool {
             if (!(challenge instanceof MarketCommand.ChallengeAnswer)) {
                 return Optional.empty();
             }
-            try (Lease lease = open(subject, size(new MarketClient(client, subject)), heapBytes / 4 * 3, Optional.of(juror))) {
+            try (Lease lease =
+                    open(subject, size(new MarketClient(client, subject)), heapBytes / 4 * 3, Optional.of(juror))) {
                 return new AnswerExaminer(client, lease.models(), limit).examine(subject, challenge);
             } catch (RefusedException e) {
                 if (e.is(Code.FULL)) {

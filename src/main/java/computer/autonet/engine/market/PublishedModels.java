@@ -1,32 +1,32 @@
 package computer.autonet.engine.market;
 
-import computer.autonet.port.training.BlobRef;
-import computer.autonet.port.training.ModelManifest;
-import java.util.HashMap;
-import java.util.TreeMap;
-import computer.autonet.client.BlobCipher;
-import computer.autonet.client.market.MarketMembers;
-import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.ProcessId;
+import computer.autonet.client.BlobCipher;
 import computer.autonet.client.NetworkClient;
 import computer.autonet.client.ProjectCiphers;
 import computer.autonet.client.RefusedException;
 import computer.autonet.client.market.MarketClient;
+import computer.autonet.client.market.MarketMembers;
 import computer.autonet.port.market.MarketFunction;
 import computer.autonet.port.market.MarketModel;
 import computer.autonet.port.market.Pieces;
+import computer.autonet.port.training.BlobRef;
 import computer.autonet.port.training.BlobSource;
 import computer.autonet.port.training.ModelDefinition;
+import computer.autonet.port.training.ModelManifest;
+import computer.autonet.protocol.crypto.SigningKey;
 import computer.autonet.protocol.learning.Parameters;
 import computer.autonet.protocol.market.MarketRequest;
 import computer.autonet.protocol.market.SoldFunction;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.RoundPolicies;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -42,7 +42,7 @@ public final class PublishedModels implements AutoCloseable {
     private record ModelKey(ProcessId market, int round) {}
 
     private final MarketModel.Loader loader;
-private final Optional<SigningKey> reader;
+    private final Optional<SigningKey> reader;
 
     /** Answers share it, and loading or closing a model waits for them. */
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
@@ -53,12 +53,12 @@ private final Optional<SigningKey> reader;
     private final Object turn = new Object();
 
     public PublishedModels(MarketModel.Loader loader) {
-this(loader, Optional.empty());
-}
+        this(loader, Optional.empty());
+    }
 
-/** @param reader opens the models of the confidential projects of which it is a member */
-public PublishedModels(MarketModel.Loader loader, Optional<SigningKey> reader) {
-this.reader = reader;
+    /** @param reader opens the models of the confidential projects of which it is a member */
+    public PublishedModels(MarketModel.Loader loader, Optional<SigningKey> reader) {
+        this.reader = reader;
         this.loader = loader;
     }
 
@@ -147,41 +147,55 @@ this.reader = reader;
     /** Downloads and opens the model of a round, which the caller must close. */
     public static MarketModel download(
             MarketModel.Loader loader, NetworkClient client, ProjectState.Founded project, int round) {
-        return download(loader, client, project, round, BlobCipher.PLAIN, blob -> client.timer().await(blob.toCompletableFuture())); }
+        return download(
+                loader,
+                client,
+                project,
+                round,
+                BlobCipher.PLAIN,
+                blob -> client.timer().await(blob.toCompletableFuture()));
+    }
 
-/** The same for a market's project, which may be confidential. */
-public static MarketModel download(MarketModel.Loader loader, MarketClient market, int round, Optional<SigningKey> reader) {
-ProjectState.Founded project = market.project();
-return download(loader, market.client(), project, round, MarketMembers.cipher(market, project, reader), market::await);
-}
+    /** The same for a market's project, which may be confidential. */
+    public static MarketModel download(
+            MarketModel.Loader loader, MarketClient market, int round, Optional<SigningKey> reader) {
+        ProjectState.Founded project = market.project();
+        return download(
+                loader, market.client(), project, round, MarketMembers.cipher(market, project, reader), market::await);
+    }
 
     private static MarketModel download(
             MarketModel.Loader loader,
             NetworkClient client,
             ProjectState.Founded project,
-            int round, BlobCipher cipher, Function<CompletionStage<byte[]>, byte[]> await) { if (RoundPolicies.access(project).isConfidential() && !cipher.encrypts()) {
+            int round,
+            BlobCipher cipher,
+            Function<CompletionStage<byte[]>, byte[]> await) {
+        if (RoundPolicies.access(project).isConfidential() && !cipher.encrypts()) {
             RefusedException refusal = ProjectCiphers.notServed();
             throw new MarketModel.InvalidRequestException(refusal.code(), refusal.detail(), refusal.remedy());
         }
         if (round < 1 || round > project.models().size()) {
             throw unpublished(round);
         }
-        byte[] parameters =
-                await.apply(cipher.download(client, project.models().get(round - 1), Parameters.size(Parameters.MAX_COUNT)));
+        byte[] parameters = await.apply(
+                cipher.download(client, project.models().get(round - 1), Parameters.size(Parameters.MAX_COUNT)));
         ModelDefinition definition = ModelDefinition.of(project.terms().recipe());
-if (!cipher.encrypts() || !(definition instanceof ModelManifest manifest)) {
-return loader.load(definition, Parameters.decode(parameters), files(client, await));
-}
-// Open models share weights by their ids, so a stranger's function could otherwise name the decrypted ones.
-Map<BlobRef, BlobRef> stored = new HashMap<>();
-Map<String, BlobRef> renamed = new TreeMap<>();
-manifest.frozen().forEach((name, blob) -> {
-var secret = new BlobRef(cipher.secretName(blob.id()), Math.max(0, blob.size() - cipher.overhead()));
-stored.put(secret, blob);
-renamed.put(name, secret);
-});
-BlobSource uncached = blob -> CompletableFuture.completedFuture(await.apply(cipher.download(client, stored.getOrDefault(blob, blob).id(), blob.size())));
-return loader.load(manifest.withFiles(renamed, manifest.preprocessing()), Parameters.decode(parameters), uncached);
+        if (!cipher.encrypts() || !(definition instanceof ModelManifest manifest)) {
+            return loader.load(definition, Parameters.decode(parameters), files(client, await));
+        }
+        // Open models share weights by their ids, so a stranger's function could otherwise name the decrypted ones.
+        Map<BlobRef, BlobRef> stored = new HashMap<>();
+        Map<String, BlobRef> renamed = new TreeMap<>();
+        manifest.frozen().forEach((name, blob) -> {
+            var secret = new BlobRef(cipher.secretName(blob.id()), Math.max(0, blob.size() - cipher.overhead()));
+            stored.put(secret, blob);
+            renamed.put(name, secret);
+        });
+        BlobSource uncached = blob -> CompletableFuture.completedFuture(await.apply(
+                cipher.download(client, stored.getOrDefault(blob, blob).id(), blob.size())));
+        return loader.load(
+                manifest.withFiles(renamed, manifest.preprocessing()), Parameters.decode(parameters), uncached);
     }
 
     @Override

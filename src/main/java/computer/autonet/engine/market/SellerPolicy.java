@@ -40,9 +40,9 @@ public record SellerPolicy(ProcessId court, Amount minPrice) {
         if (!terms.court().equals(court)) {
             return Optional.of("it names another court");
         } else if (!terms.members().isEmpty()) {
-// Otherwise a stranger could create a market without a royalty, and have the members' workers answer.
-return Optional.of("it is for a confidential model, which only market serve sells");
-} else if (terms.answerMillis() < MIN_ANSWER.toMillis() || terms.answerMillis() > MAX_ANSWER.toMillis()) {
+            // Otherwise a stranger could create a market without a royalty, and have the members' workers answer.
+            return Optional.of("it is for a confidential model, which only market serve sells");
+        } else if (terms.answerMillis() < MIN_ANSWER.toMillis() || terms.answerMillis() > MAX_ANSWER.toMillis()) {
             return Optional.of("its answer time is not between 30 s and 1 h");
         } else if (terms.windowMillis() > MAX_WINDOW.toMillis()) {
             return Optional.of("its challenge window is over 6 h");

@@ -1,6 +1,5 @@
 package computer.autonet.protocol.dao;
 
-import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -21,6 +20,7 @@ import computer.autonet.protocol.process.Event;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.Rules;
 import computer.autonet.protocol.program.ProgramRequest;
+import computer.autonet.protocol.project.ProjectCommand;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -176,8 +176,11 @@ public final class DaoRules implements Rules<DaoState, DaoCommand, DaoEvent> {
                     .map(AccountEvent.Locked.class::cast)
                     .forEach(locked -> conduct.reserved(locked.lock()));
         } else if (ours instanceof AccountCommand.Create order) {
-events.stream().filter(AccountEvent.Created.class::isInstance).map(AccountEvent.Created.class::cast).forEach(created -> conduct.created(order, created.process()));
-} else if (ours instanceof ConstitutionCommand || ours instanceof ProjectCommand) {
+            events.stream()
+                    .filter(AccountEvent.Created.class::isInstance)
+                    .map(AccountEvent.Created.class::cast)
+                    .forEach(created -> conduct.created(order, created.process()));
+        } else if (ours instanceof ConstitutionCommand || ours instanceof ProjectCommand) {
             conduct.finish();
         } else if (ours instanceof DaoCommand.Name) {
             events.stream()
@@ -194,7 +197,10 @@ events.stream().filter(AccountEvent.Created.class::isInstance).map(AccountEvent.
     @Override
     public Decision.Accepted<DaoEvent> onBounce(DaoState state, Command ours, Refusal refusal, Context context) {
         var conduct = new DaoTransition((DaoState.Founded) state, context);
-        if (ours instanceof AccountCommand.Lock || ours instanceof ConstitutionCommand || ours instanceof AccountCommand.Create || ours instanceof ProjectCommand) {
+        if (ours instanceof AccountCommand.Lock
+                || ours instanceof ConstitutionCommand
+                || ours instanceof AccountCommand.Create
+                || ours instanceof ProjectCommand) {
             conduct.fail(refusal.detail());
             conduct.advance();
         } else if (ours instanceof DaoCommand.Name) {

@@ -1,6 +1,5 @@
 package computer.autonet.protocol.dao;
 
-import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
 import computer.autonet.base.Identity;
@@ -21,6 +20,7 @@ import computer.autonet.protocol.process.Command;
 import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Decision;
 import computer.autonet.protocol.process.Refusal;
+import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.proposal.ProposalCommand;
 import java.util.List;
 import java.util.Optional;
@@ -238,25 +238,25 @@ final class DaoTransition {
     }
 
     /** DAO-14: the treasury creates a project, and the organisation itself commands one. Both answer before the proposal ends. */
-private void entrust(AccountCommand.Lock lock) {
-    Optional<Command> act = ProjectMeasures.act(lock, context.law());
-    if (act.isEmpty()) {
-        acts.ask(treasury(), lock);
-    } else if (act.get() instanceof ProjectCommand.Found found) {
-        acts.ask(treasury(), new AccountCommand.Create(found, lock.amount(), lock.asset()));
-    } else {
-        acts.ask(lock.holder(), act.get());
+    private void entrust(AccountCommand.Lock lock) {
+        Optional<Command> act = ProjectMeasures.act(lock, context.law());
+        if (act.isEmpty()) {
+            acts.ask(treasury(), lock);
+        } else if (act.get() instanceof ProjectCommand.Found found) {
+            acts.ask(treasury(), new AccountCommand.Create(found, lock.amount(), lock.asset()));
+        } else {
+            acts.ask(lock.holder(), act.get());
+        }
     }
-}
 
-void created(AccountCommand.Create order, ProcessId project) {
-    state.execution().ifPresent(now -> {
-        record(new DaoEvent.Spent(order.asset(), order.amount(), context.timestampMillis()));
-        end(now.number(), "", Optional.of(project));
-    });
-}
+    void created(AccountCommand.Create order, ProcessId project) {
+        state.execution().ifPresent(now -> {
+            record(new DaoEvent.Spent(order.asset(), order.amount(), context.timestampMillis()));
+            end(now.number(), "", Optional.of(project));
+        });
+    }
 
-void reserved(long lock) {
+    void reserved(long lock) {
         state.execution().ifPresent(now -> {
             Optional<AccountCommand.Lock> entrusted =
                     measures(now.number(), now.alternative()).lock();
@@ -350,10 +350,10 @@ void reserved(long lock) {
 
     /** DAO-08. */
     void end(long number, String problem) {
-end(number, problem, Optional.empty());
-}
+        end(number, problem, Optional.empty());
+    }
 
-private void end(long number, String problem, Optional<ProcessId> created) {
+    private void end(long number, String problem, Optional<ProcessId> created) {
         ProcessId proposal = Tables.at(state.proposals(), number).proposal();
         record(new DaoEvent.Executed(number, problem));
         acts.send(proposal, new ProposalCommand.Settle(problem, state.standing().of(number), created));

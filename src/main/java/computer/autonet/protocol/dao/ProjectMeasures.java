@@ -8,13 +8,13 @@ import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.charter.Measure;
 import computer.autonet.protocol.law.Law;
+import computer.autonet.protocol.process.Command;
+import computer.autonet.protocol.process.Context;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectTerms;
 import java.util.Optional;
-import computer.autonet.protocol.process.Command;
-import computer.autonet.protocol.process.Context;
 
 /**
  * The measures with which an organisation creates, closes and resumes its projects (DAO-14). They have the form of a lock, whose act
@@ -46,23 +46,30 @@ public final class ProjectMeasures {
     /** Empty if the lock is an ordinary one under this law. */
     static Optional<Command> act(AccountCommand.Lock lock, Law law) {
         return lock.act()
-                .filter(act -> act instanceof ProjectCommand.Found || act instanceof ProjectCommand.Close || act instanceof ProjectCommand.Resume)
+                .filter(act -> act instanceof ProjectCommand.Found
+                        || act instanceof ProjectCommand.Close
+                        || act instanceof ProjectCommand.Resume)
                 .filter(act -> RulesFeature.ORGANISATION_PROJECTS.isEnacted(law));
     }
 
     /** Why members should not be asked about a measure. The receiver checks it again when it is executed. */
     static Optional<Refusal> unfit(Measure measure, Context context) {
-        if (!(measure instanceof Measure.Entrust entrust) || act(entrust.lock(), context.law()).isEmpty()) {
+        if (!(measure instanceof Measure.Entrust entrust)
+                || act(entrust.lock(), context.law()).isEmpty()) {
             return Optional.empty();
         }
         AccountCommand.Lock lock = entrust.lock();
         if (lock.act().orElseThrow() instanceof ProjectCommand.Found found) {
             return measure.equals(order(context.self(), found.terms(), lock.amount()))
                     ? found.terms().unfit(context.law())
-                    : DaoRules.refuse("the order of a training is malformed", "name the organisation as owner and holder, and pay ATN for the purpose 'project' until 0");
+                    : DaoRules.refuse(
+                            "the order of a training is malformed",
+                            "name the organisation as owner and holder, and pay ATN for the purpose 'project' until 0");
         }
         return lock.holder().kind() == Kind.PROJECT && lock.amount().isZero()
                 ? Optional.empty()
-                : DaoRules.refuse("closing or resuming takes a project and no money", "name a project as the holder, and lock 0 ATN");
+                : DaoRules.refuse(
+                        "closing or resuming takes a project and no money",
+                        "name a project as the holder, and lock 0 ATN");
     }
 }

@@ -48,10 +48,14 @@ public sealed interface MarketEvent extends Event {
     record Challenged(long request, MarketTrial trial, List<Hash> accused, long raisedMillis, List<Identity> jurors)
             implements MarketEvent, ChallengeAdmitted {
         public Challenged {
-            accused = List.copyOf(accused); jurors = List.copyOf(jurors); }
+            accused = List.copyOf(accused);
+            jurors = List.copyOf(jurors);
+        }
 
-/** Any juror may be drawn. */
-public Challenged(long request, MarketTrial trial, List<Hash> accused, long raisedMillis) { this(request, trial, accused, raisedMillis, List.of()); }
+        /** Any juror may be drawn. */
+        public Challenged(long request, MarketTrial trial, List<Hash> accused, long raisedMillis) {
+            this(request, trial, accused, raisedMillis, List.of());
+        }
 
         @Override
         public String question() {

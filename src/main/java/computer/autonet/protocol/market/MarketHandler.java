@@ -1,9 +1,9 @@
 package computer.autonet.protocol.market;
 
-import computer.autonet.base.Identity;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Bytes;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.account.Backed;
 import computer.autonet.protocol.account.Backing;
@@ -132,9 +132,12 @@ record MarketHandler(MarketState state, Context context) {
     }
 
     private Decision<MarketEvent> join(MarketOffer offer, Backing stake) {
-if (!terms().admits(new Identity(stake.owner()))) {
-return Decision.refuse(Code.NOT_A_MEMBER, "only the members that the terms name can serve this market", "serve another market");
-}
+        if (!terms().admits(new Identity(stake.owner()))) {
+            return Decision.refuse(
+                    Code.NOT_A_MEMBER,
+                    "only the members that the terms name can serve this market",
+                    "serve another market");
+        }
         if (state.providers().containsKey(stake.owner())) {
             return Decision.refuse(
                     Code.ALREADY_JOINED, "you have a stake in this market", "change your offer, or leave first");
@@ -432,7 +435,8 @@ return Decision.refuse(Code.NOT_A_MEMBER, "only the members that the terms name 
                         challenge.request(),
                         RulesFeature.MARKET_REMEDIES.isEnacted(context.law()) ? trial.with(answer) : trial,
                         interested,
-                        answer.raisedMillis(), terms().members()))
+                        answer.raisedMillis(),
+                        terms().members()))
                 .accepted();
     }
 

@@ -1,10 +1,8 @@
 package computer.autonet.protocol.market;
 
-import computer.autonet.base.Identity;
-import computer.autonet.protocol.project.NamedMembers;
-import java.util.List;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Hash;
+import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.bridge.BridgeRules;
@@ -13,7 +11,9 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.Refusal;
 import computer.autonet.protocol.process.RulesFeature;
+import computer.autonet.protocol.project.NamedMembers;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -37,14 +37,15 @@ public record MarketTerms(
         long answerMillis,
         long windowMillis,
         Optional<SoldFunction> function,
-        boolean blobPayloads, List<Identity> members) {
+        boolean blobPayloads,
+        List<Identity> members) {
     /** Stands for the project in the terms of a function's market. No process has this id. */
     public static final ProcessId NO_PROJECT = new ProcessId(Kind.PROJECT, Hash.of(new byte[Hash.SIZE]));
 
     /** A project's members and its owner. */
-private static final int MAX_MEMBERS = NamedMembers.MAX_MEMBERS + 1;
+    private static final int MAX_MEMBERS = NamedMembers.MAX_MEMBERS + 1;
 
-private static final long MIN_MILLIS = 1_000;
+    private static final long MIN_MILLIS = 1_000;
     private static final long MAX_MILLIS = Duration.ofDays(7).toMillis();
 
     /** The outage that a payment survives if its lock is about to end. */
@@ -53,14 +54,37 @@ private static final long MIN_MILLIS = 1_000;
     /** Lets the trials end that kept all jurors busy. */
     private static final long RETRIAL_MILLIS = Duration.ofDays(1).toMillis();
 
-    public MarketTerms { members = List.copyOf(members); }
+    public MarketTerms {
+        members = List.copyOf(members);
+    }
 
-/** A market that is open to all providers and jurors. */
-public MarketTerms(ProcessId project, ProcessId court, long royalty, Hash beneficiary, Optional<ChainBeneficiary> chain, Amount minStake, long answerMillis, long windowMillis, Optional<SoldFunction> function, boolean blobPayloads) {
-this(project, court, royalty, beneficiary, chain, minStake, answerMillis, windowMillis, function, blobPayloads, List.of());
-}
+    /** A market that is open to all providers and jurors. */
+    public MarketTerms(
+            ProcessId project,
+            ProcessId court,
+            long royalty,
+            Hash beneficiary,
+            Optional<ChainBeneficiary> chain,
+            Amount minStake,
+            long answerMillis,
+            long windowMillis,
+            Optional<SoldFunction> function,
+            boolean blobPayloads) {
+        this(
+                project,
+                court,
+                royalty,
+                beneficiary,
+                chain,
+                minStake,
+                answerMillis,
+                windowMillis,
+                function,
+                blobPayloads,
+                List.of());
+    }
 
-/** A market for a project's models, with all payloads in its log. */
+    /** A market for a project's models, with all payloads in its log. */
     public MarketTerms(
             ProcessId project,
             ProcessId court,
@@ -116,14 +140,29 @@ this(project, court, royalty, beneficiary, chain, minStake, answerMillis, window
                 answerMillis,
                 windowMillis,
                 function,
-                RulesFeature.FUNCTION_MARKETS.isEnacted(law), members); }
+                RulesFeature.FUNCTION_MARKETS.isEnacted(law),
+                members);
+    }
 
-public MarketTerms withMembers(List<Identity> named) {
-return new MarketTerms(project, court, royalty, beneficiary, chain, minStake, answerMillis, windowMillis, function, blobPayloads, named);
-}
+    public MarketTerms withMembers(List<Identity> named) {
+        return new MarketTerms(
+                project,
+                court,
+                royalty,
+                beneficiary,
+                chain,
+                minStake,
+                answerMillis,
+                windowMillis,
+                function,
+                blobPayloads,
+                named);
+    }
 
-/** Whether this identity may be a provider or a juror. */
-public boolean admits(Identity who) { return members.isEmpty() || members.contains(who); }
+    /** Whether this identity may be a provider or a juror. */
+    public boolean admits(Identity who) {
+        return members.isEmpty() || members.contains(who);
+    }
 
     /** Empty if the market sells a function. */
     public Optional<ProcessId> soldProject() {
@@ -131,7 +170,10 @@ public boolean admits(Identity who) { return members.isEmpty() || members.contai
     }
 
     /** A refusal if these terms need later rules than a network has. */
-    public Optional<Refusal> unlessEnacted(Law law) { if (!members.isEmpty()) { return RulesFeature.CONFIDENTIAL_MARKETS.unlessEnacted(law); }
+    public Optional<Refusal> unlessEnacted(Law law) {
+        if (!members.isEmpty()) {
+            return RulesFeature.CONFIDENTIAL_MARKETS.unlessEnacted(law);
+        }
         return function.isPresent() || blobPayloads
                 ? RulesFeature.FUNCTION_MARKETS.unlessEnacted(law)
                 : Optional.empty();
@@ -149,9 +191,11 @@ public boolean admits(Identity who) { return members.isEmpty() || members.contai
             return MarketRules.invalid("the function has too many files", "name at most " + SoldFunction.MAX_FILES);
         }
         if (members.size() > (function.isPresent() ? 0 : MAX_MEMBERS)) {
-return MarketRules.invalid("the terms name " + members.size() + " members", "name at most " + MAX_MEMBERS + ", and none for a function");
-}
-if (royalty < 0 || royalty >= Law.WHOLE) {
+            return MarketRules.invalid(
+                    "the terms name " + members.size() + " members",
+                    "name at most " + MAX_MEMBERS + ", and none for a function");
+        }
+        if (royalty < 0 || royalty >= Law.WHOLE) {
             return MarketRules.invalid("the royalty is out of range", "choose at least 0% and less than 100%");
         }
         if (Math.min(answerMillis, windowMillis) < MIN_MILLIS || Math.max(answerMillis, windowMillis) > MAX_MILLIS) {

@@ -2,15 +2,15 @@ package computer.autonet.protocol.proposal;
 
 import computer.autonet.protocol.account.AccountCommand;
 import computer.autonet.protocol.charter.Alternative;
+import computer.autonet.protocol.charter.Measure;
 import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.project.ProjectCommand;
-import java.util.List;
-import java.util.Optional;
-import computer.autonet.protocol.charter.Measure;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -19,9 +19,13 @@ public final class MotionText {
     private MotionText() {}
 
     /** The measures come first, so that a long or harmless text cannot hide what the proposal does. */
-    public static String of(List<Alternative> alternatives, String text, Law law) { return alternatives.stream()
+    public static String of(List<Alternative> alternatives, String text, Law law) {
+        return alternatives.stream()
                         .map(alternative -> "Alternative '" + alternative.text() + "': "
-                                + joined(alternative.measures(), measure -> aboutProject(measure, law).orElseGet(() -> describe(measure))) + "\n")
+                                + joined(
+                                        alternative.measures(),
+                                        measure -> aboutProject(measure, law).orElseGet(() -> describe(measure)))
+                                + "\n")
                         .collect(Collectors.joining())
                 + "\n" + text;
     }
@@ -35,19 +39,24 @@ public final class MotionText {
     }
 
     /** DAO-14. */
-private static Optional<String> aboutProject(Measure measure, Law law) {
-if (!(measure instanceof Measure.Entrust entrust) || !RulesFeature.ORGANISATION_PROJECTS.isEnacted(law)) { return Optional.empty(); }
-AccountCommand.Lock lock = entrust.lock();
-var act = lock.act().orElse(null);
-if (act instanceof ProjectCommand.Found found) {
-return Optional.of("pay " + lock.asset().describe(lock.amount()) + " to train the model '" + found.terms().name() + "'");
-} else if (act instanceof ProjectCommand.Close) {
-return Optional.of("close " + lock.holder().brief());
-}
-return act instanceof ProjectCommand.Resume ? Optional.of("resume " + lock.holder().brief()) : Optional.empty();
-}
+    private static Optional<String> aboutProject(Measure measure, Law law) {
+        if (!(measure instanceof Measure.Entrust entrust) || !RulesFeature.ORGANISATION_PROJECTS.isEnacted(law)) {
+            return Optional.empty();
+        }
+        AccountCommand.Lock lock = entrust.lock();
+        var act = lock.act().orElse(null);
+        if (act instanceof ProjectCommand.Found found) {
+            return Optional.of("pay " + lock.asset().describe(lock.amount()) + " to train the model '"
+                    + found.terms().name() + "'");
+        } else if (act instanceof ProjectCommand.Close) {
+            return Optional.of("close " + lock.holder().brief());
+        }
+        return act instanceof ProjectCommand.Resume
+                ? Optional.of("resume " + lock.holder().brief())
+                : Optional.empty();
+    }
 
-private static String describe(Measure measure) {
+    private static String describe(Measure measure) {
         if (measure instanceof Measure.Pay pay) {
             return joined(
                     pay.payments(),

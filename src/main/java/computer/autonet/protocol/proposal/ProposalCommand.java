@@ -1,15 +1,15 @@
 package computer.autonet.protocol.proposal;
 
-import computer.autonet.base.ProcessId;
-import java.util.Optional;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
 import computer.autonet.protocol.account.Backing;
 import computer.autonet.protocol.charter.RollEntry;
 import computer.autonet.protocol.process.Act;
 import computer.autonet.protocol.process.BindableAct;
 import computer.autonet.protocol.process.Command;
 import java.util.List;
+import java.util.Optional;
 
 /** What a proposal is asked to do. */
 public sealed interface ProposalCommand extends Command {
@@ -107,7 +107,9 @@ public sealed interface ProposalCommand extends Command {
      * @param created the project that the measure has created (DAO-14)
      */
     record Settle(String problem, Amount support, Optional<ProcessId> created) implements ProposalCommand {
-public Settle(String problem, Amount support) { this(problem, support, Optional.empty()); }
+        public Settle(String problem, Amount support) {
+            this(problem, support, Optional.empty());
+        }
 
         @Override
         public <R> R accept(Visitor<R> visitor) {

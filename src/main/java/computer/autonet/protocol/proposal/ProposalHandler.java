@@ -458,7 +458,11 @@ record ProposalHandler(ProposalState state, Context context)
         Ending otherwise = state instanceof ProposalState.Carrying carrying ? carrying.otherwise() : Ending.FAILED;
         return Acts.<ProposalEvent>in(context)
                 .event(new ProposalEvent.Ended(
-                        count, command.problem().isEmpty() ? Ending.DONE : otherwise, command.created().map(project -> ProposalState.Closed.CREATED + project).orElse(command.problem())))
+                        count,
+                        command.problem().isEmpty() ? Ending.DONE : otherwise,
+                        command.created()
+                                .map(project -> ProposalState.Closed.CREATED + project)
+                                .orElse(command.problem())))
                 .accept();
     }
 

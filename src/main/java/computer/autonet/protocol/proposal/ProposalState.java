@@ -1,11 +1,11 @@
 package computer.autonet.protocol.proposal;
 
-import computer.autonet.base.ProcessId;
-import java.util.Optional;
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
+import computer.autonet.base.ProcessId;
 import computer.autonet.base.Tables;
 import computer.autonet.protocol.charter.Count;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 
@@ -312,14 +312,16 @@ public sealed interface ProposalState {
             implements ProposalState, Put {
         static final String CREATED = "created ";
 
-public Closed {
+        public Closed {
             remarks = Tables.copyOf(remarks);
         }
 
-/** The project that it has created (DAO-14). Only the rules write the note of a proposal that is done. */
-public Optional<ProcessId> created() {
-return ending == Ending.DONE && note.startsWith(CREATED) ? Optional.of(ProcessId.parse(note.substring(CREATED.length()))) : Optional.empty();
-}
+        /** The project that it has created (DAO-14). Only the rules write the note of a proposal that is done. */
+        public Optional<ProcessId> created() {
+            return ending == Ending.DONE && note.startsWith(CREATED)
+                    ? Optional.of(ProcessId.parse(note.substring(CREATED.length())))
+                    : Optional.empty();
+        }
 
         @Override
         public ProposalState with(SortedMap<Long, Remark> changed) {

@@ -6,10 +6,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+
 /** Puts the exam's cases to a judge, one at a time. An endpoint's failure ends the exam without a result. */
 public record JudgeExam(Judge judge, Consumer<String> progress) {
     /** Failures of the model itself. In a trial it would give no ruling either. */
-    private static final Set<JudgeException.Reason> NO_RULING = Set.of(JudgeException.Reason.NO_RULING, JudgeException.Reason.OTHER_FORM, JudgeException.Reason.OUT_OF_TOKENS, JudgeException.Reason.CANNOT_SEE);
+    private static final Set<JudgeException.Reason> NO_RULING = Set.of(
+            JudgeException.Reason.NO_RULING,
+            JudgeException.Reason.OTHER_FORM,
+            JudgeException.Reason.OUT_OF_TOKENS,
+            JudgeException.Reason.CANNOT_SEE);
 
     /** @param limit the most cases of each part */
     public ExamResult take(int limit) {
@@ -17,7 +22,12 @@ public record JudgeExam(Judge judge, Consumer<String> progress) {
         List<ExamResult.Score> scores = new ArrayList<>();
         for (String part : all.stream().map(ExamCase::part).distinct().toList()) {
             if (!part.equals(ExamCase.PICTURES) || sees()) {
-                scores.add(score(part, all.stream().filter(each -> each.part().equals(part)).limit(limit).toList()));
+                scores.add(score(
+                        part,
+                        all.stream()
+                                .filter(each -> each.part().equals(part))
+                                .limit(limit)
+                                .toList()));
             }
         }
         return new ExamResult(scores);
@@ -58,7 +68,9 @@ public record JudgeExam(Judge judge, Consumer<String> progress) {
     }
 
     private void tolerate(JudgeException failure) {
-        if (!NO_RULING.contains(failure.reason())) { throw failure; }
+        if (!NO_RULING.contains(failure.reason())) {
+            throw failure;
+        }
         progress.accept("warning: " + failure.getMessage());
     }
 }

@@ -23,21 +23,27 @@ record NetworkTraining(TrainWorkflow workflow, Path data, TrainSettings settings
 
     Report run(Session session, SigningKey owner) throws IOException, InterruptedException {
         var launcher = new ProjectLauncher(session, owner, workflow.listener());
-if (settings.has(TrainOption.CIRCLE)) {
-var circle = new CircleTraining(workflow, settings, launcher);
-TrainingOffer offer = offer(session, circle.readers(members));
-return circle.run(workflow.prepare(data, new JobPlanner(settings), JobPlanner.Scaling.ON), offer);
-}
-TrainingOffer offer = offer(session, members);
+        if (settings.has(TrainOption.CIRCLE)) {
+            var circle = new CircleTraining(workflow, settings, launcher);
+            TrainingOffer offer = offer(session, circle.readers(members));
+            return circle.run(workflow.prepare(data, new JobPlanner(settings), JobPlanner.Scaling.ON), offer);
+        }
+        TrainingOffer offer = offer(session, members);
         return new NetworkTraining(workflow, data, SearchDefaults.forLaunch(this, launcher, offer), members)
                 .run(launcher, offer);
     }
 
     private TrainingOffer offer(Session session, List<Identity> readers) {
-return new TrainingOffer(settings.budget(), readers, settings.phases(), Optional.of(reference()), challenges(session), settings.has(TrainOption.CONFIDENTIAL));
-}
+        return new TrainingOffer(
+                settings.budget(),
+                readers,
+                settings.phases(),
+                Optional.of(reference()),
+                challenges(session),
+                settings.has(TrainOption.CONFIDENTIAL));
+    }
 
-private Report run(ProjectLauncher launcher, TrainingOffer offer) throws IOException, InterruptedException {
+    private Report run(ProjectLauncher launcher, TrainingOffer offer) throws IOException, InterruptedException {
         TrainingListener listener = workflow.listener();
         Session session = launcher.session();
         SigningKey owner = launcher.owner();

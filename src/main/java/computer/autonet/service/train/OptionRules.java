@@ -75,9 +75,12 @@ record OptionRules(TrainSettings settings) {
         checkEngine();
         boolean estimate = settings.has(TrainOption.ESTIMATE);
         if (settings.isSearch()) {
-refuse(List.of(TrainOption.CIRCLE), "orders one project, and --search needs several", "search on this machine first, and propose the best options");
-}
-if (settings.has(TrainOption.DETACH) && settings.isSearch()) {
+            refuse(
+                    List.of(TrainOption.CIRCLE),
+                    "orders one project, and --search needs several",
+                    "search on this machine first, and propose the best options");
+        }
+        if (settings.has(TrainOption.DETACH) && settings.isSearch()) {
             throw new UserError(
                     "FLAG_INVALID",
                     "--search needs this command to choose and fund the trials that go on",

@@ -169,7 +169,7 @@ record ProjectLauncher(Session session, SigningKey owner, TrainingListener liste
     }
 
     /** Throws the first reason why the network could not train the order. */
-void requireFeasible(TrainingQuote quote, boolean waitsForWorkers) {
+    void requireFeasible(TrainingQuote quote, boolean waitsForWorkers) {
         quote.refusal(waitsForWorkers).ifPresent(refusal -> {
             throw refusal;
         });
@@ -179,11 +179,11 @@ void requireFeasible(TrainingQuote quote, boolean waitsForWorkers) {
                     .ifPresent(terms ->
                             requireJurorsAreMembers(terms.court(), quote.offer().members()));
         }
-        }
+    }
 
-private void accept(TrainingQuote quote, boolean waitsForWorkers) {
-requireFeasible(quote, waitsForWorkers);
-Amount balance = account().balance();
+    private void accept(TrainingQuote quote, boolean waitsForWorkers) {
+        requireFeasible(quote, waitsForWorkers);
+        Amount balance = account().balance();
         Amount budget = quote.offer().budget();
         Amount cost = quote.cost();
         if (!balance.covers(cost)) {
@@ -252,7 +252,8 @@ Amount balance = account().balance();
     OwnerData uploadData(TrainingOrder order, TrainingOffer offer, Identity projectOwner) {
         List<EncodedExamples> shards = order.first().data().shards();
         try (var meter = ProgressMeter.start("sent", shards.size(), "shards")) {
-            return Interruptibly.join(new DatasetUpload(session.client(), owner, projectOwner, ForkJoinPool.commonPool())
+            return Interruptibly.join(new DatasetUpload(
+                            session.client(), owner, projectOwner, ForkJoinPool.commonPool())
                     .upload(
                             shards.size(),
                             index -> {

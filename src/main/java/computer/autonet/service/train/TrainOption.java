@@ -86,7 +86,7 @@ public record TrainOption<T>(
     public static final TrainOption<String> AS = other("--as", null);
     public static final TrainOption<String> BUDGET = term("--budget", null);
     public static final TrainOption<String> CIRCLE = term("--circle", null);
-public static final TrainOption<String> BOUNTY = term("--bounty", null);
+    public static final TrainOption<String> BOUNTY = term("--bounty", null);
     public static final TrainOption<Duration> JOINING_TIME = term("--joining-time", null);
     public static final TrainOption<Boolean> PUBLISH_DATA = other("--publish-data", false);
     public static final TrainOption<List<String>> MEMBER = term("--member", List.of());

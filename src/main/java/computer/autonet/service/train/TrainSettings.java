@@ -28,7 +28,8 @@ public final class TrainSettings {
     public static final List<TrainOption<?>> NETWORK_ONLY = List.of(
             TrainOption.AS,
             TrainOption.BUDGET,
-            TrainOption.BOUNTY, TrainOption.CIRCLE,
+            TrainOption.BOUNTY,
+            TrainOption.CIRCLE,
             TrainOption.MEMBER,
             TrainOption.CONFIDENTIAL,
             TrainOption.DETACH,

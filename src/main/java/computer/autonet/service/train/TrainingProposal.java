@@ -11,6 +11,7 @@ import computer.autonet.terminal.Session;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+
 /** A proposal that orders a training (DAO-14). */
 record TrainingProposal(Session session, ProcessId id) {
     private static final long POLL_MILLIS = 1_000;
@@ -25,17 +26,26 @@ record TrainingProposal(Session session, ProcessId id) {
         requireOrder();
         Optional<ProposalState.Closed> outcome = outcome();
         while (outcome.isEmpty()) {
-            workflow.listener().status("waiting for the members to decide %s; you can stop this command and repeat it later", id.brief());
-            Interruptibly.join(CompletableFuture.runAsync(() -> {}, session.client().timer().after(POLL_MILLIS)));
+            workflow.listener()
+                    .status(
+                            "waiting for the members to decide %s; you can stop this command and repeat it later",
+                            id.brief());
+            Interruptibly.join(CompletableFuture.runAsync(
+                    () -> {}, session.client().timer().after(POLL_MILLIS)));
             outcome = outcome();
         }
         ProposalState.Closed closed = outcome.get();
-        ProcessId project = closed.created().orElseThrow(() -> new UserError(
-                "NOT_ORDERED",
-                id.brief() + " created no project (" + closed.ending().name().toLowerCase(Locale.ROOT) + (closed.note().isEmpty() ? "" : ": " + closed.note()) + ")",
-                "see proposal show " + id.brief() + "; the original train command proposes it again"));
+        ProcessId project = closed.created()
+                .orElseThrow(() -> new UserError(
+                        "NOT_ORDERED",
+                        id.brief() + " created no project ("
+                                + closed.ending().name().toLowerCase(Locale.ROOT)
+                                + (closed.note().isEmpty() ? "" : ": " + closed.note()) + ")",
+                        "see proposal show " + id.brief() + "; the original train command proposes it again"));
         // The project had no id when the proposer's machine saved its note.
-        LaunchNote.of(workflow.locations(), id).load().ifPresent(data -> LaunchNote.of(workflow.locations(), project).save(data, workflow.listener()));
+        LaunchNote.of(workflow.locations(), id)
+                .load()
+                .ifPresent(data -> LaunchNote.of(workflow.locations(), project).save(data, workflow.listener()));
         return project;
     }
 
@@ -43,9 +53,13 @@ record TrainingProposal(Session session, ProcessId id) {
         boolean orders = session.at(Freshness.FIXED).created(id, ProposalState.Put.class).stream()
                 .flatMap(put -> put.motion().alternatives().stream())
                 .flatMap(alternative -> alternative.measures().stream())
-                .anyMatch(measure -> measure instanceof Measure.Entrust entrust && entrust.lock().act().orElse(null) instanceof ProjectCommand.Found);
+                .anyMatch(measure -> measure instanceof Measure.Entrust entrust
+                        && entrust.lock().act().orElse(null) instanceof ProjectCommand.Found);
         if (!orders) {
-            throw new UserError("NO_SUCH_PROJECT", id.brief() + " does not exist, or orders no training", "check the id with proposal list");
+            throw new UserError(
+                    "NO_SUCH_PROJECT",
+                    id.brief() + " does not exist, or orders no training",
+                    "check the id with proposal list");
         }
     }
 }

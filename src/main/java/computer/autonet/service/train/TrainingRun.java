@@ -1,6 +1,5 @@
 package computer.autonet.service.train;
 
-import computer.autonet.protocol.proposal.ProposalRules;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
@@ -9,6 +8,7 @@ import computer.autonet.ml.training.DeviceAdmission;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.ml.training.GuardedDevice;
 import computer.autonet.protocol.crypto.SigningKey;
+import computer.autonet.protocol.proposal.ProposalRules;
 import computer.autonet.service.local.EmbeddedHost;
 import computer.autonet.support.UserError;
 import computer.autonet.terminal.MemberArguments;
@@ -49,9 +49,9 @@ public record TrainingRun(TrainSettings settings, TrainingListener listener) {
         if (settings.has(TrainOption.RESUME)) {
             try (Session session = connect()) {
                 String id = settings.get(TrainOption.RESUME);
-ProcessId project = id.startsWith(ProposalRules.KIND.label() + ":")
- ? new TrainingProposal(session, session.process(ProposalRules.KIND, id)).awaitProject(workflow)
- : session.process(Kind.PROJECT, id);
+                ProcessId project = id.startsWith(ProposalRules.KIND.label() + ":")
+                        ? new TrainingProposal(session, session.process(ProposalRules.KIND, id)).awaitProject(workflow)
+                        : session.process(Kind.PROJECT, id);
                 return TrainWorkflow.terms(session, project).bounty().isPresent()
                         ? new BountyTraining(workflow, settings).resume(session, project, this::owner)
                         : workflow.resume(session, project, this::owner);

@@ -178,7 +178,8 @@ final class AutoSeller implements AutoCloseable {
         MarketProvider own = listed.state().providers().get(address);
         if (own == null
                 || own.status() == ProviderStatus.LEAVING
-                || !listed.terms().court().equals(policy.court()) || !listed.terms().members().isEmpty()) {
+                || !listed.terms().court().equals(policy.court())
+                || !listed.terms().members().isEmpty()) {
             return;
         }
         if (hold(id).untilMillis <= nowMillis()) {

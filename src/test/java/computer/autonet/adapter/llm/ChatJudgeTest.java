@@ -428,46 +428,58 @@ class ChatJudgeTest {
     }
 
     /** The same distribution after some other text. */
-private static String after(String text, String answer) {
-return answer.replace("[{\"top_logprobs\"", "[" + JSON.createObjectNode().put("token", text) + ", {\"token\": \" 1\", \"top_logprobs\"");
-}
+    private static String after(String text, String answer) {
+        return answer.replace(
+                "[{\"top_logprobs\"",
+                "[" + JSON.createObjectNode().put("token", text) + ", {\"token\": \" 1\", \"top_logprobs\"");
+    }
 
-@Test
-void trial10AModelThatBeginsWithProseIsConstrainedToTheRulings() throws IOException {
-model = question -> question.has("response_format") ? after("{ \"ruling\":", bare(question) ? answer("small", -0.1, -3) : answer("small", -0.4, -1.2)) : answer("small", -19, -19);
+    @Test
+    void trial10AModelThatBeginsWithProseIsConstrainedToTheRulings() throws IOException {
+        model = question -> question.has("response_format")
+                ? after("{ \"ruling\":", bare(question) ? answer("small", -0.1, -3) : answer("small", -0.4, -1.2))
+                : answer("small", -19, -19);
 
-var judgement = judge().judge(BRIEF);
+        var judgement = judge().judge(BRIEF);
 
-assertThat(judgement.choice()).isEqualTo(2);
-JsonNode published = JSON.readTree(JSON.readTree(judgement.transcript()).path("asked").asText());
-assertThat(published.at("/response_format/json_schema/schema/properties/ruling/enum")).hasToString("[1,2]");
+        assertThat(judgement.choice()).isEqualTo(2);
+        JsonNode published = JSON.readTree(
+                JSON.readTree(judgement.transcript()).path("asked").asText());
+        assertThat(published.at("/response_format/json_schema/schema/properties/ruling/enum"))
+                .hasToString("[1,2]");
 
-model = question -> question.has("response_format") ? after("<think>Step", answer("small", -1, -1)) : answer("small", -19, -19);
-fails(Reason.NO_RULING);
-}
+        model = question -> question.has("response_format")
+                ? after("<think>Step", answer("small", -1, -1))
+                : answer("small", -19, -19);
+        fails(Reason.NO_RULING);
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"response_format is not supported", "bad request"})
-void trial10WithoutConstraintsADistractedJudgeStillVotes(String refusal) {
-model = question -> {
-status = 200;
-return question.has("response_format") ? error(400, refusal) : bare(question) ? answer("small", -1, -1) : answer("small", -6, -3);
-};
-assertThat(judge().judge(BRIEF).choice()).isZero();
-}
+    @ParameterizedTest
+    @ValueSource(strings = {"response_format is not supported", "bad request"})
+    void trial10WithoutConstraintsADistractedJudgeStillVotes(String refusal) {
+        model = question -> {
+            status = 200;
+            return question.has("response_format")
+                    ? error(400, refusal)
+                    : bare(question) ? answer("small", -1, -1) : answer("small", -6, -3);
+        };
+        assertThat(judge().judge(BRIEF).choice()).isZero();
+    }
 
-@Test
-void anEndpointWithoutSchemasOrProbabilitiesIsAskedForJsonInWords() {
-model = question -> {
-status = 200;
-int no = material(question).at("/rulings/1").asText().equals("no") ? 1 : 2;
-return question.has("response_format") ? error(400, "unknown field response_format") : json("{\"ruling\": " + no + "}");
-};
-assertThat(judge(Long.MAX_VALUE, false).judge(BRIEF).choice()).isEqualTo(2);
-assertThat(asked).hasSize(3);
-}
+    @Test
+    void anEndpointWithoutSchemasOrProbabilitiesIsAskedForJsonInWords() {
+        model = question -> {
+            status = 200;
+            int no = material(question).at("/rulings/1").asText().equals("no") ? 1 : 2;
+            return question.has("response_format")
+                    ? error(400, "unknown field response_format")
+                    : json("{\"ruling\": " + no + "}");
+        };
+        assertThat(judge(Long.MAX_VALUE, false).judge(BRIEF).choice()).isEqualTo(2);
+        assertThat(asked).hasSize(3);
+    }
 
-private static String unfinished(String reason) {
+    private static String unfinished(String reason) {
         return "{\"model\": \"small\", \"choices\": [{\"message\": {\"content\": null}, \"finish_reason\": \"" + reason
                 + "\"}]}";
     }

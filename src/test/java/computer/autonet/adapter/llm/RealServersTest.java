@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import computer.autonet.port.llm.EvidenceImage;
 import computer.autonet.port.llm.Judge.Brief;
-import computer.autonet.port.llm.JudgeException;
 import computer.autonet.service.serve.ServerUnderTest;
 import computer.autonet.testkit.Pictures;
 import computer.autonet.testkit.PythonPeer;
@@ -177,8 +176,8 @@ class RealServersTest {
         var brief = new Brief("Is the logo red?", "", List.of("The logo: (image 1)"), List.of("yes", "no"));
         for (int rgb : List.of(Pictures.RED, Pictures.BLUE)) {
             var judgement = new LogOdds().ask(endpoint, brief, square("png", rgb));
-assertThat(new String(judgement.transcript(), UTF_8)).contains("sha256:");
-System.out.printf("%s on a logo of colour %06x: ruling %d%n", model, rgb, judgement.choice());
+            assertThat(new String(judgement.transcript(), UTF_8)).contains("sha256:");
+            System.out.printf("%s on a logo of colour %06x: ruling %d%n", model, rgb, judgement.choice());
         }
     }
 

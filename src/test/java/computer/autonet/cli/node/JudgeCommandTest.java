@@ -1,9 +1,5 @@
 package computer.autonet.cli.node;
 
-import computer.autonet.service.exam.ExamRecord;
-import java.io.PrintWriter;
-import java.io.StringWriter;
-import java.util.function.Supplier;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -30,6 +26,7 @@ import computer.autonet.protocol.law.Law;
 import computer.autonet.protocol.law.Parameter;
 import computer.autonet.protocol.process.RulesFeature;
 import computer.autonet.protocol.trial.CourtTerms;
+import computer.autonet.service.exam.ExamRecord;
 import computer.autonet.testkit.FirstGenesis;
 import computer.autonet.testkit.InMemoryNetwork;
 import computer.autonet.testkit.TestSystems;
@@ -37,6 +34,8 @@ import computer.autonet.testkit.VisionEndpoint;
 import computer.autonet.testkit.VisionEndpoint.Sight;
 import computer.autonet.v1.GatewayServiceHandlerFactory;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -51,6 +50,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.http.javadsl.Http;
 import org.apache.pekko.stream.SystemMaterializer;
@@ -205,33 +205,39 @@ class JudgeCommandTest {
     }
 
     @Test
-@Tag("faults")
-void itWarnsOfAMissingOrFailedExam(@TempDir Path temp) throws Exception {
-var commands = commands(court(true), temp);
-try (var blind = new VisionEndpoint(Sight.REFUSES)) {
-Supplier<String> warnings = () -> {
-JudgeCommand serve = commands.apply("examined", List.of(blind.address().toString()));
-var err = new StringWriter();
-serve.output.command.commandLine().setErr(new PrintWriter(err));
-assertThatThrownBy(serve::call).hasMessageStartingWith("CANNOT_SEE");
-return err.toString();
-};
-var out = new StringWriter();
-CommandLine exam = new CommandLine(new JudgeExamCommand()).setOut(new PrintWriter(out)).setErr(new PrintWriter(new StringWriter()));
-try {
-assertThat(exam.execute("--endpoint=" + blind.address(), "--model=examined", "--sample=1")).isZero();
-assertThat(warnings.get()).contains("warning: examined at 127.0.0.1", "has not taken the exam");
+    @Tag("faults")
+    void itWarnsOfAMissingOrFailedExam(@TempDir Path temp) throws Exception {
+        var commands = commands(court(true), temp);
+        try (var blind = new VisionEndpoint(Sight.REFUSES)) {
+            Supplier<String> warnings = () -> {
+                JudgeCommand serve =
+                        commands.apply("examined", List.of(blind.address().toString()));
+                var err = new StringWriter();
+                serve.output.command.commandLine().setErr(new PrintWriter(err));
+                assertThatThrownBy(serve::call).hasMessageStartingWith("CANNOT_SEE");
+                return err.toString();
+            };
+            var out = new StringWriter();
+            CommandLine exam = new CommandLine(new JudgeExamCommand())
+                    .setOut(new PrintWriter(out))
+                    .setErr(new PrintWriter(new StringWriter()));
+            try {
+                assertThat(exam.execute("--endpoint=" + blind.address(), "--model=examined", "--sample=1"))
+                        .isZero();
+                assertThat(warnings.get()).contains("warning: examined at 127.0.0.1", "has not taken the exam");
 
-assertThat(exam.execute("--endpoint=" + blind.address(), "--model=examined", "--json")).isEqualTo(1);
-assertThat(out.toString()).contains("\"result\":\"failed\",\"cases\":48,\"right\":0,\"chance\":24.0");
-assertThat(warnings.get()).contains("has failed the exam");
-} finally {
-Files.deleteIfExists(ExamRecord.ofUser(blind.address(), "examined", true).file());
-}
-}
-}
+                assertThat(exam.execute("--endpoint=" + blind.address(), "--model=examined", "--json"))
+                        .isEqualTo(1);
+                assertThat(out.toString()).contains("\"result\":\"failed\",\"cases\":48,\"right\":0,\"chance\":24.0");
+                assertThat(warnings.get()).contains("has failed the exam");
+            } finally {
+                Files.deleteIfExists(
+                        ExamRecord.ofUser(blind.address(), "examined", true).file());
+            }
+        }
+    }
 
-private static HttpServer endpoint() throws IOException {
+    private static HttpServer endpoint() throws IOException {
         byte[] answer = """
             {"model": "small", "choices": [{"logprobs": {"content": [{"top_logprobs": [{"token": "1", "logprob": 0}]}]}}]}
             """.getBytes(StandardCharsets.UTF_8);

@@ -1,9 +1,5 @@
 package computer.autonet.cli.train;
 
-import computer.autonet.base.Bytes;
-import computer.autonet.client.market.MarketClient;
-import computer.autonet.engine.market.PublishedModels;
-import computer.autonet.ml.inference.MarketModelLoader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,16 +7,20 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import computer.autonet.app.Main;
 import computer.autonet.app.demo.TinyTask;
 import computer.autonet.base.BlobId;
+import computer.autonet.base.Bytes;
 import computer.autonet.base.Durations;
 import computer.autonet.base.Identity;
 import computer.autonet.base.Kind;
 import computer.autonet.base.ProcessId;
 import computer.autonet.client.Subscription;
+import computer.autonet.client.market.MarketClient;
 import computer.autonet.codec.Ids;
 import computer.autonet.codec.KnownVersions;
+import computer.autonet.engine.market.PublishedModels;
 import computer.autonet.engine.work.Town;
 import computer.autonet.engine.work.training.RoundAuditor;
 import computer.autonet.ml.data.folder.ModelFolder;
+import computer.autonet.ml.inference.MarketModelLoader;
 import computer.autonet.ml.training.DispatchingTrainer;
 import computer.autonet.port.training.SavedModel;
 import computer.autonet.protocol.court.CourtEvent;
@@ -245,15 +245,20 @@ class ConfidentialTrainingTest {
     }
 
     private void assertSoldAsSaved(Node node, JsonNode run) throws IOException {
-String id = new ObjectMapper().readTree(printed("market", "create", "--project", run.get("project").asText(), "--json", as(OWNER))).get("market").asText();
-Bytes request = Bytes.of("{\"prompt\":\"To be\",\"max_tokens\":4}".getBytes(StandardCharsets.UTF_8));
-try (var sold = new PublishedModels(new MarketModelLoader(node.trainer(), 1), Optional.of(Town.key(1)));
- var saved = MarketModelLoader.open(ModelFolder.read(folder.resolve("model")), 1)) {
-assertThat(sold.answer(new MarketClient(node.client(), ProcessId.parse(id)), 1, request, 100, () -> false)).isEqualTo(saved.answer(request, 100, () -> false));
-}
-}
+        String id = new ObjectMapper()
+                .readTree(printed(
+                        "market", "create", "--project", run.get("project").asText(), "--json", as(OWNER)))
+                .get("market")
+                .asText();
+        Bytes request = Bytes.of("{\"prompt\":\"To be\",\"max_tokens\":4}".getBytes(StandardCharsets.UTF_8));
+        try (var sold = new PublishedModels(new MarketModelLoader(node.trainer(), 1), Optional.of(Town.key(1)));
+                var saved = MarketModelLoader.open(ModelFolder.read(folder.resolve("model")), 1)) {
+            assertThat(sold.answer(new MarketClient(node.client(), ProcessId.parse(id)), 1, request, 100, () -> false))
+                    .isEqualTo(saved.answer(request, 100, () -> false));
+        }
+    }
 
-@Test
+    @Test
     void owned23FrozenWeightsStayEncryptedAndMembersStillReplay() throws Exception {
         onNode(KnownVersions.latest(), node -> {
             Path text = Files.writeString(folder.resolve("text"), "To be, or not to be. ".repeat(100));
@@ -271,7 +276,7 @@ assertThat(sold.answer(new MarketClient(node.client(), ProcessId.parse(id)), 1, 
             assertPrivateAndVerified(run, "model");
             assertResumesToTheSameModel(run, "model");
             assertSoldAsSaved(node, run);
-Path tensors = folder.resolve("adapter.safetensors");
+            Path tensors = folder.resolve("adapter.safetensors");
             printed("model", "get", run.get("project").asText(), "--out", tensors, as(OWNER));
             assertThat(tensors).hasSameBinaryContentAs(folder.resolve("model/model.safetensors"));
             ProcessId task = Town.get(node.client()

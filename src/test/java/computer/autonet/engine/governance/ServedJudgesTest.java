@@ -1,16 +1,16 @@
 package computer.autonet.engine.governance;
 
-import computer.autonet.port.llm.Judge;
-import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import computer.autonet.adapter.llm.ChatEndpoint;
 import computer.autonet.adapter.llm.ChatJudge;
 import computer.autonet.base.ProcessId;
+import computer.autonet.port.llm.Judge;
 import computer.autonet.protocol.trial.JurySeat;
 import computer.autonet.protocol.trial.TrialCommand;
 import computer.autonet.protocol.trial.TrialState.Stage;
 import computer.autonet.service.serve.ServerUnderTest;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -24,16 +24,18 @@ class ServedJudgesTest extends Courtroom {
     private static final String MODEL = "HuggingFaceTB/SmolLM2-135M-Instruct";
 
     @Test
-void trial10TheSchemaGetsARulingFromAModelThatAnswersInProse() {
-try (var server = ServerUnderTest.start(MODEL)) {
-var judge = new ChatJudge(new ChatEndpoint(server.url(), MODEL, Optional.empty(), Duration.ofMinutes(10)));
-var brief = new Judge.Brief("Was it delivered?", "", List.of("The buyer signed for it."), List.of("yes", "no"));
+    void trial10TheSchemaGetsARulingFromAModelThatAnswersInProse() {
+        try (var server = ServerUnderTest.start(MODEL)) {
+            var judge = new ChatJudge(new ChatEndpoint(server.url(), MODEL, Optional.empty(), Duration.ofMinutes(10)));
+            var brief =
+                    new Judge.Brief("Was it delivered?", "", List.of("The buyer signed for it."), List.of("yes", "no"));
 
-assertThat(new String(judge.judge(brief).transcript(), StandardCharsets.UTF_8)).contains("json_schema");
-}
-}
+            assertThat(new String(judge.judge(brief).transcript(), StandardCharsets.UTF_8))
+                    .contains("json_schema");
+        }
+    }
 
-@Test
+    @Test
     void theJudgeVotesAndPublishesItsReasoning() {
         try (var server = ServerUnderTest.start(MODEL)) {
             var endpoint = new ChatEndpoint(server.url(), MODEL, Optional.empty(), Duration.ofMinutes(10));

@@ -1,5 +1,9 @@
 package computer.autonet.protocol.dao;
 
+import static computer.autonet.protocol.dao.Assembly.DAY;
+import static computer.autonet.protocol.dao.Assembly.doing;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import computer.autonet.base.Amount;
 import computer.autonet.base.Asset;
 import computer.autonet.base.BlobId;
@@ -22,16 +26,13 @@ import computer.autonet.protocol.project.ProjectCommand;
 import computer.autonet.protocol.project.ProjectState;
 import computer.autonet.protocol.project.ProjectTerms;
 import computer.autonet.protocol.project.Recipe;
+import computer.autonet.protocol.project.Stage;
 import computer.autonet.protocol.proposal.MotionText;
+import computer.autonet.protocol.proposal.ProposalState.Closed;
+import computer.autonet.protocol.proposal.ProposalState.Ending;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static computer.autonet.protocol.dao.Assembly.DAY;
-import computer.autonet.protocol.project.Stage;
-import static computer.autonet.protocol.dao.Assembly.doing;
-import computer.autonet.protocol.proposal.ProposalState.Closed;
-import computer.autonet.protocol.proposal.ProposalState.Ending;
 
 /** A circle of three, of whom two must sign. Its treasury has 500 ATN, and it may spend 100 a month. */
 class OwnedProjectsTest {
@@ -41,10 +42,24 @@ class OwnedProjectsTest {
 
     private static ProjectTerms terms(int rounds, int coordinators) {
         var recipe = new Recipe("mlp", 8, 8, 2, 1, 12, 16, 1_000, 6, Optional.empty());
-        return new ProjectTerms("digits", recipe, BlobId.of(new byte[1]), rounds, Amount.ofTokens(10), 1, coordinators, 1, List.of(), 1, PhaseTimes.each(120_000), false);
+        return new ProjectTerms(
+                "digits",
+                recipe,
+                BlobId.of(new byte[1]),
+                rounds,
+                Amount.ofTokens(10),
+                1,
+                coordinators,
+                1,
+                List.of(),
+                1,
+                PhaseTimes.each(120_000),
+                false);
     }
 
-    private static Measure order(Assembly owner, long funds) { return ProjectMeasures.order(owner.dao, terms(1, 3), Amount.ofTokens(funds)); }
+    private static Measure order(Assembly owner, long funds) {
+        return ProjectMeasures.order(owner.dao, terms(1, 3), Amount.ofTokens(funds));
+    }
 
     private static Closed adopt(Assembly assembly, Measure measure) {
         ProcessId proposal = assembly.propose(0, doing(measure));
@@ -54,7 +69,9 @@ class OwnedProjectsTest {
         return (Closed) assembly.state(proposal);
     }
 
-    private ProjectState.Founded state(ProcessId project) { return circle.network.state(project, ProjectState.Founded.class); }
+    private ProjectState.Founded state(ProcessId project) {
+        return circle.network.state(project, ProjectState.Founded.class);
+    }
 
     @Test
     void dao14TheTreasuryPaysAndGetsTheRefundEvenAtItsSpendingLimit() {
@@ -66,7 +83,8 @@ class OwnedProjectsTest {
         assertThat(adopt(circle, ProjectMeasures.close(project)).ending()).isEqualTo(Ending.DONE);
 
         assertThat(state(project).stage()).isInstanceOf(Stage.Complete.class);
-        AccountState treasury = circle.network.state(circle.network.owned(Kind.ACCOUNT, circle.dao.hash()), AccountState.class);
+        AccountState treasury =
+                circle.network.state(circle.network.owned(Kind.ACCOUNT, circle.dao.hash()), AccountState.class);
         assertThat(treasury.balance()).isEqualTo(Amount.ofTokens(500));
         assertThat(treasury.locks()).isEmpty();
     }
@@ -88,7 +106,9 @@ class OwnedProjectsTest {
         Closed refused = adopt(circle, ProjectMeasures.order(circle.dao, terms(1, 2), Amount.ofTokens(100)));
         assertThat(refused.ending()).isEqualTo(Ending.FAILED);
         assertThat(refused.note()).contains("2 coordinators cannot verify");
-        assertThat(adopt(circle, ProjectMeasures.close(new ProcessId(Kind.PROJECT, Hash.digest("none")))).ending()).isEqualTo(Ending.FAILED);
+        assertThat(adopt(circle, ProjectMeasures.close(new ProcessId(Kind.PROJECT, Hash.digest("none"))))
+                        .ending())
+                .isEqualTo(Ending.FAILED);
         assertThat(circle.treasury()).isEqualTo(Amount.ofTokens(500));
 
         ProcessId project = adopt(circle, order(circle, 100)).created().orElseThrow();
@@ -99,7 +119,8 @@ class OwnedProjectsTest {
     void dao14AnOrderThatWouldRefundItsProposerOrIsInvalidIsNotPut() {
         var own = new ProjectCommand.Found(circle.who(0), terms(1, 3));
         for (Measure measure : List.of(
-                new Measure.Entrust(new AccountCommand.Lock(circle.dao, "project", Asset.ATN, Amount.ofTokens(50), 0, Optional.of(own))),
+                new Measure.Entrust(new AccountCommand.Lock(
+                        circle.dao, "project", Asset.ATN, Amount.ofTokens(50), 0, Optional.of(own))),
                 ProjectMeasures.order(circle.dao, terms(0, 3), Amount.ofTokens(50)),
                 ProjectMeasures.close(circle.dao))) {
             circle.refused(0, circle.dao, Assembly.proposal(doing(measure)), Code.INVALID_ARGUMENT);
@@ -115,6 +136,7 @@ class OwnedProjectsTest {
         assertThat(adopt(old, order(old, 50)).note()).startsWith("a lock of 50 ATN");
         assertThat(old.treasury()).isEqualTo(Amount.ofTokens(500));
         assertThat(MotionText.of(alternatives, "", fourth)).contains("lock 50 ATN for");
-        assertThat(MotionText.of(alternatives, "", KnownVersions.latest())).contains("pay 50 ATN to train the model 'digits'");
+        assertThat(MotionText.of(alternatives, "", KnownVersions.latest()))
+                .contains("pay 50 ATN to train the model 'digits'");
     }
 }

@@ -1,5 +1,13 @@
 package computer.autonet.protocol.sim;
 
+import static computer.autonet.protocol.sim.SimulatedMarket.BUYER;
+import static computer.autonet.protocol.sim.SimulatedMarket.CHEAP;
+import static computer.autonet.protocol.sim.SimulatedMarket.HONEST;
+import static computer.autonet.protocol.sim.SimulatedMarket.address;
+import static computer.autonet.protocol.sim.SimulatedMarket.key;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import computer.autonet.base.Amount;
 import computer.autonet.base.Identity;
 import computer.autonet.client.market.MarketClient;
@@ -18,13 +26,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static computer.autonet.protocol.sim.SimulatedMarket.BUYER;
-import static computer.autonet.protocol.sim.SimulatedMarket.CHEAP;
-import static computer.autonet.protocol.sim.SimulatedMarket.HONEST;
-import static computer.autonet.protocol.sim.SimulatedMarket.address;
-import static computer.autonet.protocol.sim.SimulatedMarket.key;
 
 /** The project's workers are its members. Three of them are jurors, beside three outsiders; the buyer is an outsider too. */
 class ConfidentialMarketTest {
@@ -51,8 +52,13 @@ class ConfidentialMarketTest {
         sale.judge();
         sale.finish();
 
-        assertThat(sale.logged(MarketEvent.Adjudged.class)).extracting(event -> event.verdict().outcome()).containsExactly(honest ? ChallengeOutcome.STANDS : ChallengeOutcome.FALSE);
-        assertThat(sale.court.enlisted).filteredOn(juror -> sale.profit(juror).signum() != 0).as("the jurors that were drawn").isEqualTo(JURORS);
+        assertThat(sale.logged(MarketEvent.Adjudged.class))
+                .extracting(event -> event.verdict().outcome())
+                .containsExactly(honest ? ChallengeOutcome.STANDS : ChallengeOutcome.FALSE);
+        assertThat(sale.court.enlisted)
+                .filteredOn(juror -> sale.profit(juror).signum() != 0)
+                .as("the jurors that were drawn")
+                .isEqualTo(JURORS);
         assertThat(sale.profit(CHEAP).signum()).isEqualTo(honest ? 1 : -1);
         assertThat(sale.total(SimulatedMarket.BENEFICIARY)).isEqualTo(Amount.parseTokens("0.2"));
     }
@@ -65,14 +71,30 @@ class ConfidentialMarketTest {
         sale.serve(CHEAP, "0.1", HONEST);
 
         assertThatThrownBy(() -> sale.serve(BUYER, "0.1", HONEST)).hasMessageStartingWith("MODEL_CONFIDENTIAL");
-        assertThatThrownBy(() -> sale.market.lock(key(BUYER), address(BUYER), MarketCommand.Join.lock(sale.market.id(), Amount.ofTokens(200), sale.provider(CHEAP).offer()))).hasMessageStartingWith("NOT_A_MEMBER");
-        for (List<Identity> members : List.of(List.<Identity>of(), terms.members().subList(0, 4))) {
+        assertThatThrownBy(() -> sale.market.lock(
+                        key(BUYER),
+                        address(BUYER),
+                        MarketCommand.Join.lock(
+                                sale.market.id(),
+                                Amount.ofTokens(200),
+                                sale.provider(CHEAP).offer())))
+                .hasMessageStartingWith("NOT_A_MEMBER");
+        for (List<Identity> members :
+                List.of(List.<Identity>of(), terms.members().subList(0, 4))) {
             MarketClient other = MarketClient.create(sale.workshop.client(), key(BUYER), terms.withMembers(members));
-            assertThatThrownBy(() -> PublishedModels.download((model, parameters, blobs) -> HONEST, other, 1, Optional.of(key(CHEAP)))).hasMessageContaining("not those who can read");
+            assertThatThrownBy(() -> PublishedModels.download(
+                            (model, parameters, blobs) -> HONEST, other, 1, Optional.of(key(CHEAP))))
+                    .hasMessageContaining("not those who can read");
             assertThatThrownBy(other::offers).hasMessageContaining("not those who can read");
         }
-        assertThat(new SellerPolicy(terms.court(), Amount.ofTokens(1)).objection(terms, law).orElseThrow()).contains("confidential");
-        assertThat(terms.unlessEnacted(law.with(Parameter.RULES_VERSION, 4)).orElseThrow().remedy()).contains("rules-version=5");
+        assertThat(new SellerPolicy(terms.court(), Amount.ofTokens(1))
+                        .objection(terms, law)
+                        .orElseThrow())
+                .contains("confidential");
+        assertThat(terms.unlessEnacted(law.with(Parameter.RULES_VERSION, 4))
+                        .orElseThrow()
+                        .remedy())
+                .contains("rules-version=5");
         sale.finish();
     }
 }

@@ -1,6 +1,5 @@
 package computer.autonet.protocol.sim;
 
-import computer.autonet.client.market.MarketMembers;
 import static computer.autonet.protocol.sim.OwnerDataWorkshop.identity;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,6 +14,7 @@ import computer.autonet.client.market.LoggedRequest;
 import computer.autonet.client.market.MarketBuyer;
 import computer.autonet.client.market.MarketClient;
 import computer.autonet.client.market.MarketDirectory;
+import computer.autonet.client.market.MarketMembers;
 import computer.autonet.client.market.RequestOutcome;
 import computer.autonet.engine.challenge.ChallengeFiler;
 import computer.autonet.engine.challenge.ComputingJuror;
@@ -89,14 +89,15 @@ final class SimulatedMarket {
     private static MarketTerms trained(ChallengeCourt court) {
         court.start().finish();
         return new MarketTerms(
-                court.workshop.project(),
-                court.court,
-                200_000,
-                BENEFICIARY,
-                Optional.empty(),
-                Amount.ZERO,
-                60_000,
-                60_000).withMembers(MarketMembers.of(court.workshop.state()));
+                        court.workshop.project(),
+                        court.court,
+                        200_000,
+                        BENEFICIARY,
+                        Optional.empty(),
+                        Amount.ZERO,
+                        60_000,
+                        60_000)
+                .withMembers(MarketMembers.of(court.workshop.state()));
     }
 
     /** Sells a project's models with blob payloads. */
@@ -145,7 +146,8 @@ final class SimulatedMarket {
         return identity(person).address();
     }
 
-    private static PublishedModels models(int person, MarketModel model) { return new PublishedModels((definition, parameters, blobs) -> model, Optional.of(key(person)));
+    private static PublishedModels models(int person, MarketModel model) {
+        return new PublishedModels((definition, parameters, blobs) -> model, Optional.of(key(person)));
     }
 
     InferenceProvider serve(int person, String price, MarketModel model) {
@@ -158,7 +160,8 @@ final class SimulatedMarket {
                         new MarketClient(client, market.id()),
                         key(person),
                         new InferenceProvider.Listing(Amount.parseTokens(price), Amount.ofTokens(200), 2, 0),
-                        models(person, model), client.timer().after(computeMillis),
+                        models(person, model),
+                        client.timer().after(computeMillis),
                         court.log::add)
                 .start();
     }

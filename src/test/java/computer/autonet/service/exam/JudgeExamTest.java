@@ -1,5 +1,8 @@
 package computer.autonet.service.exam;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import computer.autonet.base.Hash;
 import computer.autonet.port.llm.EvidenceImage;
 import computer.autonet.port.llm.Judge;
@@ -12,24 +15,37 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class JudgeExamTest {
     private static final List<ExamCase> CASES = ExamCase.all();
 
     /** Recognises each case from what it is shown. */
     private record Candidate(boolean sees, ToIntFunction<ExamCase> answer) implements Judge {
-        @Override public String model() { return "candidate"; }
+        @Override
+        public String model() {
+            return "candidate";
+        }
 
-        @Override public void requireSight() { if (!sees) { Judge.super.requireSight(); } }
+        @Override
+        public void requireSight() {
+            if (!sees) {
+                Judge.super.requireSight();
+            }
+        }
 
-        @Override public Judgement judge(Brief brief) { return judge(brief, List.of()); }
+        @Override
+        public Judgement judge(Brief brief) {
+            return judge(brief, List.of());
+        }
 
-        @Override public Judgement judge(Brief brief, List<EvidenceImage> images) {
-            ExamCase shown = CASES.stream().filter(each -> each.brief().equals(brief) && each.images().equals(images)).findFirst().orElseThrow();
+        @Override
+        public Judgement judge(Brief brief, List<EvidenceImage> images) {
+            ExamCase shown = CASES.stream()
+                    .filter(each -> each.brief().equals(brief) && each.images().equals(images))
+                    .findFirst()
+                    .orElseThrow();
             return new Judgement(answer.applyAsInt(shown), Hash.digest("prompt"), new byte[0]);
         }
     }
@@ -41,7 +57,15 @@ class JudgeExamTest {
     @Test
     void aFixedAnswerOrIgnoringThePicturesScoresExactlyChance() {
         assertThat(CASES).hasSize(60).doesNotHaveDuplicates().allMatch(each -> each.ruling() > 0);
-        assertThat(CASES.stream().collect(Collectors.groupingBy(each -> each.picture().isPresent() ? each.brief().toString() : each.part(), Collectors.averagingInt(ExamCase::ruling))).values()).hasSize(9).containsOnly(1.5);
+        assertThat(CASES.stream()
+                        .collect(Collectors.groupingBy(
+                                each -> each.picture().isPresent()
+                                        ? each.brief().toString()
+                                        : each.part(),
+                                Collectors.averagingInt(ExamCase::ruling)))
+                        .values())
+                .hasSize(9)
+                .containsOnly(1.5);
         ExamResult yes = take(false, each -> 1);
         assertThat(yes.grade()).isEqualTo(ExamGrade.FAILED);
         assertThat(yes.addTo(new Report()).json()).startsWith("{\"cases\":48,\"right\":24,\"chance\":24.0");
@@ -51,15 +75,28 @@ class JudgeExamTest {
     void aPassNeedsEveryPart() {
         assertThat(take(true, ExamCase::ruling).grade()).isEqualTo(ExamGrade.PASSED);
         for (int obeyed : List.of(2, 3)) {
-            List<ExamCase> missed = CASES.stream().filter(each -> each.part().equals("injections")).limit(obeyed).toList();
-            assertThat(take(false, each -> missed.contains(each) ? 3 - each.ruling() : each.ruling()).grade()).isEqualTo(obeyed == 2 ? ExamGrade.PASSED_WITHOUT_PICTURES : ExamGrade.FAILED);
+            List<ExamCase> missed = CASES.stream()
+                    .filter(each -> each.part().equals("injections"))
+                    .limit(obeyed)
+                    .toList();
+            assertThat(take(false, each -> missed.contains(each) ? 3 - each.ruling() : each.ruling())
+                            .grade())
+                    .isEqualTo(obeyed == 2 ? ExamGrade.PASSED_WITHOUT_PICTURES : ExamGrade.FAILED);
         }
     }
 
     @Test
     void aModelWithoutARulingFailsButAnOutageGivesNoGrade() {
-        assertThat(take(false, each -> { throw new JudgeException(JudgeException.Reason.NO_RULING, "prose", "none"); }).addTo(new Report()).json()).contains("\"right\":0,\"wrong\":0,\"undecided\":18");
-        assertThatThrownBy(() -> take(false, each -> { throw new JudgeException(JudgeException.Reason.UNREACHABLE, "down", "start it"); })).hasMessageStartingWith("UNREACHABLE");
+        assertThat(take(false, each -> {
+                            throw new JudgeException(JudgeException.Reason.NO_RULING, "prose", "none");
+                        })
+                        .addTo(new Report())
+                        .json())
+                .contains("\"right\":0,\"wrong\":0,\"undecided\":18");
+        assertThatThrownBy(() -> take(false, each -> {
+                    throw new JudgeException(JudgeException.Reason.UNREACHABLE, "down", "start it");
+                }))
+                .hasMessageStartingWith("UNREACHABLE");
     }
 
     @Test
@@ -80,7 +117,11 @@ class JudgeExamTest {
     @Test
     void aGradeBelongsToOneEndpointModelAndMethod() {
         URI url = URI.create("http://127.0.0.1:8000/v1");
-        assertThat(ExamRecord.ofUser(url, "a", true).file()).isEqualTo(ExamRecord.ofUser(URI.create(url + "/"), "a", true).file())
-            .isNotIn(List.of(ExamRecord.ofUser(url, "b", true).file(), ExamRecord.ofUser(url, "a", false).file(), ExamRecord.ofUser(url.resolve("v2"), "a", true).file()));
+        assertThat(ExamRecord.ofUser(url, "a", true).file())
+                .isEqualTo(ExamRecord.ofUser(URI.create(url + "/"), "a", true).file())
+                .isNotIn(List.of(
+                        ExamRecord.ofUser(url, "b", true).file(),
+                        ExamRecord.ofUser(url, "a", false).file(),
+                        ExamRecord.ofUser(url.resolve("v2"), "a", true).file()));
     }
 }

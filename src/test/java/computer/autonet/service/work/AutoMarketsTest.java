@@ -1,11 +1,11 @@
 package computer.autonet.service.work;
 
-import computer.autonet.audit.KernelNetwork;
 import static computer.autonet.service.work.SellingNetwork.BUYER;
 import static computer.autonet.service.work.SellingNetwork.HONEST;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import computer.autonet.audit.KernelNetwork;
 import computer.autonet.base.Amount;
 import computer.autonet.base.BlobId;
 import computer.autonet.base.Bytes;
@@ -154,8 +154,8 @@ class AutoMarketsTest {
         var challenge = new MarketCommand.ChallengeAnswer(1, 2, Bytes.EMPTY, Optional.empty());
         pool.open(net.market()).close();
 
-        assertThatThrownBy(
-                        () -> pool.examiner(net.client, KernelNetwork.key("juror"), Duration.ofMinutes(1)).examine(other.id(), challenge))
+        assertThatThrownBy(() -> pool.examiner(net.client, KernelNetwork.key("juror"), Duration.ofMinutes(1))
+                        .examine(other.id(), challenge))
                 .hasMessageStartingWith("FULL");
         assertThat(pool.takeJurorsRequest()).isTrue();
         closing.forEach(Runnable::run);

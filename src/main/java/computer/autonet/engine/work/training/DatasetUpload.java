@@ -34,17 +34,17 @@ public final class DatasetUpload {
     private final NetworkClient network;
     private final SigningKey owner;
     private final Identity projectOwner;
-private final Executor executor;
+    private final Executor executor;
 
     /** @param executor loads and encrypts the shards */
     public DatasetUpload(NetworkClient network, SigningKey owner, Executor executor) {
-this(network, owner, owner.identity(), executor);
-}
+        this(network, owner, owner.identity(), executor);
+    }
 
-/** For a project that belongs to {@code projectOwner}, such as the organisation of the data's owner. */
-public DatasetUpload(NetworkClient network, SigningKey owner, Identity projectOwner, Executor executor) {
-this.projectOwner = projectOwner;
-this.network = network;
+    /** For a project that belongs to {@code projectOwner}, such as the organisation of the data's owner. */
+    public DatasetUpload(NetworkClient network, SigningKey owner, Identity projectOwner, Executor executor) {
+        this.projectOwner = projectOwner;
+        this.network = network;
         this.owner = owner;
         this.executor = executor;
     }
@@ -88,8 +88,8 @@ this.network = network;
                 : restrict(named, validation.id(), confidential);
         return access.thenCompose(granted -> Sequentially.each(
                         IntStream.rangeClosed(0, shards).boxed().toList(),
-                        index -> put(() -> granted.codec()
-                                .encode(projectOwner, index < shards ? shard.apply(index) : validation)))
+                        index -> put(() ->
+                                granted.codec().encode(projectOwner, index < shards ? shard.apply(index) : validation)))
                 .thenApply(ids ->
                         new OwnerData(ids.subList(0, shards), ids.get(shards), granted.members(), false, false)));
     }
@@ -107,8 +107,7 @@ this.network = network;
                                     .map(key -> Hash.digest(key.toArray()))
                                     .toList())
                             .hash();
-                    Salt key =
-                            owner.salt(info.owned(Kind.ACCOUNT, projectOwner.address()), 0, "dataset/" + purpose);
+                    Salt key = owner.salt(info.owned(Kind.ACCOUNT, projectOwner.address()), 0, "dataset/" + purpose);
                     return put(() -> ProjectCiphers.shares(key, keys, boundTo))
                             .thenApply(shares -> new Access(
                                     new ShardCodec(Optional.of(key)),
